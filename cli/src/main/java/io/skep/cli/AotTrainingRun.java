@@ -17,7 +17,7 @@ import java.util.List;
  * therefore has its own cache, and all other commands share one. No real host is contacted.
  */
 final class AotTrainingRun {
-    private static final String SIMULATED = """
+    private static final String SIMULATED_TOPOLOGY = """
             host "manager" {
               driver "simulated" {}
               engine {}
@@ -40,7 +40,7 @@ final class AotTrainingRun {
             swarm {}
             """;
 
-    private static final PrintWriter NOWHERE =
+    private static final PrintWriter NULL_WRITER =
             new PrintWriter(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
 
     private AotTrainingRun() {}
@@ -53,17 +53,17 @@ final class AotTrainingRun {
      */
     public static void main(String[] arguments) throws IOException {
         Path home = Path.of(arguments[1]);
-        Path empty = Path.of(arguments[2]);
-        List<List<String>> lines = switch (arguments[0]) {
+        Path workDirectory = Path.of(arguments[2]);
+        List<List<String>> commands = switch (arguments[0]) {
             case "version" -> List.of(List.of("version"));
-            case "validate" -> validations(home);
-            default -> all(home, empty);
+            case "validate" -> validateCommands(home);
+            default -> allCommands(home, workDirectory);
         };
-        lines.forEach(line -> Main.run(line, NOWHERE, NOWHERE));
+        commands.forEach(command -> Main.run(command, NULL_WRITER, NULL_WRITER));
         System.exit(0); // as Main does
     }
 
-    private static List<List<String>> validations(Path home) {
+    private static List<List<String>> validateCommands(Path home) {
         Path example = home.resolve("examples/docker-full-stack");
         return List.of(
                 List.of("-chdir=" + home.resolve("bin/warm-up"), "validate"),
@@ -71,21 +71,21 @@ final class AotTrainingRun {
                 List.of("-chdir=" + example, "validate", "-json"));
     }
 
-    private static List<List<String>> all(Path home, Path empty) throws IOException {
-        Files.writeString(empty.resolve("topology.hcl"), SIMULATED);
-        List<List<String>> lines = new ArrayList<>(validations(home));
-        lines.addAll(List.of(
+    private static List<List<String>> allCommands(Path home, Path workDirectory) throws IOException {
+        Files.writeString(workDirectory.resolve("topology.hcl"), SIMULATED_TOPOLOGY);
+        List<List<String>> commands = new ArrayList<>(validateCommands(home));
+        commands.addAll(List.of(
                 List.of("version"),
                 List.of("--help"),
                 List.of("plan", "--help"),
-                List.of("-chdir=" + empty, "validate", "-no-color"),
+                List.of("-chdir=" + workDirectory, "validate", "-no-color"),
                 List.of("-chdir=" + home.resolve("examples/stack"), "validate", "-no-color"),
-                List.of("-chdir=" + empty, "plan"),
-                List.of("-chdir=" + empty, "apply", "-auto-approve"),
-                List.of("-chdir=" + empty, "plan", "-json"),
-                List.of("-chdir=" + empty, "show"),
-                List.of("-chdir=" + empty, "destroy", "-auto-approve"),
+                List.of("-chdir=" + workDirectory, "plan"),
+                List.of("-chdir=" + workDirectory, "apply", "-auto-approve"),
+                List.of("-chdir=" + workDirectory, "plan", "-json"),
+                List.of("-chdir=" + workDirectory, "show"),
+                List.of("-chdir=" + workDirectory, "destroy", "-auto-approve"),
                 List.of("no-such-command")));
-        return lines;
+        return commands;
     }
 }

@@ -10,20 +10,20 @@ import java.util.List;
 final class ArgumentNormalizer {
     private ArgumentNormalizer() {}
 
-    static List<String> normalise(List<String> typed) {
-        List<String> result = new ArrayList<>(typed.size());
+    static List<String> normalize(List<String> args) {
+        List<String> result = new ArrayList<>(args.size());
         boolean optionsEnded = false;
-        for (String word : typed) {
-            optionsEnded = optionsEnded || word.equals("--");
-            result.add(!optionsEnded && isLongOptionWithOneDash(word) ? "-" + word : word);
+        for (String arg : args) {
+            optionsEnded = optionsEnded || arg.equals("--");
+            result.add(!optionsEnded && isLongOptionWithOneDash(arg) ? "-" + arg : arg);
         }
         return List.copyOf(result);
     }
 
-    private static boolean isLongOptionWithOneDash(String word) {
-        return word.length() > 2
-                && word.charAt(0) == '-'
-                && Character.isLetter(word.charAt(1))
-                && word.charAt(2) != '=';
+    private static boolean isLongOptionWithOneDash(String arg) {
+        return arg.length() > 2
+                && arg.charAt(0) == '-'
+                && Character.isLetter(arg.charAt(1))
+                && arg.charAt(2) != '=';
     }
 }

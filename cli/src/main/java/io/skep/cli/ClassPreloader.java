@@ -10,7 +10,7 @@ final class ClassPreloader {
      * Starts loading and returns immediately. A thread that needs the providers earlier blocks on class loading as
      * usual.
      */
-    static void begin() {
+    static void start() {
         Thread.ofPlatform().daemon().name("class preloader").start(() -> Sha256.hex(new byte[0]));
     }
 }

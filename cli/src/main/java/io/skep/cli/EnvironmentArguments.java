@@ -14,7 +14,7 @@ final class EnvironmentArguments {
     private static final String VARIABLE = "SKEP_CLI_ARGS";
 
     /** Matches one argument, parts of which may be quoted: {@code -var='name=two words'}. */
-    private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']|\"[^\"]*\"|'[^']*')+");
+    private static final Pattern ARGUMENT = Pattern.compile("(?:[^\\s\"']|\"[^\"]*\"|'[^']*')+");
 
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
 
@@ -24,30 +24,30 @@ final class EnvironmentArguments {
      * Returns the arguments with those from the environment inserted. The inserted ones are normalized by {@link
      * ArgumentNormalizer}.
      */
-    static List<String> with(List<String> arguments, Map<String, String> environment) {
-        int place = CommandLines.placeOfCommand(arguments);
-        if (place < 0) {
+    static List<String> addTo(List<String> arguments, Map<String, String> environment) {
+        int commandIndex = CommandLines.indexOfCommand(arguments);
+        if (commandIndex < 0) {
             return arguments;
         }
-        List<String> words = words(environment, VARIABLE);
-        words.addAll(words(environment, VARIABLE + "_" + arguments.get(place).replace('-', '_')));
-        if (words.isEmpty()) {
+        List<String> extraArgs = parse(environment, VARIABLE);
+        extraArgs.addAll(parse(environment, VARIABLE + "_" + arguments.get(commandIndex).replace('-', '_')));
+        if (extraArgs.isEmpty()) {
             return arguments;
         }
-        List<String> all = new ArrayList<>(arguments);
-        all.addAll(place + 1, ArgumentNormalizer.normalise(words));
-        return List.copyOf(all);
+        List<String> merged = new ArrayList<>(arguments);
+        merged.addAll(commandIndex + 1, ArgumentNormalizer.normalize(extraArgs));
+        return List.copyOf(merged);
     }
 
-    private static List<String> words(Map<String, String> environment, String variable) {
-        List<String> words = new ArrayList<>();
-        WORD.matcher(environment.getOrDefault(variable, ""))
+    private static List<String> parse(Map<String, String> environment, String variable) {
+        List<String> args = new ArrayList<>();
+        ARGUMENT.matcher(environment.getOrDefault(variable, ""))
                 .results()
-                .map(found -> QUOTED.matcher(found.group()).replaceAll(part -> {
+                .map(match -> QUOTED.matcher(match.group()).replaceAll(part -> {
                     String inner = part.group(1) == null ? part.group(2) : part.group(1);
                     return java.util.regex.Matcher.quoteReplacement(inner);
                 }))
-                .forEach(words::add);
-        return words;
+                .forEach(args::add);
+        return args;
     }
 }

@@ -23,36 +23,36 @@ import picocli.CommandLine.ParseResult;
  */
 final class ExceptionHandler implements IExecutionExceptionHandler {
     @Override
-    public int handleExecutionException(Exception failure, CommandLine command, ParseResult typed) {
+    public int handleExecutionException(Exception failure, CommandLine command, ParseResult parseResult) {
         PrintWriter err = command.getErr();
-        int exit = told(failure, err);
-        boolean promisesNoChange = exit == ExitCode.FAILED.number() || exit == ExitCode.LOCKED.number();
-        if (!promisesNoChange
+        int exitCode = report(failure, err);
+        boolean impliesNoChange = exitCode == ExitCode.FAILED.number() || exitCode == ExitCode.LOCKED.number();
+        if (!impliesNoChange
                 || !(command.getCommandSpec().root().userObject() instanceof SkepCommand skep)
                 || !skep.hasChanged()) {
-            return exit;
+            return exitCode;
         }
         err.println(
                 "This run had already made changes, and the state may be missing the last of them. Fix the error, then run `"
-                        + skep.typed() + " plan` to see what is left to do.");
+                        + skep.invocation() + " plan` to see what is left to do.");
         err.flush();
         return ExitCode.PARTIAL.number();
     }
 
     /** Prints a failure and returns its exit code. */
-    static int told(Exception failure, PrintWriter err) {
-        ExitCode exit = exitCodeOf(failure);
-        if (exit == ExitCode.BUG) {
-            return fault(failure, err);
+    static int report(Exception failure, PrintWriter err) {
+        ExitCode exitCode = exitCodeOf(failure);
+        if (exitCode == ExitCode.BUG) {
+            return reportBug(failure, err);
         } else {
             err.println("Error: " + ControlCharacters.escape(messageOf(failure)));
         }
         err.flush();
-        return exit.number();
+        return exitCode.number();
     }
 
     /** Prints an internal error with its stack trace and returns its exit code. */
-    static int fault(Throwable failure, PrintWriter err) {
+    static int reportBug(Throwable failure, PrintWriter err) {
         err.println("This is a bug in skep " + SkepVersion.NUMBER + ". Please report it and include the following output:");
         failure.printStackTrace(new EscapingWriter(err, () -> false));
         err.flush();
@@ -62,8 +62,8 @@ final class ExceptionHandler implements IExecutionExceptionHandler {
     private static String messageOf(Exception failure) {
         return switch (failure) {
             case InterruptedException _ -> "Interrupted. Progress so far is saved in the state. Run `skep apply` to resume.";
-            case UncheckedIOException wrapped -> withCause(textOf(wrapped), String.valueOf(wrapped.getCause()));
-            default -> textOf(failure);
+            case UncheckedIOException wrapped -> withCause(rawMessageOf(wrapped), String.valueOf(wrapped.getCause()));
+            default -> rawMessageOf(failure);
         };
     }
 
@@ -72,7 +72,7 @@ final class ExceptionHandler implements IExecutionExceptionHandler {
         return message.contains(reason) ? message : message + ": " + cause;
     }
 
-    private static String textOf(Exception failure) {
+    private static String rawMessageOf(Exception failure) {
         return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     }
 

@@ -10,7 +10,7 @@ final class HelpLayout {
     static void apply(CommandLine skep) {
         applyHeadings(skep);
         skep.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
-        skep.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> groups());
+        skep.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> renderGroups());
         skep.getCommandSpec()
                 .usageMessage()
                 .footerHeading("%n")
@@ -29,13 +29,13 @@ final class HelpLayout {
         command.getSubcommands().values().forEach(HelpLayout::applyHeadings);
     }
 
-    private static String groups() {
+    private static String renderGroups() {
         StringBuilder text = new StringBuilder();
         for (Subcommands.Group group : Subcommands.GROUPS) {
             text.append('\n').append(group.heading()).append(":\n");
             for (Subcommands.Subcommand command : group.commands()) {
                 String summary = CommandLine.Model.CommandSpec.forAnnotatedObject(
-                                command.make().get())
+                                command.factory().get())
                         .usageMessage()
                         .description()[0];
                 text.append("  %-14s%s\n".formatted(command.name(), summary));

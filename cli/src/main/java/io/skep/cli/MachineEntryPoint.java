@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 final class MachineEntryPoint {
     
-    private static final String WORD = "machine";
+    private static final String COMMAND = "machine";
     private static final Pattern CHDIR = Pattern.compile("--?chdir=(.+)");
     private static final int INTERRUPTED = 130;
 
@@ -26,32 +26,32 @@ final class MachineEntryPoint {
      * Runs {@code [-chdir=DIR] machine ...} and returns its exit code. Does nothing and returns empty for any other
      * command.
      */
-    static OptionalInt run(List<String> typed, CommandContext around) {
-        Matcher elsewhere = CHDIR.matcher(typed.isEmpty() ? "" : typed.getFirst());
-        boolean told = elsewhere.matches();
-        List<String> words = typed.subList(told ? 1 : 0, typed.size());
-        if (words.isEmpty() || !words.getFirst().equals(WORD)) {
+    static OptionalInt run(List<String> rawArgs, CommandContext context) {
+        Matcher chdir = CHDIR.matcher(rawArgs.isEmpty() ? "" : rawArgs.getFirst());
+        boolean hasChdir = chdir.matches();
+        List<String> args = rawArgs.subList(hasChdir ? 1 : 0, rawArgs.size());
+        if (args.isEmpty() || !args.getFirst().equals(COMMAND)) {
             return OptionalInt.empty();
         }
-        String program = typed() + (told ? " " + typed.getFirst() : "") + " " + WORD;
-        Path folder = Path.of(told ? elsewhere.group(1) : "");
+        String program = programName() + (hasChdir ? " " + rawArgs.getFirst() : "") + " " + COMMAND;
+        Path directory = Path.of(hasChdir ? chdir.group(1) : "");
         return OptionalInt.of(
-                run(new DockerMachine(program, around, Optional.of(folder)), words.subList(1, words.size())));
+                run(new DockerMachine(program, context, Optional.of(directory)), args.subList(1, args.size())));
     }
 
     /** Runs the arguments as {@code docker-machine} would, and returns the exit code. */
-    static int runDockerMachine(List<String> words, CommandContext around) {
-        return run(new DockerMachine(typed(), around), words);
+    static int runDockerMachine(List<String> args, CommandContext context) {
+        return run(new DockerMachine(programName(), context), args);
     }
 
-    private static String typed() {
+    private static String programName() {
         return System.getProperty("skep.typed", "skep");
     }
 
-    private static int run(DockerMachine machine, List<String> words) {
+    private static int run(DockerMachine machine, List<String> args) {
         try {
-            return machine.run(words);
-        } catch (InterruptedException stopped) {
+            return machine.run(args);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return INTERRUPTED;
         }

@@ -15,7 +15,7 @@ final class ManPages {
 
     public static void main(String[] arguments) throws IOException {
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        CommandLine skep = CommandLines.whole(CommandContext.ours(discarded, discarded));
+        CommandLine skep = CommandLines.withAllSubcommands(CommandContext.system(discarded, discarded));
         setVersion(skep);
         System.exit(ManPageGenerator.generateManPage(
                 new File(arguments[0]), null, new boolean[0], true, skep.getCommandSpec()));

@@ -51,7 +51,7 @@ import java.util.function.Supplier;
  */
 final class Subcommands {
     /** A subcommand's name and the factory of its picocli command. */
-    record Subcommand(String name, Supplier<Object> make) {}
+    record Subcommand(String name, Supplier<Object> factory) {}
 
     /** Commands that the help lists under one heading. */
     record Group(String heading, List<Subcommand> commands) {}
@@ -118,7 +118,7 @@ final class Subcommands {
                     "Other commands",
                     List.of(
                             new Subcommand("machine", MachineStubCommand::new),
-                            new Subcommand("completion", () -> new CompletionCommand(CommandLines::whole)),
+                            new Subcommand("completion", () -> new CompletionCommand(CommandLines::withAllSubcommands)),
                             new Subcommand("version", VersionCommand::new))));
 
     static final List<Subcommand> ALL =
@@ -126,7 +126,7 @@ final class Subcommands {
 
     private Subcommands() {}
 
-    static Optional<Subcommand> named(String name) {
+    static Optional<Subcommand> find(String name) {
         return ALL.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 

@@ -38,8 +38,8 @@ final class TerraformEnvironment {
         if (RENAMED.contains(name)
                 || name.equals("TF_CLI_ARGS_" + command.replace('-', '_'))
                 || name.startsWith("TF_VAR_")) {
-            String own = "SKEP_" + name.substring("TF_".length());
-            return isSet(own, environment) ? Optional.empty() : Optional.of("Set " + own + " instead.");
+            String skepName = "SKEP_" + name.substring("TF_".length());
+            return isSet(skepName, environment) ? Optional.empty() : Optional.of("Set " + skepName + " instead.");
         }
         return Optional.ofNullable(
                 switch (name) {

@@ -18,24 +18,24 @@ class ArgumentNormalizerTest {
         "-help, --help"
     })
     void a_long_option_may_have_one_dash(String typed, String expected) {
-        assertThat(ArgumentNormalizer.normalise(List.of(typed))).containsExactly(expected);
+        assertThat(ArgumentNormalizer.normalize(List.of(typed))).containsExactly(expected);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"--auto-approve", "-h", "-h=1", "-", "--", "-1", "-10", "plan", "replicas=3", "a-b", ""})
     void everything_else_stays_as_it_is(String typed) {
-        assertThat(ArgumentNormalizer.normalise(List.of(typed))).containsExactly(typed);
+        assertThat(ArgumentNormalizer.normalize(List.of(typed))).containsExactly(typed);
     }
 
     @Test
     void nothing_is_changed_after_two_lone_dashes() {
-        assertThat(ArgumentNormalizer.normalise(List.of("show", "-json", "--", "-odd-file")))
+        assertThat(ArgumentNormalizer.normalize(List.of("show", "-json", "--", "-odd-file")))
                 .containsExactly("show", "--json", "--", "-odd-file");
     }
 
     @Test
     void an_option_keeps_its_separate_value() {
-        assertThat(ArgumentNormalizer.normalise(List.of("apply", "-var", "ssh_key=-k")))
+        assertThat(ArgumentNormalizer.normalize(List.of("apply", "-var", "ssh_key=-k")))
                 .containsExactly("apply", "--var", "ssh_key=-k");
     }
 }

@@ -30,8 +30,8 @@ class CommandsTest {
     private Playground here;
 
     @BeforeEach
-    void folder(@TempDir Path folder) {
-        here = new Playground(folder).write("main.hcl", TWO);
+    void directory(@TempDir Path directory) {
+        here = new Playground(directory).write("main.hcl", TWO);
     }
 
     @Test
@@ -111,7 +111,7 @@ class CommandsTest {
                         To do this, type:
                           skep -chdir=HERE apply
                         """);
-        assertThat(here.fleet.acts()).isEmpty();
+        assertThat(here.fleet.operations()).isEmpty();
     }
 
     @Test
@@ -131,7 +131,7 @@ class CommandsTest {
         Left left = here.answering("yes\n", "apply");
 
         assertThat(left.exit()).isZero();
-        assertThat(here.fleet.acts()).containsExactly("make thing.a", "dress thing.a", "make thing.b", "dress thing.b");
+        assertThat(here.fleet.operations()).containsExactly("make thing.a", "dress thing.a", "make thing.b", "dress thing.b");
         assertThat(left.out())
                 .contains("Shall skep do this? Only \"yes\" means yes.")
                 .contains("thing.a: Make thing.a ...\nthing.a: Make thing.a: done after 0.0s\n")
@@ -150,7 +150,7 @@ class CommandsTest {
 
         assertThat(left.exit()).isEqualTo(1);
         assertThat(left.out()).endsWith("Nothing was done.\n");
-        assertThat(here.fleet.acts()).isEmpty();
+        assertThat(here.fleet.operations()).isEmpty();
     }
 
     @Test
@@ -159,7 +159,7 @@ class CommandsTest {
             assertThat(left.exit()).isEqualTo(1);
             assertThat(left.err()).contains("-auto-approve");
         }
-        assertThat(here.fleet.acts()).isEmpty();
+        assertThat(here.fleet.operations()).isEmpty();
     }
 
     @Test
@@ -172,7 +172,7 @@ class CommandsTest {
         Left left = here.type("apply", "p.plan");
 
         assertThat(left.exit()).isZero();
-        assertThat(here.fleet.things()).hasSize(2);
+        assertThat(here.fleet.objects()).hasSize(2);
     }
 
     @Test
@@ -233,7 +233,7 @@ class CommandsTest {
     @Test
     void drift_is_shown_and_put_back_and_not_looked_for_when_the_state_is_believed() {
         here.type("apply", "-auto-approve");
-        here.fleet.meddle("thing.a", "color", Values.text("green"));
+        here.fleet.changeExternally("thing.a", "color", Values.text("green"));
 
         assertThat(here.type("plan", "-refresh=false").out()).contains("No changes.");
         assertThat(here.type("plan").out())
@@ -286,7 +286,7 @@ class CommandsTest {
 
         assertThat(apply.err()).isEmpty();
         assertThat(apply.exit()).isZero();
-        assertThat(Values.textOf(here.fleet.things().getFirst().values(), "password"))
+        assertThat(Values.textOf(here.fleet.objects().getFirst().values(), "password"))
                 .contains("<canary-in-the-mine>");
         assertThat(plan.out()).contains("+ password = (sensitive value)");
         assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
@@ -329,7 +329,7 @@ class CommandsTest {
                 .contains("Shall skep destroy all of this?")
                 .contains("Plan: 0 to add, 0 to change, 2 to destroy.")
                 .endsWith("Destroy complete in 0.0s: 0 added, 0 changed, 2 destroyed.\n");
-        assertThat(here.fleet.things()).isEmpty();
+        assertThat(here.fleet.objects()).isEmpty();
         assertThat(here.type("state", "list").out()).isEmpty();
         assertThat(here.type("destroy").out()).contains("No changes.");
     }

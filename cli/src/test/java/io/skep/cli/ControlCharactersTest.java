@@ -68,8 +68,8 @@ class ControlCharactersTest {
         StringWriter text = new StringWriter();
 
         new EscapingWriter(new PrintWriter(text), () -> true)
-                .print(AnsiStyle.COLOURED.red("a") + "\u001b[8m\u001b[2J\u001b]0;b\u0007");
+                .print(AnsiStyle.COLORED.red("a") + "\u001b[8m\u001b[2J\u001b]0;b\u0007");
 
-        assertThat(text).hasToString(AnsiStyle.COLOURED.red("a") + "\\u001b[8m\\u001b[2J\\u001b]0;b\\u0007");
+        assertThat(text).hasToString(AnsiStyle.COLORED.red("a") + "\\u001b[8m\\u001b[2J\\u001b]0;b\\u0007");
     }
 }

@@ -22,8 +22,8 @@ class EncryptionTest {
     private Playground here;
 
     @BeforeEach
-    void folder(@TempDir Path folder) {
-        here = new Playground(folder).write("main.hcl", ONE);
+    void directory(@TempDir Path directory) {
+        here = new Playground(directory).write("main.hcl", ONE);
     }
 
     /** What is in the files that skep keeps, all together. */
@@ -184,6 +184,6 @@ class EncryptionTest {
                 ONE.replace("{ name", "{\n state {\n http { address = \"http://127.0.0.1:9/shop\" }\n }\n name"));
 
         assertThat(here.type("plan").exit()).isEqualTo(1);
-        assertThat(here.fleet.things()).hasSize(1);
+        assertThat(here.fleet.objects()).hasSize(1);
     }
 }

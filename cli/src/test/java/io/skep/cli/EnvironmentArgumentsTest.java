@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class EnvironmentArgumentsTest {
     private static List<String> with(String all, String plan, String... typed) {
-        return EnvironmentArguments.with(List.of(typed), Map.of("SKEP_CLI_ARGS", all, "SKEP_CLI_ARGS_plan", plan));
+        return EnvironmentArguments.addTo(List.of(typed), Map.of("SKEP_CLI_ARGS", all, "SKEP_CLI_ARGS_plan", plan));
     }
 
     @Test
@@ -32,8 +32,8 @@ class EnvironmentArgumentsTest {
     }
 
     @Test
-    void a_command_does_as_the_environment_says_unless_typed_otherwise(@TempDir Path folder) {
-        Playground here = new Playground(folder).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
+    void a_command_does_as_the_environment_says_unless_typed_otherwise(@TempDir Path directory) {
+        Playground here = new Playground(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
         here.environment("SKEP_CLI_ARGS_plan", "-detailed-exitcode -parallelism=3");
 
         assertThat(here.type("plan", "-parallelism=5").exit()).isEqualTo(2);

@@ -9,8 +9,8 @@ import io.skep.cli.view.plan.PlanView;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.format.SecretDigest;
-import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.Planner;
 import io.skep.plans.core.state.State;
 import io.skep.plans.fake.FakePace;
@@ -53,8 +53,8 @@ class ExamplesTest {
 
     private static List<Path> examples(boolean onLibraries) throws IOException {
         try (Stream<Path> folders = Files.list(EXAMPLES)) {
-            return folders.filter(folder -> Files.exists(folder.resolve("main.hcl")))
-                    .filter(folder -> ON_LIBRARIES.contains(folder.getFileName().toString()) == onLibraries)
+            return folders.filter(directory -> Files.exists(directory.resolve("main.hcl")))
+                    .filter(directory -> ON_LIBRARIES.contains(directory.getFileName().toString()) == onLibraries)
                     .sorted()
                     .toList();
         }
@@ -70,7 +70,7 @@ class ExamplesTest {
     @ParameterizedTest
     @MethodSource("examples")
     void an_example_plans_what_it_says(Path example) throws IOException {
-        String text = PlanView.of(planOfNothingYet(example), new TreeMap<>(), AnsiStyle.PLAIN);
+        String text = PlanView.render(planOfNothingYet(example), new TreeMap<>(), AnsiStyle.PLAIN);
         Path expected = example.resolve("expected.plan");
         if (System.getProperty("skep.examples", "").equals("write")) {
             Files.writeString(expected, text);
@@ -89,7 +89,7 @@ class ExamplesTest {
 
     static List<Path> testedExamples() throws IOException {
         return examples().stream()
-                .filter(folder -> Files.isDirectory(folder.resolve("tests")))
+                .filter(directory -> Files.isDirectory(directory.resolve("tests")))
                 .toList();
     }
 
@@ -104,15 +104,15 @@ class ExamplesTest {
     }
 
     private static Plan planOfNothingYet(Path example) {
-        Components rooms = Components.real();
+        Components components = Components.real();
         Diagnostics problems = new Diagnostics();
-        Optional<Topology> topology = new TopologyReader(rooms.blocks(), ENVIRONMENT, problems)
+        Optional<Topology> topology = new TopologyReader(components.blocks(), ENVIRONMENT, problems)
                 .read(example, List.of())
-                .map(rooms::completed);
+                .map(components::complete);
         assertThat(problems.list()).isEmpty();
         State nothing = new State("lineage", 0, "", new TreeMap<>(), new TreeMap<>());
-        return new Planner(rooms.types(), rooms.rules(), (_, _) -> Optional.empty(), new SecretDigest("lineage"))
-                .plan(topology.orElseThrow(), nothing, new TreeMap<>(), PlanOptions.USUAL)
+        return new Planner(components.types(), components.rules(), (_, _) -> Optional.empty(), new SecretDigest("lineage"))
+                .plan(topology.orElseThrow(), nothing, new TreeMap<>(), PlanOptions.DEFAULT)
                 .plan()
                 .orElseThrow();
     }

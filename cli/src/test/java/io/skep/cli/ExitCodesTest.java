@@ -22,8 +22,8 @@ class ExitCodesTest {
     private Playground here;
 
     @BeforeEach
-    void folder(@TempDir Path folder) {
-        here = new Playground(folder).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
+    void directory(@TempDir Path directory) {
+        here = new Playground(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
     }
 
     @Test
@@ -61,7 +61,7 @@ class ExitCodesTest {
     void five_is_a_stale_plan() {
         here.type("plan", "-out=p");
         here.type("apply", "-auto-approve");
-        here.fleet.meddle("thing.a", "color", Values.text("green"));
+        here.fleet.changeExternally("thing.a", "color", Values.text("green"));
 
         assertThat(here.type("apply", "p").exit()).isEqualTo(5);
     }
@@ -84,7 +84,7 @@ class ExitCodesTest {
     void seventy_is_a_fault_even_where_it_is_an_error_of_the_machine() {
         StringWriter err = new StringWriter();
 
-        int exit = ExceptionHandler.fault(new StackOverflowError("deep"), new PrintWriter(err));
+        int exit = ExceptionHandler.reportBug(new StackOverflowError("deep"), new PrintWriter(err));
 
         assertThat(exit).isEqualTo(70);
         assertThat(err.toString()).contains("fault in skep", "StackOverflowError: deep");

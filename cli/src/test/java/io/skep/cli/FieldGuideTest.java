@@ -68,13 +68,13 @@ class FieldGuideTest {
         text.append("\n## ").append(heading);
         text.append("\n\n| field | type | default | API | change | description |\n|---|---|---|---|---|---|\n");
         for (FieldDescription field : fields) {
-            String otherwise = field.otherwise().isEmpty() || field.otherwise().equals("required")
-                    ? field.otherwise()
-                    : "`" + field.otherwise() + "`";
+            String otherwise = field.defaultValue().isEmpty() || field.defaultValue().equals("required")
+                    ? field.defaultValue()
+                    : "`" + field.defaultValue() + "`";
             text.append(String.join(
                             " | ",
                             "| `" + field.path() + "`",
-                            field.holds(),
+                            field.typeName(),
                             otherwise,
                             field.since().orElse(""),
                             field.replaces() ? "replaces" : "in place",

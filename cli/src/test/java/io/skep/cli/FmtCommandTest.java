@@ -17,13 +17,13 @@ class FmtCommandTest {
     private static final String NEAT = "a   = 1\nbbb = 2\n";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Playground playground;
 
     @BeforeEach
     void here() {
-        playground = new Playground(folder);
+        playground = new Playground(directory);
     }
 
     @Test
@@ -127,22 +127,22 @@ class FmtCommandTest {
     @Test
     void mode_and_symbolic_link_stay_and_nothing_is_left_behind() throws IOException {
         write("real/main.hcl", UGLY);
-        Files.setPosixFilePermissions(folder.resolve("real/main.hcl"), PosixFilePermissions.fromString("rw-r-----"));
-        Files.createSymbolicLink(folder.resolve("link.hcl"), Path.of("real/main.hcl"));
+        Files.setPosixFilePermissions(directory.resolve("real/main.hcl"), PosixFilePermissions.fromString("rw-r-----"));
+        Files.createSymbolicLink(directory.resolve("link.hcl"), Path.of("real/main.hcl"));
 
         assertThat(playground.type("fmt", "link.hcl").exit()).isZero();
 
-        assertThat(folder.resolve("link.hcl")).isSymbolicLink();
+        assertThat(directory.resolve("link.hcl")).isSymbolicLink();
         assertThat(text("real/main.hcl")).isEqualTo(NEAT);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("real/main.hcl"))))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("real/main.hcl"))))
                 .isEqualTo("rw-r-----");
-        assertThat(folder.resolve("real")).isDirectoryNotContaining("glob:**new");
+        assertThat(directory.resolve("real")).isDirectoryNotContaining("glob:**new");
     }
 
     @Test
     void what_cannot_be_laid_out_is_told() throws IOException {
         write("topology.json", "{}");
-        Files.write(folder.resolve("latin.hcl"), new byte[] {'a', '=', '"', (byte) 0xE9, '"'});
+        Files.write(directory.resolve("latin.hcl"), new byte[] {'a', '=', '"', (byte) 0xE9, '"'});
 
         assertThat(playground.type("fmt", "missing.hcl").err()).contains("no file or folder HERE/missing.hcl");
         assertThat(playground.type("fmt", "topology.json").err()).contains("Only *.hcl and *.skepvars");
@@ -152,8 +152,8 @@ class FmtCommandTest {
 
     @Test
     void utf_16_is_saved_as_utf_8_and_metadata_files_are_ignored() throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), UGLY, StandardCharsets.UTF_16);
-        Files.write(folder.resolve("._main.hcl"), new byte[] {0, 5, -1});
+        Files.writeString(directory.resolve("main.hcl"), UGLY, StandardCharsets.UTF_16);
+        Files.write(directory.resolve("._main.hcl"), new byte[] {0, 5, -1});
 
         assertThat(playground.type("fmt").exit()).isZero();
         assertThat(text("main.hcl")).isEqualTo(NEAT);
@@ -175,11 +175,11 @@ class FmtCommandTest {
     }
 
     private void write(String name, String text) throws IOException {
-        Files.createDirectories(folder.resolve(name).getParent());
-        Files.writeString(folder.resolve(name), text);
+        Files.createDirectories(directory.resolve(name).getParent());
+        Files.writeString(directory.resolve(name), text);
     }
 
     private String text(String name) throws IOException {
-        return Files.readString(folder.resolve(name));
+        return Files.readString(directory.resolve(name));
     }
 }

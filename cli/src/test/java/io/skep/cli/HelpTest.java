@@ -45,7 +45,7 @@ class HelpTest {
                                 .replace("'", "")
                                 .split(" ", -1));
                         assertThat(skep().parseArgs(
-                                                ArgumentNormalizer.normalise(arguments).toArray(String[]::new))
+                                                ArgumentNormalizer.normalize(arguments).toArray(String[]::new))
                                         .hasSubcommand())
                                 .isTrue();
                     }
@@ -88,6 +88,6 @@ class HelpTest {
 
     private static CommandLine skep() {
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        return CommandLines.whole(CommandContext.ours(discarded, discarded));
+        return CommandLines.withAllSubcommands(CommandContext.system(discarded, discarded));
     }
 }

@@ -22,7 +22,7 @@ class HostLifecycleTest {
         return new TopologyReader(Components.real().blocks(), Map.of(), problems)
                 .read(Path.of("demo"), Map.of("main.hcl", hcl), Map.of(), List.of())
                 .orElseThrow(() -> new AssertionError(problems.list()))
-                .directions();
+                .directives();
     }
 
     @Test
@@ -41,10 +41,10 @@ class HostLifecycleTest {
                 """);
 
         Lifecycle host = directions.lifecycle(Address.of("host", "h"));
-        assertThat(host.ignored()).contains(List.of(".access", ".user"));
+        assertThat(host.ignoredPaths()).contains(List.of(".access", ".user"));
         assertThat(host.preventDestroy()).isNotEqualTo(Lifecycle.NONE.preventDestroy());
         Lifecycle engine = directions.lifecycle(Address.of("engine", "h"));
-        assertThat(engine.ignored()).containsExactly(List.of(".version"));
+        assertThat(engine.ignoredPaths()).containsExactly(List.of(".version"));
         assertThat(engine.preventDestroy()).isEqualTo(Lifecycle.NONE.preventDestroy());
         assertThat(directions.lifecycle(Address.of("node", "h")).ignoresAll()).isTrue();
     }

@@ -14,8 +14,8 @@ class LifecycleBlocksTest {
     private Playground here;
 
     @BeforeEach
-    void folder(@TempDir Path folder) {
-        here = new Playground(folder);
+    void directory(@TempDir Path directory) {
+        here = new Playground(directory);
     }
 
     private Left applied(String topology) {
@@ -43,11 +43,11 @@ class LifecycleBlocksTest {
         assertThat(destroy.exit()).isEqualTo(1);
         assertThat(destroy.err()).contains("Must not be destroyed", "thing.a", "main.hcl:4:3");
         assertThat(applied(guarded.replace("small", "large")).err()).contains("Must not be destroyed");
-        assertThat(here.fleet.things()).hasSize(2);
+        assertThat(here.fleet.objects()).hasSize(2);
 
         assertThat(here.type("destroy", "-auto-approve", "-exclude=thing.a").exit())
                 .isZero();
-        assertThat(here.fleet.things()).hasSize(1);
+        assertThat(here.fleet.objects()).hasSize(1);
         assertThat(here.type("apply", "-auto-approve", "-var=safe=false").exit())
                 .isZero();
         nothingIsLeftToDo();
@@ -64,14 +64,14 @@ class LifecycleBlocksTest {
                 }
                 """;
         applied(topology);
-        here.fleet.meddle("thing.a", "color", Values.text("green"));
+        here.fleet.changeExternally("thing.a", "color", Values.text("green"));
 
         assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
         applied(topology.replace("here", "there").replace("red", "blue").replace("x = \"1\"", "x = \"2\""));
 
-        assertThat(here.fleet.things().getFirst().values().get("color")).isEqualTo(Values.text("green"));
-        assertThat(here.fleet.things().getFirst().values().get("from")).isEqualTo(Values.text("there"));
-        assertThat(here.fleet.things().getFirst().values().get("labels").toString())
+        assertThat(here.fleet.objects().getFirst().values().get("color")).isEqualTo(Values.text("green"));
+        assertThat(here.fleet.objects().getFirst().values().get("from")).isEqualTo(Values.text("there"));
+        assertThat(here.fleet.objects().getFirst().values().get("labels").toString())
                 .contains("1")
                 .doesNotContain("2");
         nothingIsLeftToDo();
@@ -85,7 +85,7 @@ class LifecycleBlocksTest {
         here.write("main.hcl", topology.replace("red", "blue").replace("color", "size = \"x\"\n  color"));
 
         nothingIsLeftToDo();
-        assertThat(here.fleet.things().getFirst().values().get("color")).isEqualTo(Values.text("red"));
+        assertThat(here.fleet.objects().getFirst().values().get("color")).isEqualTo(Values.text("red"));
     }
 
     @Test
@@ -145,7 +145,7 @@ class LifecycleBlocksTest {
         assertThat(left.exit()).isEqualTo(1);
         assertThat(left.err())
                 .contains("Precondition failed", "one is small", "Postcondition failed", "it is red", "main.hcl:5:19");
-        assertThat(here.fleet.things()).isEmpty();
+        assertThat(here.fleet.objects()).isEmpty();
     }
 
     @Test
@@ -166,7 +166,7 @@ class LifecycleBlocksTest {
 
         assertThat(left.exit()).isEqualTo(6);
         assertThat(left.out()).contains("it is id1");
-        assertThat(here.fleet.things()).hasSize(1);
+        assertThat(here.fleet.objects()).hasSize(1);
         assertThat(here.type("plan").err()).contains("Postcondition failed", "it is id1");
         assertThat(applied(topology.replace("id7", "id1")).exit()).isZero();
         nothingIsLeftToDo();
@@ -187,7 +187,7 @@ class LifecycleBlocksTest {
                 """);
 
         assertThat(left.exit()).isEqualTo(6);
-        assertThat(here.fleet.acts()).doesNotContain("make thing.b");
+        assertThat(here.fleet.operations()).doesNotContain("make thing.b");
         assertThat(here.type("state", "list").out()).doesNotContain("thing.b");
     }
 
@@ -252,7 +252,7 @@ class LifecycleBlocksTest {
         assertThat(here.type("show", "-json", "p").out()).contains("\"actions\":[\"create\",\"delete\"]");
         assertThat(here.type("apply", "p").exit()).isZero();
 
-        assertThat(here.fleet.acts()).endsWith("make two", "dress two", "dress thing.b", "strip one", "remove one");
+        assertThat(here.fleet.operations()).endsWith("make two", "dress two", "dress thing.b", "strip one", "remove one");
         nothingIsLeftToDo();
         assertThat(here.type("state", "list").out()).isEqualTo("thing.a\nthing.b\n");
     }

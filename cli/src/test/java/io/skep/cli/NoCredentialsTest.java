@@ -29,7 +29,7 @@ class NoCredentialsTest {
             Pattern.compile("(AWS|AZURE|CLOUDSDK|CLOUDSTACK|DIGITALOCEAN|GCLOUD|GOOGLE|LINODE|OS)_.*");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private record Left(int exit, String text) {}
 
@@ -40,7 +40,7 @@ class NoCredentialsTest {
         "plugin, There is no docker-machine-driver-linode on the PATH; install it"
     })
     void an_example_is_planned_and_apply_says_what_is_missing(String example, String told) throws Exception {
-        Files.copy(EXAMPLES.resolve(example).resolve("main.hcl"), folder.resolve("main.hcl"));
+        Files.copy(EXAMPLES.resolve(example).resolve("main.hcl"), directory.resolve("main.hcl"));
 
         Left plan = type("plan");
         Left apply = type("apply", "-auto-approve");
@@ -75,11 +75,11 @@ class NoCredentialsTest {
                 "-XX:TieredStopAtLevel=1",
                 "-Dskep.installation=" + System.getProperty("skep.installation"),
                 // Logins are kept below it.
-                "-Duser.home=" + folder,
+                "-Duser.home=" + directory,
                 "-cp",
                 System.getProperty("java.class.path"),
                 Main.class.getName(),
-                "-chdir=" + folder);
+                "-chdir=" + directory);
         skep.command().addAll(List.of(words));
         skep.environment().keySet().removeIf(name -> CREDENTIALS.matcher(name).matches());
         skep.environment().putAll(nobody());
@@ -90,7 +90,7 @@ class NoCredentialsTest {
 
     /** Nobody has logged in here, and the machine has no role in a cloud. */
     private Map<String, String> nobody() {
-        String none = folder.resolve("none").toString();
+        String none = directory.resolve("none").toString();
         return Map.of(
                 "AWS_CONFIG_FILE", none,
                 "AWS_SHARED_CREDENTIALS_FILE", none,

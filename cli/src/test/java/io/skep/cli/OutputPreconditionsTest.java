@@ -12,8 +12,8 @@ class OutputPreconditionsTest {
     private Playground here;
 
     @BeforeEach
-    void folder(@TempDir Path folder) {
-        here = new Playground(folder);
+    void directory(@TempDir Path directory) {
+        here = new Playground(directory);
     }
 
     private void asking(String condition) {

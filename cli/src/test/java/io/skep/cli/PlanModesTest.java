@@ -32,8 +32,8 @@ class PlanModesTest {
     private Playground here;
 
     @BeforeEach
-    void folder(@TempDir Path folder) {
-        here = new Playground(folder).write("main.hcl", FOUR);
+    void directory(@TempDir Path directory) {
+        here = new Playground(directory).write("main.hcl", FOUR);
     }
 
     private void nothingIsLeftToDo() {
@@ -53,7 +53,7 @@ class PlanModesTest {
     void what_is_excluded_is_left_out_with_all_that_needs_it() {
         assertThat(here.type("plan", "-exclude=thing.a").out()).contains("Plan: 2 to add");
         here.type("apply", "-auto-approve", "-exclude=thing.web[\"*\"]");
-        assertThat(here.fleet.things()).extracting(each -> each.address()).containsExactly("thing.a", "thing.b");
+        assertThat(here.fleet.objects()).extracting(each -> each.address()).containsExactly("thing.a", "thing.b");
 
         here.type("apply", "-auto-approve");
 
@@ -66,7 +66,7 @@ class PlanModesTest {
 
         here.type("destroy", "-auto-approve", "-exclude=thing.b");
 
-        assertThat(here.fleet.things()).extracting(each -> each.address()).containsExactly("thing.a", "thing.b");
+        assertThat(here.fleet.objects()).extracting(each -> each.address()).containsExactly("thing.a", "thing.b");
     }
 
     @Test
@@ -130,7 +130,7 @@ class PlanModesTest {
     }
 
     private Map<String, String> ids() {
-        return here.fleet.things().stream().collect(Collectors.toMap(each -> each.address(), each -> each.id()));
+        return here.fleet.objects().stream().collect(Collectors.toMap(each -> each.address(), each -> each.id()));
     }
 
     @Test
@@ -146,9 +146,9 @@ class PlanModesTest {
     @Test
     void a_refresh_records_what_was_seen_and_changes_nothing() {
         here.type("apply", "-auto-approve");
-        here.fleet.meddle("thing.a", "color", Values.text("green"));
-        here.fleet.lose("thing.web[\"eu\"]");
-        int acts = here.fleet.acts().size();
+        here.fleet.changeExternally("thing.a", "color", Values.text("green"));
+        here.fleet.deleteExternally("thing.web[\"eu\"]");
+        int acts = here.fleet.operations().size();
 
         Left plan = here.type("plan", "-refresh-only", "-out=p", "-detailed-exitcode");
 
@@ -158,7 +158,7 @@ class PlanModesTest {
                 .contains("# thing.web[\"eu\"] has been deleted")
                 .contains("This plan changes nothing.");
         assertThat(here.type("apply", "p").exit()).isZero();
-        assertThat(here.fleet.acts()).hasSize(acts);
+        assertThat(here.fleet.operations()).hasSize(acts);
         assertThat(here.type("state", "list").out()).doesNotContain("eu");
         assertThat(here.type("state", "show", "thing.a").out()).contains("green");
         assertThat(here.type("plan", "-refresh-only", "-detailed-exitcode").exit())
@@ -172,7 +172,7 @@ class PlanModesTest {
     @Test
     void a_refresh_does_not_take_what_cannot_be_reached_for_gone() {
         here.type("apply", "-auto-approve");
-        here.fleet.reachable("thing.a", false);
+        here.fleet.setReachable("thing.a", false);
 
         here.type("apply", "-refresh-only", "-auto-approve");
 
@@ -183,7 +183,7 @@ class PlanModesTest {
     void a_plan_that_believed_the_record_is_refused_where_the_record_is_wrong() {
         here.type("apply", "-auto-approve");
         here.write("main.hcl", FOUR.replace("red", "pink"));
-        here.fleet.meddle("thing.a", "color", Values.text("green"));
+        here.fleet.changeExternally("thing.a", "color", Values.text("green"));
 
         assertThat(here.type("plan", "-refresh=false", "-out=p").out()).contains("\"red\" -> \"pink\"");
         Left left = here.type("apply", "p");
@@ -207,12 +207,12 @@ class PlanModesTest {
     @Test
     void believing_the_record_never_destroys_what_cannot_be_reached() {
         here.type("apply", "-auto-approve");
-        here.fleet.reachable("thing.b", false);
+        here.fleet.setReachable("thing.b", false);
 
         Left left = here.type("destroy", "-refresh=false", "-auto-approve");
 
         assertThat(left.exit()).isEqualTo(5);
-        assertThat(here.fleet.things()).hasSize(4);
+        assertThat(here.fleet.objects()).hasSize(4);
     }
 
     @Test
@@ -221,7 +221,7 @@ class PlanModesTest {
         Left apply = here.type("apply", "-expect-no-changes", "-auto-approve");
         assertThat(apply.exit()).isEqualTo(2);
         assertThat(apply.out()).contains("Nothing was done.");
-        assertThat(here.fleet.things()).isEmpty();
+        assertThat(here.fleet.objects()).isEmpty();
         here.type("apply", "-auto-approve");
 
         assertThat(here.type("plan", "-expect-no-changes").exit()).isZero();

@@ -19,7 +19,6 @@ import io.skep.plans.fake.FakeType;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
-import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
@@ -44,18 +43,18 @@ final class Playground {
     record Left(int exit, String out, String err) {}
 
     final FakeFleet fleet = new FakeFleet();
-    private final Path folder;
+    private final Path directory;
     private final Map<String, String> environment = new TreeMap<>();
     private final Pace pace = new FakePace();
     private Optional<Error> death = Optional.empty();
 
-    Playground(Path folder) {
-        this.folder = folder;
+    Playground(Path directory) {
+        this.directory = directory;
     }
 
     Playground write(String name, String text) {
         try {
-            Files.writeString(folder.resolve(name), text);
+            Files.writeString(directory.resolve(name), text);
             return this;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -63,7 +62,7 @@ final class Playground {
     }
 
     Path file(String name) {
-        return folder.resolve(name);
+        return directory.resolve(name);
     }
 
     void environment(String name, String value) {
@@ -83,27 +82,27 @@ final class Playground {
     Left answering(byte[] input, String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        CommandContext around = new CommandContext(
+        CommandContext context = new CommandContext(
                 new ByteArrayInputStream(input),
                 new PrintWriter(out),
                 new PrintWriter(err),
                 environment,
                 _ -> Terminal.NONE,
                 pace,
-                this::rooms);
-        List<String> all = new java.util.ArrayList<>(List.of("-chdir=" + folder));
+                this::components);
+        List<String> all = new java.util.ArrayList<>(List.of("-chdir=" + directory));
         all.addAll(List.of(words));
-        int exit = Main.run(all, around);
+        int exit = Main.run(all, context);
         return new Left(exit, shortened(out), shortened(err));
     }
 
     private String shortened(StringWriter text) {
-        return text.toString().replace(folder.toString(), "HERE");
+        return text.toString().replace(directory.toString(), "HERE");
     }
 
     /** Another run's lock on the state. */
     StateLock lock() throws InterruptedException {
-        return new LocalStateStore(folder.resolve(".skep"), rooms().types(), pace).lock("apply", Duration.ZERO);
+        return new LocalStateStore(directory.resolve(".skep"), components().types(), pace).lock("apply", Duration.ZERO);
     }
 
     /** From now on every command dies of this. */
@@ -111,7 +110,7 @@ final class Playground {
         death = Optional.of(error);
     }
 
-    private Components rooms() {
+    private Components components() {
         death.ifPresent(error -> {
             throw error;
         });
@@ -144,7 +143,7 @@ final class Playground {
         }
 
         @Override
-        public boolean named() {
+        public boolean hasLabel() {
             return true;
         }
 
@@ -161,7 +160,7 @@ final class Playground {
         @Override
         public List<Resource> resources(EvaluatedBlock item) {
             return List.of(new Resource(
-                    item.address(), item.body(), item.needs(), item.place().toString()));
+                    item.address(), item.body(), item.dependencies(), item.range().toString()));
         }
     }
 
@@ -173,8 +172,8 @@ final class Playground {
         }
 
         @Override
-        public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-            return planned.wanted("thing").stream()
+        public List<Diagnostic> apply(StepGraph graph, PlanContext planned) {
+            return planned.desiredAddresses("thing").stream()
                     .filter(address -> address.name().equals("square"))
                     .map(address -> Diagnostic.error("A promise would be broken", address + " is a square."))
                     .toList();

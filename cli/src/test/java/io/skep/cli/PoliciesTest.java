@@ -24,8 +24,8 @@ class PoliciesTest {
     private Playground here;
 
     @BeforeEach
-    void folder(@TempDir Path folder) {
-        here = new Playground(folder).write("main.hcl", TWO);
+    void directory(@TempDir Path directory) {
+        here = new Playground(directory).write("main.hcl", TWO);
     }
 
     private static final String NOTHING_GOES = """

@@ -68,7 +68,7 @@ class ReachedHostsTest {
             """.formatted(KEY);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -93,7 +93,7 @@ class ReachedHostsTest {
                 .doesNotContainKey("proxyjump")
                 .containsEntry(
                         "userknownhostsfile",
-                        folder.resolve(".skep/known_hosts").toString());
+                        directory.resolve(".skep/known_hosts").toString());
         assertThat(ofSsh("chained"))
                 .containsEntry("certificatefile", "/keys/chained-cert.pub")
                 .containsEntry("proxyjump", "chained.jump");
@@ -107,7 +107,7 @@ class ReachedHostsTest {
                 .containsEntry("port", "2200")
                 .containsEntry("user", "carol")
                 .doesNotContainKey("proxyjump");
-        assertThat(Files.readString(folder.resolve(".skep/known_hosts")))
+        assertThat(Files.readString(directory.resolve(".skep/known_hosts")))
                 .isEqualTo("[192.0.2.9]:2200 " + KEY + "\n192.0.2.1 " + KEY + "\n");
     }
 
@@ -118,7 +118,7 @@ class ReachedHostsTest {
         assertThat(type("plan", "-detailed-exitcode")).as(out.toString()).isZero();
 
         assertThat(out.toString() + err).doesNotContain("correct horse").contains("(sensitive value)");
-        try (var files = Files.walk(folder)) {
+        try (var files = Files.walk(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
                         .as(file.toString())
@@ -151,7 +151,7 @@ class ReachedHostsTest {
     @Test
     void a_plan_shows_and_keeps_what_the_ssh_configuration_says() throws Exception {
         Files.writeString(
-                folder.resolve("config"), "Host web\n  HostName 10.0.0.7\n  User ann\n  ProxyJump 192.0.2.1\n");
+                directory.resolve("config"), "Host web\n  HostName 10.0.0.7\n  User ann\n  ProxyJump 192.0.2.1\n");
         topology(
                 "host \"web\" {\n  driver \"generic\" {\n    address    = \"web\"\n    ssh_config = \"config\"\n  }\n}\n");
 
@@ -160,7 +160,7 @@ class ReachedHostsTest {
         assertThat(type("apply", "-auto-approve")).as(err.toString()).isZero();
         assertThat(ofSsh("web")).containsEntry("hostname", "10.0.0.7").containsEntry("proxyjump", "web.jump");
 
-        Files.writeString(folder.resolve("config"), "Host web\n  HostName 10.0.0.7\n  User bob\n");
+        Files.writeString(directory.resolve("config"), "Host web\n  HostName 10.0.0.7\n  User bob\n");
         assertThat(type("plan", "-detailed-exitcode"))
                 .as("what the file says now is a change")
                 .isEqualTo(2);
@@ -169,16 +169,16 @@ class ReachedHostsTest {
     @Test
     void ssh_is_started_with_that_and_its_exit_code_is_ours() throws Exception {
         assertThat(type("apply", "-auto-approve")).isZero();
-        Path bin = Files.createDirectories(folder.resolve("bin"));
+        Path bin = Files.createDirectories(directory.resolve("bin"));
         Path ssh = Files.writeString(
-                bin.resolve("ssh"), "#!/bin/sh\nprintf '%s\\n' \"$@\" > " + folder.resolve("told") + "\nexit 7\n");
+                bin.resolve("ssh"), "#!/bin/sh\nprintf '%s\\n' \"$@\" > " + directory.resolve("told") + "\nexit 7\n");
         assertThat(ssh.toFile().setExecutable(true)).isTrue();
 
         assertThat(type("ssh", "10.0.0.3", "--", "docker", "node", "ls", "-q")).isEqualTo(7);
-        assertThat(Files.readAllLines(folder.resolve("told")))
+        assertThat(Files.readAllLines(directory.resolve("told")))
                 .containsExactly(
                         "-F",
-                        folder.resolve(".skep/ssh_config").toString(),
+                        directory.resolve(".skep/ssh_config").toString(),
                         "inner",
                         "--",
                         "docker",
@@ -186,7 +186,7 @@ class ReachedHostsTest {
                         "ls",
                         "-q");
         assertThat(type("ssh", "host.gate")).isEqualTo(7);
-        assertThat(Files.readAllLines(folder.resolve("told"))).endsWith("gate");
+        assertThat(Files.readAllLines(directory.resolve("told"))).endsWith("gate");
 
         assertThat(type("ssh", "gatte")).isEqualTo(1);
         assertThat(err.toString()).contains("There is no host gatte. Did you mean gate?");
@@ -196,21 +196,21 @@ class ReachedHostsTest {
     }
 
     private void topology(String text) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), text);
+        Files.writeString(directory.resolve("main.hcl"), text);
     }
 
     private int type(String... words) {
-        CommandContext around = new CommandContext(
+        CommandContext context = new CommandContext(
                 new ByteArrayInputStream(new byte[0]),
                 new PrintWriter(out),
                 new PrintWriter(err),
-                Map.of("PATH", folder.resolve("bin").toString(), "SKEP_VAR_gate_password", "correct horse"),
+                Map.of("PATH", directory.resolve("bin").toString(), "SKEP_VAR_gate_password", "correct horse"),
                 _ -> Terminal.NONE,
                 new FakePace(),
                 Components::real);
-        List<String> all = new ArrayList<>(List.of("-chdir=" + folder));
+        List<String> all = new ArrayList<>(List.of("-chdir=" + directory));
         all.addAll(List.of(words));
-        return Main.run(all, around);
+        return Main.run(all, context);
     }
 
     /** What the system's ssh makes of the file that was written. */
@@ -221,7 +221,7 @@ class ReachedHostsTest {
                             "ssh",
                             "-G",
                             "-F",
-                            folder.resolve(".skep/ssh_config").toString(),
+                            directory.resolve(".skep/ssh_config").toString(),
                             host)
                     .redirectErrorStream(true)
                     .start();

@@ -16,8 +16,8 @@ class RefactoringTest {
     private Playground here;
 
     @BeforeEach
-    void folder(@TempDir Path folder) {
-        here = new Playground(folder);
+    void directory(@TempDir Path directory) {
+        here = new Playground(directory);
     }
 
     private Left applied(String topology) {
@@ -32,7 +32,7 @@ class RefactoringTest {
     @Test
     void what_is_moved_is_not_touched() {
         applied("thing \"a\" { name = \"one\" }\nthing \"b\" { from = thing.a.id }\n");
-        int acts = here.fleet.acts().size();
+        int acts = here.fleet.operations().size();
         here.write("main.hcl", """
                 thing "c" { name = "one" }
                 thing "b" { from = thing.c.id }
@@ -57,7 +57,7 @@ class RefactoringTest {
                 .contains("\"previous_resource\":{\"addr\":\"thing.a\"")
                 .contains("\"action\":\"move\"");
         assertThat(here.type("apply", "p").exit()).isZero();
-        assertThat(here.fleet.acts()).hasSize(acts);
+        assertThat(here.fleet.operations()).hasSize(acts);
         assertThat(here.type("state", "list").out()).isEqualTo("thing.b\nthing.c\n");
         nothingIsLeftToDo();
     }
@@ -126,7 +126,7 @@ class RefactoringTest {
         assertThat(applied(move.formatted("a", "c") + move.formatted("c", "a")).err())
                 .contains("Moved in a circle");
         assertThat(applied(move.formatted("a", "a")).err()).contains("to itself");
-        assertThat(here.fleet.things()).hasSize(2);
+        assertThat(here.fleet.objects()).hasSize(2);
     }
 
     @Test
@@ -149,7 +149,7 @@ class RefactoringTest {
                 .contains("1 to forget");
         here.type("apply", "-auto-approve");
 
-        assertThat(here.fleet.things()).hasSize(2);
+        assertThat(here.fleet.objects()).hasSize(2);
         assertThat(here.type("state", "list").out()).isEqualTo("thing.b\n");
         nothingIsLeftToDo();
         assertThat(applied("thing \"b\" {}\nremoved {\n  from = thing.b\n}\n").err())
@@ -181,10 +181,10 @@ class RefactoringTest {
                 .contains("Plan: 2 to import, 0 to add, 1 to change, 0 to destroy.");
         assertThat(here.type("show", "-json", "p").out()).contains("\"importing\":{\"id\":\"k1\"}");
         assertThat(here.type("apply", "p").out()).contains("2 imported, 0 added, 1 changed, 0 destroyed");
-        assertThat(here.fleet.acts()).containsExactly("dress thing.b");
+        assertThat(here.fleet.operations()).containsExactly("dress thing.b");
         nothingIsLeftToDo();
         assertThat(here.type("destroy", "-auto-approve").exit()).isZero();
-        assertThat(here.fleet.things()).isEmpty();
+        assertThat(here.fleet.objects()).isEmpty();
     }
 
     @Test
@@ -210,7 +210,7 @@ class RefactoringTest {
 
     @Test
     void what_is_not_there_or_belongs_to_others_cannot_be_imported() {
-        here.fleet.intrude("thing.a", Entries.NONE);
+        here.fleet.addForeign("thing.a", Entries.NONE);
         String topology = "thing \"a\" {}\nimport {\n  to = thing.a\n  id = \"foreign\"\n}\n";
 
         Left foreign = applied(topology);
@@ -231,8 +231,8 @@ class RefactoringTest {
 
         assertThat(left.exit()).isZero();
         assertThat(left.out()).contains("1 imported");
-        assertThat(here.fleet.acts()).isEmpty();
-        assertThat(here.fleet.things().getFirst().owner()).isEqualTo(FakeFleet.NOBODY);
+        assertThat(here.fleet.operations()).isEmpty();
+        assertThat(here.fleet.objects().getFirst().owner()).isEqualTo(FakeFleet.NO_OWNER);
         assertThat(here.type("plan").out())
                 .contains("~ color = \"green\" -> \"red\"")
                 .contains("1 to add");

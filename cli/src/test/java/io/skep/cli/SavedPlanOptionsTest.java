@@ -10,8 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What may be typed together with a saved plan. */
 class SavedPlanOptionsTest {
     @Test
-    void options_that_a_saved_plan_would_ignore_are_refused(@TempDir Path folder) {
-        Playground here = new Playground(folder).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
+    void options_that_a_saved_plan_would_ignore_are_refused(@TempDir Path directory) {
+        Playground here = new Playground(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
         here.type("plan", "-out=saved");
 
         Left targeted = here.type("apply", "-target=thing.a", "saved");
@@ -20,12 +20,12 @@ class SavedPlanOptionsTest {
         assertThat(targeted.exit()).isEqualTo(1);
         assertThat(targeted.err()).contains("-forget-unreachable and -destroy cannot be given with it");
         assertThat(destroying.exit()).isEqualTo(1);
-        assertThat(here.fleet.acts()).isEmpty();
+        assertThat(here.fleet.operations()).isEmpty();
     }
 
     @Test
-    void a_saved_destroy_plan_says_destroyed(@TempDir Path folder) {
-        Playground here = new Playground(folder).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
+    void a_saved_destroy_plan_says_destroyed(@TempDir Path directory) {
+        Playground here = new Playground(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
         here.type("apply", "-auto-approve");
         here.type("plan", "-destroy", "-out=saved");
 

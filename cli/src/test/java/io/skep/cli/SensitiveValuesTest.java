@@ -21,8 +21,8 @@ class SensitiveValuesTest {
     private Playground here;
 
     @BeforeEach
-    void folder(@TempDir Path folder) {
-        here = new Playground(folder);
+    void directory(@TempDir Path directory) {
+        here = new Playground(directory);
     }
 
     @Test
@@ -101,7 +101,7 @@ class SensitiveValuesTest {
 
         assertThat(planned.exit()).as(planned.err()).isZero();
         assertThat(applied.exit()).as(applied.err()).isZero();
-        assertThat(here.fleet.things().toString()).contains("CANARY-4711!", "A-CANARY-4711", "token=CANARY-4711");
+        assertThat(here.fleet.objects().toString()).contains("CANARY-4711!", "A-CANARY-4711", "token=CANARY-4711");
         assertThat(planned + "" + applied + told).doesNotContain("CANARY", "Q0FOQVJZ");
         try (Stream<Path> files = Files.walk(here.file("."))) {
             assertThat(files.filter(Files::isRegularFile)

@@ -165,15 +165,15 @@ class SharedBackendTest {
         assertThat(run(other, "state", "pull")).contains("\"shop\"").doesNotContain("build-17");
     }
 
-    private SimulatedSkep simulated(String directory, String name, SimulatedWorld world) throws IOException {
+    private SimulatedSkep simulated(String directory, String name, SimulatedWorld context) throws IOException {
         checkout(directory, topology(name, "http").replace(THING, "host \"alpha\" {\n driver \"simulated\" {}\n}\n"));
-        return new SimulatedSkep(root.resolve(directory), world, new FakePace());
+        return new SimulatedSkep(root.resolve(directory), context, new FakePace());
     }
 
     @Test
     void a_lost_state_is_reported_and_recovered() throws IOException {
-        try (SimulatedWorld world = SimulatedWorld.inMemory(root.resolve("shop/.skep"), new FakePace(), Fate.KIND)) {
-            SimulatedSkep skep = simulated("shop", NAME, world);
+        try (SimulatedWorld context = SimulatedWorld.inMemory(root.resolve("shop/.skep"), new FakePace(), Fate.KIND)) {
+            SimulatedSkep skep = simulated("shop", NAME, context);
             assertThat(skep.type("destroy", "-auto-approve").exit()).isZero();
             skep.type("apply", "-auto-approve");
             backend.loseEverything();
@@ -185,7 +185,7 @@ class SharedBackendTest {
 
             assertThat(skep.type("recover", "-auto-approve").out()).contains("adopted: host.alpha");
             assertThat(skep.type("destroy", "-auto-approve").exit()).isZero();
-            assertThat(world.names()).isEmpty();
+            assertThat(context.names()).isEmpty();
         }
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SignalsTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @SuppressWarnings("NullAway.Init") // set by start
     private Process skep;
@@ -70,7 +70,7 @@ class SignalsTest {
     }
 
     private void apply(String topology) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), topology);
+        Files.writeString(directory.resolve("main.hcl"), topology);
         start("apply", "-auto-approve");
     }
 
@@ -85,7 +85,7 @@ class SignalsTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 SlowApply.class.getName(),
-                "-chdir=" + folder));
+                "-chdir=" + directory));
         command.addAll(List.of(words));
         skep = new ProcessBuilder(command).redirectErrorStream(true).start();
         output = skep.inputReader();

@@ -17,7 +17,6 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
-import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Attribute;
@@ -37,10 +36,10 @@ final class SlowApply {
 
     public static void main(String[] words) {
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-        Components rooms = new Components(List.of(new Nap()), List.of(new NapBlock()), List.of(), (_, _) -> new NoHosts());
+        Components components = new Components(List.of(new Nap()), List.of(new NapBlock()), List.of(), (_, _) -> new NoHosts());
         System.exit(Main.run(
                 List.of(words),
-                new CommandContext(System.in, out, out, Map.of(), _ -> Terminal.NONE, Pace.real(), () -> rooms)));
+                new CommandContext(System.in, out, out, Map.of(), _ -> Terminal.NONE, Pace.real(), () -> components)));
     }
 
     /** Sleeps so many milliseconds. */
@@ -56,8 +55,8 @@ final class SlowApply {
         }
 
         @Override
-        public Entries run(ApplyContext world) throws InterruptedException {
-            world.pause(Duration.ofMillis(millis));
+        public Entries run(ApplyContext context) throws InterruptedException {
+            context.sleep(Duration.ofMillis(millis));
             return Entries.NONE;
         }
     }
@@ -74,19 +73,19 @@ final class SlowApply {
         }
 
         @Override
-        public List<String> outputs() {
+        public List<String> outputNames() {
             return List.of();
         }
 
         @Override
-        public Observed look(ReadContext window, RefreshTarget target) {
-            return target.recorded().isPresent()
-                    ? new Observed.Present(target.recorded().get(), Entries.NONE)
+        public Observed read(ReadContext context, RefreshTarget target) {
+            return target.stored().isPresent()
+                    ? new Observed.Present(target.stored().get(), Entries.NONE)
                     : new Observed.Absent();
         }
 
         @Override
-        public List<Step> steps(Change change, PlanContext planned) {
+        public List<Step> planSteps(Change change, PlanContext planned) {
             return change instanceof Change.Create create
                     ? List.of(new TakeNap(
                             create.address(),
@@ -95,7 +94,7 @@ final class SlowApply {
         }
 
         @Override
-        public Map<String, Class<? extends Step>> acts() {
+        public Map<String, Class<? extends Step>> stepClasses() {
             return Map.of("TakeNap", TakeNap.class);
         }
     }
@@ -107,7 +106,7 @@ final class SlowApply {
         }
 
         @Override
-        public boolean named() {
+        public boolean hasLabel() {
             return true;
         }
 
@@ -124,7 +123,7 @@ final class SlowApply {
         @Override
         public List<Resource> resources(EvaluatedBlock item) {
             return List.of(new Resource(
-                    item.address(), item.body(), item.needs(), item.place().toString()));
+                    item.address(), item.body(), item.dependencies(), item.range().toString()));
         }
     }
 

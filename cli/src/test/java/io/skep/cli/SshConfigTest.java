@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The file with which people reach hosts is a convenience. */
 class SshConfigTest {
     @Test
-    void a_file_that_cannot_be_written_is_a_warning_after_a_complete_apply(@TempDir Path folder) throws IOException {
-        Playground here = new Playground(folder).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
+    void a_file_that_cannot_be_written_is_a_warning_after_a_complete_apply(@TempDir Path directory) throws IOException {
+        Playground here = new Playground(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
         Files.createDirectories(here.file(".skep/ssh_config/full"));
 
         Left left = here.type("apply", "-auto-approve");

@@ -20,13 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** What is recorded, seen and mended by hand. */
 class StateCommandsTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     Playground here;
 
     @BeforeEach
     void start() {
-        here = new Playground(folder)
+        here = new Playground(directory)
                 .write(
                         "main.hcl",
                         "thing \"a\" { color = \"red\" }\nthing \"b\" {\n  color = \"blue\"\n  depends_on = [thing.a]\n}\n");
@@ -48,9 +48,9 @@ class StateCommandsTest {
         assertThat(left.exit()).isZero();
         assertThat(left.out()).contains("Forgot thing.a\n");
         assertThat(listed()).isEqualTo("thing.b\n");
-        assertThat(here.fleet.things()).hasSize(2);
+        assertThat(here.fleet.objects()).hasSize(2);
         assertThat(here.type("apply", "-auto-approve").exit()).isZero();
-        assertThat(here.fleet.things()).hasSize(2);
+        assertThat(here.fleet.objects()).hasSize(2);
         assertThat(listed()).isEqualTo("thing.a\nthing.b\n");
     }
 
@@ -99,7 +99,7 @@ class StateCommandsTest {
 
     @Test
     void everything_in_a_module_moves_with_it() throws Exception {
-        Files.createDirectories(folder.resolve("shop"));
+        Files.createDirectories(directory.resolve("shop"));
         here.write("shop/main.hcl", "thing \"x\" {}\nthing \"y\" { depends_on = [thing.x] }\n")
                 .write("main.hcl", "module \"shop\" {\n  source = \"./shop\"\n  for_each = toset([\"1\"])\n}\n");
         here.type("apply", "-auto-approve");
@@ -131,7 +131,7 @@ class StateCommandsTest {
 
     @Test
     void the_document_of_another_state_or_a_damaged_one_is_refused() throws Exception {
-        Path elsewhere = Files.createDirectories(folder.resolve("elsewhere"));
+        Path elsewhere = Files.createDirectories(directory.resolve("elsewhere"));
         Playground other = new Playground(elsewhere).write("main.hcl", "thing \"z\" {}\n");
         other.type("apply", "-auto-approve");
         here.write("pulled.json", other.type("state", "pull").out());
@@ -201,7 +201,7 @@ class StateCommandsTest {
     @Test
     void a_lost_state_is_found_again_by_the_marks_in_the_world() throws Exception {
         here.write("main.hcl", "thing \"a\" { color = \"red\" }\nthing \"c\" {}\n");
-        here.fleet.intrude("thing.c", Value.Entries.NONE);
+        here.fleet.addForeign("thing.c", Value.Entries.NONE);
         try (var files = Files.walk(here.file(".skep"))) {
             files.sorted(java.util.Comparator.reverseOrder()).forEach(StateCommandsTest::delete);
         }
@@ -217,16 +217,16 @@ class StateCommandsTest {
         here.write("main.hcl", "thing \"a\" { color = \"red\" }\n");
         assertThat(here.type("plan").out()).contains("- thing \"b\"").contains("1 to destroy");
         assertThat(here.type("apply", "-auto-approve").exit()).isZero();
-        assertThat(here.fleet.things())
-                .extracting(FakeFleet.Thing::address)
+        assertThat(here.fleet.objects())
+                .extracting(FakeFleet.FakeObject::address)
                 .containsExactly("thing.a", "thing.c");
         assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
     }
 
     @Test
     void a_state_of_which_nothing_can_be_found_is_not_made_up() throws Exception {
-        here.fleet.lose("thing.a");
-        here.fleet.lose("thing.b");
+        here.fleet.deleteExternally("thing.a");
+        here.fleet.deleteExternally("thing.b");
         Files.delete(here.file(".skep/state/state-1.json"));
         Files.delete(here.file(".skep/state/state-0.json"));
         Files.delete(here.file(".skep/state/journal-1.jsonl"));

@@ -23,8 +23,8 @@ class ViewsTest {
     private Playground here;
 
     @BeforeEach
-    void folder(@TempDir Path folder) {
-        here = new Playground(folder).write("main.hcl", TWO);
+    void directory(@TempDir Path directory) {
+        here = new Playground(directory).write("main.hcl", TWO);
     }
 
     @Test

@@ -16,9 +16,9 @@ class WholeModulesTest {
     private Playground here;
 
     @BeforeEach
-    void a_module_with_two_things(@TempDir Path folder) throws IOException {
-        here = new Playground(folder);
-        Files.createDirectories(folder.resolve("pair"));
+    void a_module_with_two_things(@TempDir Path directory) throws IOException {
+        here = new Playground(directory);
+        Files.createDirectories(directory.resolve("pair"));
         here.write("pair/main.hcl", """
                 variable "name" {}
                 thing "a" { name = "${var.name}-a" }
@@ -52,10 +52,10 @@ class WholeModulesTest {
     }
 
     private void touchesNothing(String topology) {
-        int acts = here.fleet.acts().size();
+        int acts = here.fleet.operations().size();
         Left left = applied(topology);
         assertThat(left.exit()).as(left.err()).isZero();
-        assertThat(here.fleet.acts()).hasSize(acts);
+        assertThat(here.fleet.operations()).hasSize(acts);
         assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
     }
 
@@ -137,8 +137,8 @@ class WholeModulesTest {
                 + keep.formatted("module.y.thing.a"));
 
         assertThat(left.exit()).as(left.err()).isZero();
-        assertThat(here.fleet.things()).hasSize(6);
-        assertThat(here.fleet.things().toString()).doesNotContain("m0-b", "m1-b");
+        assertThat(here.fleet.objects()).hasSize(6);
+        assertThat(here.fleet.objects().toString()).doesNotContain("m0-b", "m1-b");
     }
 
     @Test

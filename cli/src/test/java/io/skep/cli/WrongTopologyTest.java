@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WrongTopologyTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     static List<Arguments> mistakes() {
         return List.of(
@@ -53,12 +53,12 @@ class WrongTopologyTest {
     @MethodSource("mistakes")
     void is_told_with_its_place_and_nothing_is_begun(String mistake, String file, String text, List<String> told)
             throws IOException {
-        Files.writeString(folder.resolve(file), text);
+        Files.writeString(directory.resolve(file), text);
 
-        Left apply = new SimulatedSkep(folder, new FakePace()).type("apply", "-auto-approve");
+        Left apply = new SimulatedSkep(directory, new FakePace()).type("apply", "-auto-approve");
 
         assertThat(apply.exit()).as(apply.err()).isEqualTo(1);
         assertThat(apply.err()).as(mistake).contains(told);
-        assertThat(folder.resolve(".skep/state.json")).doesNotExist();
+        assertThat(directory.resolve(".skep/state.json")).doesNotExist();
     }
 }

@@ -43,18 +43,18 @@ public record CloudInit(String hostname, String user, SshKey hostKey, String log
      * Returns a MIME multipart document of the user data and the given extra parts. Each part is a cloud-config or a
      * script, as its first line indicates.
      */
-    public String userData(String... besides) {
+    public String userData(String... extraParts) {
         String boundary = "skep-" + UUID.randomUUID();
         StringBuilder text = new StringBuilder(
                         "MIME-Version: 1.0\nContent-Type: multipart/mixed; boundary=\"" + boundary + "\"\n\n")
-                .append(part(boundary, "cloud-config", userData()));
-        for (String each : besides) {
-            text.append(part(boundary, each.startsWith("#cloud-config") ? "cloud-config" : "x-shellscript", each));
+                .append(mimePart(boundary, "cloud-config", userData()));
+        for (String extraPart : extraParts) {
+            text.append(mimePart(boundary, extraPart.startsWith("#cloud-config") ? "cloud-config" : "x-shellscript", extraPart));
         }
         return text + "--" + boundary + "--\n";
     }
 
-    private static String part(String boundary, String type, String text) {
+    private static String mimePart(String boundary, String type, String text) {
         return "--" + boundary + "\nContent-Type: text/" + type + "; charset=\"utf-8\"\n\n" + text + "\n";
     }
 }

@@ -9,16 +9,16 @@ import io.skep.plans.failure.UserError;
 public final class ForeignHost extends UserError {
     private static final long serialVersionUID = 1L;
 
-    private final String why;
+    private final String reason;
 
     /** Creates the exception. The message should say what has the name, who appears to own it, and what to run next. */
-    public ForeignHost(String why) {
-        super(why);
-        this.why = why;
+    public ForeignHost(String reason) {
+        super(reason);
+        this.reason = reason;
     }
 
     /** Returns the message. */
     public String why() {
-        return why;
+        return reason;
     }
 }

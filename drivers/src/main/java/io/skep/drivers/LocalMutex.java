@@ -17,13 +17,13 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class LocalMutex {
 
     /** An action that runs while the lock is held. */
-    public interface Work<T> {
+    public interface Action<T> {
         T run() throws RemoteException, IOException, InterruptedException;
     }
 
     // A file lock belongs to the whole process, and closing any channel to the file releases it. Threads therefore take
     // an in-process lock first.
-    private static final Map<Path, ReentrantLock> HERE = new ConcurrentHashMap<>();
+    private static final Map<Path, ReentrantLock> THREAD_LOCKS = new ConcurrentHashMap<>();
 
     private LocalMutex() {}
 
@@ -31,17 +31,17 @@ public final class LocalMutex {
      * Runs the action while holding the lock, waiting for the lock if necessary. A thread that already holds it does
      * not wait.
      */
-    public static <T> T in(Path file, Work<T> work) throws RemoteException, IOException, InterruptedException {
-        ReentrantLock lock = HERE.computeIfAbsent(file.toAbsolutePath().normalize(), _ -> new ReentrantLock(true));
+    public static <T> T withLock(Path lockFile, Action<T> action) throws RemoteException, IOException, InterruptedException {
+        ReentrantLock lock = THREAD_LOCKS.computeIfAbsent(lockFile.toAbsolutePath().normalize(), _ -> new ReentrantLock(true));
         lock.lockInterruptibly();
         try {
             if (lock.getHoldCount() > 1) {
-                return work.run();
+                return action.run();
             }
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            Files.createDirectories(lockFile.toAbsolutePath().getParent());
+            try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     var _ = channel.lock()) {
-                return work.run();
+                return action.run();
             }
         } finally {
             lock.unlock();

@@ -20,22 +20,22 @@ import java.util.stream.Stream;
 public final class LoginKey {
 
     /** Shared by all drivers, because their key pairs are in the same directory. */
-    private static final Object ONE_AT_A_TIME = new Object();
+    private static final Object LOCK = new Object();
 
     private final Path dataDirectory;
-    private final Path folder;
+    private final Path directory;
     private final String driver;
 
     /** Refers to the given driver's key pair for the site's topology. */
     public LoginKey(Site site, String driver) {
         this.dataDirectory = site.ownFolder();
-        this.folder = dataDirectory.resolve(GeneratedKeys.SSH);
+        this.directory = dataDirectory.resolve(GeneratedKeys.SSH);
         this.driver = driver;
     }
 
     /** Returns the path of the private key file. */
     public Path file() {
-        return folder.resolve(driver + "_ed25519");
+        return directory.resolve(driver + "_ed25519");
     }
 
     /** Returns whether the key pair exists. */
@@ -47,17 +47,17 @@ public final class LoginKey {
     public String ensure() {
         try {
             String line;
-            synchronized (ONE_AT_A_TIME) {
+            synchronized (LOCK) {
                 if (!exists()) {
-                    make();
+                    generate();
                 }
                 line = publicLine();
             }
             GeneratedKeys.upload(dataDirectory);
             return line;
-        } catch (IOException failed) {
+        } catch (IOException e) {
             throw new UncheckedIOException(
-                    "cannot store the SSH key pair of the " + driver + " driver in " + folder, failed);
+                    "cannot store the SSH key pair of the " + driver + " driver in " + directory, e);
         }
     }
 
@@ -67,18 +67,18 @@ public final class LoginKey {
      */
     private String publicLine() throws IOException {
         Optional<String> derived = SshKey.publicKeyOf(file());
-        String written =
+        String stored =
                 Files.exists(publicFile()) ? Files.readString(publicFile()).strip() : "";
-        if (!written.isEmpty() && derived.map(written::startsWith).orElse(true)) {
-            return written;
+        if (!stored.isEmpty() && derived.map(stored::startsWith).orElse(true)) {
+            return stored;
         }
         return derived.map(key -> key + " skep-" + driver)
                 .orElseThrow(() -> new UserError(file() + " is not an OpenSSH private key, and " + publicFile()
                         + " is missing. Copy both files from a machine that has them."));
     }
 
-    private void make() throws IOException {
-        Files.createDirectories(folder);
+    private void generate() throws IOException {
+        Files.createDirectories(directory);
         SshKey key = SshKey.make("skep-" + driver);
         // Write the private key last, so that its presence means that the pair is complete.
         write(publicFile(), (key.publicLine() + "\n").getBytes(StandardCharsets.US_ASCII));
@@ -86,44 +86,44 @@ public final class LoginKey {
     }
 
     private static void write(Path file, byte[] content) throws IOException {
-        Path half = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(half);
+        Path temporary = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(temporary);
         try {
-            Files.createFile(half, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (UnsupportedOperationException notPosix) {
-            createPlain(half);
+            createWithDefaultPermissions(temporary);
         }
-        Files.write(half, content);
-        Files.move(half, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.write(temporary, content);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    private static void createPlain(Path file) throws FileAlreadyExistsException, IOException {
+    private static void createWithDefaultPermissions(Path file) throws FileAlreadyExistsException, IOException {
         Files.createFile(file);
     }
 
     /** Deletes the key pair, and its directory if that is then empty. */
     public void remove() {
         try {
-            synchronized (ONE_AT_A_TIME) {
+            synchronized (LOCK) {
                 Files.deleteIfExists(file());
                 Files.deleteIfExists(publicFile());
-                if (Files.isDirectory(folder) && empty()) {
-                    Files.delete(folder);
+                if (Files.isDirectory(directory) && isDirectoryEmpty()) {
+                    Files.delete(directory);
                 }
             }
-        } catch (IOException failed) {
+        } catch (IOException e) {
             throw new UncheckedIOException(
-                    "cannot delete the SSH key pair of the " + driver + " driver from " + folder, failed);
+                    "cannot delete the SSH key pair of the " + driver + " driver from " + directory, e);
         }
     }
 
-    private boolean empty() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private boolean isDirectoryEmpty() throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.findAny().isEmpty();
         }
     }
 
     private Path publicFile() {
-        return folder.resolve(driver + "_ed25519.pub");
+        return directory.resolve(driver + "_ed25519.pub");
     }
 }

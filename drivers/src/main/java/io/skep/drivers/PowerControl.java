@@ -22,8 +22,8 @@ public interface PowerControl {
         ON
     }
 
-    /** Returns the power states supported for a host with these settings. {@link #power} is called only with these. */
-    default Set<Power> powers(Entries settings) {
+    /** Returns the power states supported for a host with these settings. {@link #setPower} is called only with these. */
+    default Set<Power> supportedPowerStates(Entries settings) {
         return Set.of(Power.OFF, Power.ON);
     }
 
@@ -31,5 +31,5 @@ public interface PowerControl {
      * Puts a host into the desired power state and waits until it gets there. Does nothing if it is already in that
      * state.
      */
-    void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException;
+    void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException;
 }

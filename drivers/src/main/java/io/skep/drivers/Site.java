@@ -1,10 +1,10 @@
 package io.skep.drivers;
 
-import io.skep.plans.apply.Window;
-import io.skep.plans.apply.World;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.apply.Window;
+import io.skep.plans.apply.World;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
@@ -24,18 +24,18 @@ import java.util.function.Consumer;
 public record Site(Ownership owner, Path folder, Path ownFolder, Entries settings, Consumer<String> lines) {
 
     /** Returns a site for read-only calls. Progress messages are discarded. */
-    public static Site of(ReadContext window, Entries settings) {
-        return new Site(window.ownership(), window.folder(), window.ownFolder(), settings, line -> {});
+    public static Site of(ReadContext context, Entries settings) {
+        return new Site(context.ownership(), context.directory(), context.dataDirectory(), settings, line -> {});
     }
 
     /** Returns a site for applying changes, with secrets resolved. */
-    public static Site of(ApplyContext world, Entries settings) {
-        return new Site(world.ownership(), world.folder(), world.ownFolder(), world.resolve(settings), world::say);
+    public static Site of(ApplyContext context, Entries settings) {
+        return new Site(context.ownership(), context.directory(), context.dataDirectory(), context.resolve(settings), context::progress);
     }
 
     /** Returns a site for adopting an existing machine. Adoption needs no secrets, so they stay unresolved. */
-    public static Site adopting(ApplyContext world, Entries settings) {
-        return new Site(world.ownership(), world.folder(), world.ownFolder(), world.known(settings), world::say);
+    public static Site adopting(ApplyContext context, Entries settings) {
+        return new Site(context.ownership(), context.directory(), context.dataDirectory(), context.resolveDeferred(settings), context::progress);
     }
 
     /** Shows a progress message to the user. */
@@ -47,8 +47,8 @@ public record Site(Ownership owner, Path folder, Path ownFolder, Entries setting
      * Resolves a path from the configuration. {@code ~/} is the home directory, and a relative path starts at the
      * topology's directory.
      */
-    public Path path(String written) {
-        return new LocalPaths(folder).resolve(written);
+    public Path path(String path) {
+        return new LocalPaths(folder).resolve(path);
     }
 
     /** Same as {@link #of(ReadContext, Entries)}, for drivers compiled against the type's former name. */

@@ -26,15 +26,15 @@ public final class SshKey {
 
     private static final String TYPE = "ssh-ed25519";
     private static final String MAGIC = "openssh-key-v1\0";
-    private static final int RAW = 32;
+    private static final int KEY_LENGTH = 32;
 
     private final byte[] seed;
-    private final byte[] point;
+    private final byte[] publicKey;
     private final String comment;
 
-    private SshKey(byte[] seed, byte[] point, String comment) {
+    private SshKey(byte[] seed, byte[] publicKey, String comment) {
         this.seed = seed;
-        this.point = point;
+        this.publicKey = publicKey;
         this.comment = comment;
     }
 
@@ -45,9 +45,9 @@ public final class SshKey {
             byte[] seed = ((EdECPrivateKey) pair.getPrivate()).getBytes().orElseThrow();
             byte[] encoded = pair.getPublic().getEncoded();
             // An X.509 encoding of an ed25519 key (RFC 8410) ends with the key's 32 bytes.
-            return new SshKey(seed, Arrays.copyOfRange(encoded, encoded.length - RAW, encoded.length), comment);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java runtime does not support Ed25519", missing);
+            return new SshKey(seed, Arrays.copyOfRange(encoded, encoded.length - KEY_LENGTH, encoded.length), comment);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java runtime does not support Ed25519", e);
         }
     }
 
@@ -92,28 +92,28 @@ public final class SshKey {
     public byte[] privateFile() {
         byte[] check = new byte[4];
         new SecureRandom().nextBytes(check);
-        byte[] secret = bytes(out -> {
+        byte[] secret = encode(out -> {
             out.write(check);
             out.write(check);
-            string(out, TYPE.getBytes(StandardCharsets.US_ASCII));
-            string(out, point);
-            string(out, bytes(both -> {
-                both.write(seed);
-                both.write(point);
+            writeString(out, TYPE.getBytes(StandardCharsets.US_ASCII));
+            writeString(out, publicKey);
+            writeString(out, encode(keyPair -> {
+                keyPair.write(seed);
+                keyPair.write(publicKey);
             }));
-            string(out, comment.getBytes(StandardCharsets.UTF_8));
+            writeString(out, comment.getBytes(StandardCharsets.UTF_8));
             for (int padding = 1; out.size() % 8 != 0; padding++) {
                 out.write(padding);
             }
         });
-        byte[] file = bytes(out -> {
+        byte[] file = encode(out -> {
             out.write(MAGIC.getBytes(StandardCharsets.US_ASCII));
-            string(out, "none".getBytes(StandardCharsets.US_ASCII));
-            string(out, "none".getBytes(StandardCharsets.US_ASCII));
-            string(out, new byte[0]);
+            writeString(out, "none".getBytes(StandardCharsets.US_ASCII));
+            writeString(out, "none".getBytes(StandardCharsets.US_ASCII));
+            writeString(out, new byte[0]);
             out.writeInt(1);
-            string(out, publicBlob());
-            string(out, secret);
+            writeString(out, publicBlob());
+            writeString(out, secret);
         });
         String lines = Base64.getMimeEncoder(70, new byte[] {'\n'}).encodeToString(file);
         return ("-----BEGIN OPENSSH PRIVATE KEY-----\n" + lines + "\n-----END OPENSSH PRIVATE KEY-----\n")
@@ -121,28 +121,28 @@ public final class SshKey {
     }
 
     private byte[] publicBlob() {
-        return bytes(out -> {
-            string(out, TYPE.getBytes(StandardCharsets.US_ASCII));
-            string(out, point);
+        return encode(out -> {
+            writeString(out, TYPE.getBytes(StandardCharsets.US_ASCII));
+            writeString(out, publicKey);
         });
     }
 
-    private static void string(DataOutputStream out, byte[] content) throws IOException {
+    private static void writeString(DataOutputStream out, byte[] content) throws IOException {
         out.writeInt(content.length);
         out.write(content);
     }
 
-    private interface Writing {
+    private interface Encoder {
         void to(DataOutputStream out) throws IOException;
     }
 
-    private static byte[] bytes(Writing writing) {
-        ByteArrayOutputStream memory = new ByteArrayOutputStream();
+    private static byte[] encode(Encoder encoder) {
+        ByteArrayOutputStream buffer = new ByteArrayOutputStream();
         try {
-            writing.to(new DataOutputStream(memory));
+            encoder.to(new DataOutputStream(buffer));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-        return memory.toByteArray();
+        return buffer.toByteArray();
     }
 }

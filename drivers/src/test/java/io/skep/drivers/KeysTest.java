@@ -23,7 +23,7 @@ class KeysTest {
     private static final Ownership OWNER = new Ownership("shop", "lineage");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void a_key_pair_uses_the_openssh_format() {
@@ -50,7 +50,7 @@ class KeysTest {
 
     @Test
     void the_login_key_is_generated_once_and_readable_only_by_its_owner() throws Exception {
-        LoginKey key = new LoginKey(new Site(OWNER, folder, folder, Entries.NONE, line -> {}), "aws");
+        LoginKey key = new LoginKey(new Site(OWNER, directory, directory, Entries.NONE, line -> {}), "aws");
         assertThat(key.exists()).isFalse();
         String line = key.ensure();
         assertThat(key.ensure()).isEqualTo(line);
@@ -58,16 +58,16 @@ class KeysTest {
                 .isEqualTo("rw-------");
         assertThat(Files.readString(key.file())).contains("OPENSSH PRIVATE KEY");
         key.remove();
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
     void user_data_sets_the_hostname_host_key_and_authorized_key() {
         SshKey hostKey = SshKey.make("alpha");
 
-        String told = new CloudInit("alpha", "skep", hostKey, "ssh-ed25519 AAAA skep-aws").userData();
+        String userData = new CloudInit("alpha", "skep", hostKey, "ssh-ed25519 AAAA skep-aws").userData();
 
-        assertThat(told)
+        assertThat(userData)
                 .startsWith("#cloud-config\n")
                 .contains("\nhostname: alpha\n")
                 .contains("\n  ed25519_public: \"" + hostKey.publicLine() + "\"\n")
@@ -79,9 +79,9 @@ class KeysTest {
     void extra_user_data_becomes_a_separate_mime_part() {
         CloudInit cloudInit = new CloudInit("alpha", "skep", SshKey.make("alpha"), "ssh-ed25519 AAAA skep-aws");
 
-        String told = cloudInit.userData("#!/bin/sh\ntouch /done\n");
+        String userData = cloudInit.userData("#!/bin/sh\ntouch /done\n");
 
-        assertThat(told)
+        assertThat(userData)
                 .startsWith("MIME-Version: 1.0\nContent-Type: multipart/mixed; boundary=\"skep-")
                 .contains("Content-Type: text/cloud-config; charset=\"utf-8\"\n\n#cloud-config\n")
                 .contains("Content-Type: text/x-shellscript; charset=\"utf-8\"\n\n#!/bin/sh\ntouch /done\n")
@@ -90,19 +90,19 @@ class KeysTest {
 
     @Test
     void concurrent_removals_of_a_login_key_succeed_while_another_driver_generates_its_key() throws Exception {
-        Site site = new Site(OWNER, folder, folder, Entries.NONE, line -> {});
-        LoginKey going = new LoginKey(site, "aws");
-        LoginKey coming = new LoginKey(site, "google");
-        Callable<Object> removal = Executors.callable(going::remove);
+        Site site = new Site(OWNER, directory, directory, Entries.NONE, line -> {});
+        LoginKey removedKey = new LoginKey(site, "aws");
+        LoginKey generatedKey = new LoginKey(site, "google");
+        Callable<Object> removal = Executors.callable(removedKey::remove);
         try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
             for (int round = 0; round < 200; round++) {
-                going.ensure();
-                for (Future<Object> done : threads.invokeAll(List.of(coming::ensure, removal, removal, removal))) {
+                removedKey.ensure();
+                for (Future<Object> done : threads.invokeAll(List.of(generatedKey::ensure, removal, removal, removal))) {
                     done.get();
                 }
-                assertThat(going.exists()).isFalse();
-                assertThat(coming.exists()).isTrue();
-                coming.remove();
+                assertThat(removedKey.exists()).isFalse();
+                assertThat(generatedKey.exists()).isTrue();
+                generatedKey.remove();
             }
         }
     }

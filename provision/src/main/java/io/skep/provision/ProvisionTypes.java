@@ -57,16 +57,16 @@ public final class ProvisionTypes {
      * Returns the resources plus what no single block can declare. Every engine that has a certificate depends on the
      * certificate authority, which is added with default settings if the topology does not configure it.
      */
-    public static SortedMap<Address, Resource> completed(SortedMap<Address, Resource> resources) {
-        TreeMap<Address, Resource> completed = new TreeMap<>(resources);
+    public static SortedMap<Address, Resource> withImpliedResources(SortedMap<Address, Resource> resources) {
+        TreeMap<Address, Resource> result = new TreeMap<>(resources);
         Optional<String> rotation = TlsBlock.serversRotation(resources);
-        completed.replaceAll((address, resource) ->
-                address.kind().equals(EngineType.KIND) ? EngineType.signed(resource, rotation) : resource);
-        boolean asked = completed.values().stream()
-                .anyMatch(resource -> resource.needs().contains(CertificateAuthority.ADDRESS));
-        if (asked && !completed.containsKey(CertificateAuthority.ADDRESS)) {
-            TlsBlock.implied().forEach(resource -> completed.put(resource.address(), resource));
+        result.replaceAll((address, resource) ->
+                address.kind().equals(EngineType.KIND) ? EngineType.withCertificateAuthority(resource, rotation) : resource);
+        boolean needsAuthority = result.values().stream()
+                .anyMatch(resource -> resource.dependencies().contains(CertificateAuthority.ADDRESS));
+        if (needsAuthority && !result.containsKey(CertificateAuthority.ADDRESS)) {
+            TlsBlock.defaultResources().forEach(resource -> result.put(resource.address(), resource));
         }
-        return completed;
+        return result;
     }
 }

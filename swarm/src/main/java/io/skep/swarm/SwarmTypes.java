@@ -67,7 +67,7 @@ public final class SwarmTypes {
      */
     public static List<ResourceType> resources(Function<Address, List<Step>> engineChecks) {
         return List.of(
-                new SwarmType(RecoveryOperations.acts()),
+                new SwarmType(RecoveryOperations.stepTypes()),
                 new NodeType(engineChecks),
                 new LegacyType(),
                 new ConfigNetworkType(),
@@ -128,7 +128,7 @@ public final class SwarmTypes {
      * the engines of its managers, so that they are refreshed before it. Config networks that list no hosts are placed
      * on every node. Services without logging settings inherit those of the {@code swarm} block.
      */
-    public static SortedMap<Address, Resource> completed(SortedMap<Address, Resource> resources) {
+    public static SortedMap<Address, Resource> withDefaults(SortedMap<Address, Resource> resources) {
         TreeMap<Address, Resource> completed = new TreeMap<>(resources);
         List<Resource> nodes = resources.values().stream()
                 .filter(resource -> resource.address().kind().equals("node"))
@@ -137,23 +137,23 @@ public final class SwarmTypes {
             completed.putIfAbsent(Cluster.ADDRESS, SwarmBlock.implied());
         }
         completed.computeIfPresent(Cluster.ADDRESS, (_, swarm) -> {
-            TreeSet<Address> needs = new TreeSet<>(swarm.needs());
+            TreeSet<Address> dependencies = new TreeSet<>(swarm.dependencies());
             nodes.stream()
                     .filter(node -> Values.textOf(node.spec(), "role")
                             .filter("manager"::equals)
                             .isPresent())
-                    .forEach(node -> needs.add(node.address().as("engine")));
-            return new Resource(swarm.address(), swarm.spec(), needs, swarm.place());
+                    .forEach(node -> dependencies.add(node.address().as("engine")));
+            return new Resource(swarm.address(), swarm.spec(), dependencies, swarm.location());
         });
         // This includes autolock = false, because autolock stays enabled until the swarm has been updated.
-        boolean autolockIsNamed = Optional.ofNullable(completed.get(Cluster.ADDRESS))
+        boolean autolockConfigured = Optional.ofNullable(completed.get(Cluster.ADDRESS))
                 .flatMap(swarm -> Values.boolOf(swarm.spec(), Autolock.SETTING))
                 .isPresent();
-        if (autolockIsNamed) {
-            nodes.forEach(node -> completed.put(node.address(), NodeType.unlocked(node)));
+        if (autolockConfigured) {
+            nodes.forEach(node -> completed.put(node.address(), NodeType.requireUnlocked(node)));
         }
-        ConfigNetworks.complete(completed);
-        DefaultLogging.complete(completed);
+        ConfigNetworks.applyDefaults(completed);
+        DefaultLogging.applyTo(completed);
         return completed;
     }
 }

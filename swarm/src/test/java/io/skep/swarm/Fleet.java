@@ -26,20 +26,20 @@ import java.util.TreeMap;
 /** A test fixture of fake hosts with engines, with shortcuts for forming a swarm from them. */
 public final class Fleet {
 
-    public static final Ownership OURS = new Ownership("shop", "3f0c6f3e-0000-4000-8000-000000000001");
+    public static final Ownership OWNERSHIP = new Ownership("shop", "3f0c6f3e-0000-4000-8000-000000000001");
 
-    public final FakeSwarmContext world = new FakeSwarmContext(OURS);
+    public final FakeSwarmContext context = new FakeSwarmContext(OWNERSHIP);
     public final SortedMap<String, FakeEngine> engines = new TreeMap<>();
     public final ResourceType swarm = new SwarmType();
     public final ResourceType node = new NodeType(_ -> List.of());
 
     public Fleet(String... names) {
-        int last = 10;
+        int lastOctet = 10;
         for (String name : names) {
-            String address = "10.0.0." + last++;
+            String address = "10.0.0." + lastOctet++;
             FakeEngine engine = new FakeEngine(name, address);
             engines.put(name, engine);
-            world.with(name, address, engine);
+            context.withHost(name, address, engine);
         }
     }
 
@@ -50,39 +50,39 @@ public final class Fleet {
     /**
      * Initializes a swarm and joins the members, each given in the form {@code a=manager}. Managers must come first.
      */
-    public Fleet formed(String... members) throws RemoteException, InterruptedException {
-        FakePlanContext planned = new FakePlanContext();
+    public Fleet formSwarm(String... members) throws RemoteException, InterruptedException {
+        FakePlanContext plan = new FakePlanContext();
         for (String member : members) {
-            planned.wants(node(member), spec(role(member)));
+            plan.withDesired(node(member), spec(role(member)));
         }
-        world.run(swarm.steps(new Change.Create(Cluster.ADDRESS, Entries.NONE, false), planned));
+        context.run(swarm.planSteps(new Change.Create(Cluster.ADDRESS, Entries.NONE, false), plan));
         for (String member : members) {
-            world.run(join(node(member), role(member)));
+            context.run(joinSteps(node(member), role(member)));
         }
         return this;
     }
 
-    public List<Step> join(Address address, String role) {
-        return node.steps(new Change.Create(address, spec(role), false), new FakePlanContext());
+    public List<Step> joinSteps(Address address, String role) {
+        return node.planSteps(new Change.Create(address, spec(role), false), new FakePlanContext());
     }
 
     /** Returns the steps that change a node's role in a swarm that is not being destroyed. */
     public List<Step> role(Address address, String from, String to) {
-        return node.steps(new Change.Update(address, spec(from), spec(to), List.of()), staying());
+        return node.planSteps(new Change.Update(address, spec(from), spec(to), List.of()), planKeepingSwarm());
     }
 
     /** Returns the steps that remove a node from a swarm that is not being destroyed. */
-    public List<Step> removal(Address address, String role) {
-        return node.steps(new Change.Delete(address, spec(role), "gone"), staying());
+    public List<Step> removalSteps(Address address, String role) {
+        return node.planSteps(new Change.Delete(address, spec(role), "gone"), planKeepingSwarm());
     }
 
     /** Returns a plan context that still has a manager, so that the swarm is not destroyed. */
-    public static FakePlanContext staying() {
-        return new FakePlanContext().wants(Address.of("node", "stays"), spec("manager"));
+    public static FakePlanContext planKeepingSwarm() {
+        return new FakePlanContext().withDesired(Address.of("node", "stays"), spec("manager"));
     }
 
-    public Observed look(Address address, String role) throws InterruptedException {
-        return world.look(node, address, Optional.of(spec(role)));
+    public Observed readNode(Address address, String role) throws InterruptedException {
+        return context.connectReadOnly(node, address, Optional.of(spec(role)));
     }
 
     /** Returns the swarm that a host belongs to. */

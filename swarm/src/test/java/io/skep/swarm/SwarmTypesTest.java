@@ -29,21 +29,21 @@ class SwarmTypesTest {
     @Test
     void every_step_type_has_a_unique_name_for_saved_plans() {
         List<String> names = SwarmTypes.resources(_ -> List.of()).stream()
-                .flatMap(type -> type.acts().entrySet().stream())
+                .flatMap(type -> type.stepClasses().entrySet().stream())
                 .distinct() // Secrets and configs share their step types.
                 .map(Map.Entry::getKey)
                 .toList();
         assertThat(names).doesNotHaveDuplicates().hasSize(52);
         for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
-            type.acts().forEach((name, act) -> assertThat(act.getSimpleName()).isEqualTo(name));
+            type.stepClasses().forEach((name, stepType) -> assertThat(stepType.getSimpleName()).isEqualTo(name));
         }
     }
 
     @Test
     void steps_have_only_components_that_a_plan_can_store() {
         for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
-            for (Class<? extends Step> act : type.acts().values()) {
-                for (var component : act.getRecordComponents()) {
+            for (Class<? extends Step> stepType : type.stepClasses().values()) {
+                for (var component : stepType.getRecordComponents()) {
                     assertThat(component.getType()).isIn(Address.class, Entries.class, String.class);
                 }
             }
@@ -93,21 +93,21 @@ class SwarmTypesTest {
                 .with("image", Values.text("redis"))
                 .with("networks", Values.texts(List.of("showcase", "each[\"a\"]")));
         Resource service =
-                block("service").resources(item("service.redis", body)).getFirst();
-        assertThat(service.needs())
+                block("service").resources(evaluatedBlock("service.redis", body)).getFirst();
+        assertThat(service.dependencies())
                 .containsExactly(
                         Address.each("network", "each", "a"), Address.of("network", "showcase"), Cluster.ADDRESS);
         assertThat(service.spec().entries()).containsKeys("port", "mount", "image");
-        assertThat(service.place()).isEqualTo("main.hcl:1:1");
+        assertThat(service.location()).isEqualTo("main.hcl:1:1");
     }
 
     @Test
     void the_swarm_address_does_not_depend_on_the_block_label() {
         Resource swarm = block("swarm")
-                .resources(item("swarm.anything", Entries.NONE.with("subnet_size", Values.number(26))))
+                .resources(evaluatedBlock("swarm.anything", Entries.NONE.with("subnet_size", Values.number(26))))
                 .getFirst();
         assertThat(swarm.address()).hasToString("swarm.cluster");
-        assertThat(block("swarm").named()).isFalse();
+        assertThat(block("swarm").hasLabel()).isFalse();
     }
 
     @Test
@@ -115,7 +115,7 @@ class SwarmTypesTest {
         Resource node =
                 NodeType.resource(Address.each("host", "worker", "charlie"), Fleet.spec("worker"), "main.hcl:3:3");
         assertThat(node.address()).hasToString("node.worker[\"charlie\"]");
-        assertThat(node.needs())
+        assertThat(node.dependencies())
                 .extracting(Address::toString)
                 .containsExactly("engine.worker[\"charlie\"]", "host.worker[\"charlie\"]", "swarm.cluster");
     }
@@ -128,34 +128,34 @@ class SwarmTypesTest {
                     Address.of("host", name), Fleet.spec(name.equals("a") ? "manager" : "worker"), "");
             resources.put(node.address(), node);
         }
-        Resource swarm = Objects.requireNonNull(SwarmTypes.completed(resources).get(Cluster.ADDRESS));
-        assertThat(swarm.needs()).containsExactly(Address.of("engine", "a"));
-        assertThat(SwarmTypes.completed(new TreeMap<>())).isEmpty();
+        Resource swarm = Objects.requireNonNull(SwarmTypes.withDefaults(resources).get(Cluster.ADDRESS));
+        assertThat(swarm.dependencies()).containsExactly(Address.of("engine", "a"));
+        assertThat(SwarmTypes.withDefaults(new TreeMap<>())).isEmpty();
     }
 
     @Test
     void services_inherit_the_swarm_log_block_which_causes_no_diff_on_the_swarm() throws Exception {
-        Entries usual = log("syslog");
-        Entries own = log("none");
+        Entries defaultLog = log("syslog");
+        Entries serviceLog = log("none");
         TreeMap<Address, Resource> resources = new TreeMap<>();
         for (Resource each : List.of(
                 block("swarm")
-                        .resources(item("swarm.cluster", Entries.NONE.with("log", usual)))
+                        .resources(evaluatedBlock("swarm.cluster", Entries.NONE.with("log", defaultLog)))
                         .getFirst(),
-                block("service").resources(item("service.plain", Entries.NONE)).getFirst(),
+                block("service").resources(evaluatedBlock("service.plain", Entries.NONE)).getFirst(),
                 block("service")
-                        .resources(item("service.own", Entries.NONE.with("log", own)))
+                        .resources(evaluatedBlock("service.own", Entries.NONE.with("log", serviceLog)))
                         .getFirst())) {
             resources.put(each.address(), each);
         }
 
-        Map<Address, Resource> completed = SwarmTypes.completed(resources);
+        Map<Address, Resource> completed = SwarmTypes.withDefaults(resources);
 
-        assertThat(spec(completed, "plain").get("log")).isEqualTo(usual);
-        assertThat(spec(completed, "own").get("log")).isEqualTo(own);
-        Fleet fleet = new Fleet("a").formed("a=manager");
-        assertThat(new Replan(fleet.world, fleet.swarm, Cluster.ADDRESS, Entries.NONE.with("log", own))
-                        .differences(Entries.NONE.with("log", usual)))
+        assertThat(spec(completed, "plain").get("log")).isEqualTo(defaultLog);
+        assertThat(spec(completed, "own").get("log")).isEqualTo(serviceLog);
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
+        assertThat(new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE.with("log", serviceLog))
+                        .differences(Entries.NONE.with("log", defaultLog)))
                 .isEmpty();
     }
 
@@ -175,7 +175,7 @@ class SwarmTypesTest {
                 .orElseThrow();
     }
 
-    private static EvaluatedBlock item(String address, Entries body) {
+    private static EvaluatedBlock evaluatedBlock(String address, Entries body) {
         SourcePosition start = SourcePosition.START;
         return new EvaluatedBlock(
                 Address.parse(address),

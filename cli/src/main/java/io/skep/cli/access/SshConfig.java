@@ -10,6 +10,8 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.ssh.config.SshConfigRenderer;
+import io.skep.provision.ssh.config.SshSyntax;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,16 +33,16 @@ public final class SshConfig {
 
     public SshConfig(SkepCommand skep) {
         this.skep = skep;
-        this.file = skep.ownFolder().resolve("ssh_config");
-        this.knownHosts = skep.ownFolder().resolve("known_hosts");
+        this.file = skep.dataDirectory().resolve("ssh_config");
+        this.knownHosts = skep.dataDirectory().resolve("known_hosts");
     }
 
     public void write(State state) {
         TreeMap<String, String> names = new TreeMap<>();
-        recorded(state).forEach((name, host) -> names.put(host.address().toString(), name));
-        SshConfigRenderer text = new SshConfigRenderer(hosts(state), names, knownHosts, file);
-        put(file, text.config());
-        put(knownHosts, text.keys());
+        sshHosts(state).forEach((name, host) -> names.put(host.address().toString(), name));
+        SshConfigRenderer renderer = new SshConfigRenderer(endpoints(state), names, knownHosts, file);
+        writeOrDelete(file, renderer.renderConfig());
+        writeOrDelete(knownHosts, renderer.renderKnownHosts());
     }
 
     /** Returns the path of the configuration file. */
@@ -49,7 +51,7 @@ public final class SshConfig {
     }
 
     /** Returns a hint with a command that inspects the cluster from its first manager, or empty if there is no host. */
-    public Optional<String> nextCommand(State state) {
+    public Optional<String> nextStepHint(State state) {
         Optional<Address> manager = state.resources().values().stream()
                 .filter(each -> each.address().kind().equals("node"))
                 .filter(each -> Values.textOf(each.spec(), "role")
@@ -61,30 +63,30 @@ public final class SshConfig {
                         .filter(each -> each.kind().equals("host"))
                         .findFirst())
                 .flatMap(host -> Optional.ofNullable(state.resources().get(host)))
-                .flatMap(host -> command(host, manager.isPresent() ? "docker node ls" : "docker info"));
+                .flatMap(host -> hintFor(host, manager.isPresent() ? "docker node ls" : "docker info"));
     }
 
-    private Optional<String> command(ResourceState host, String docker) {
+    private Optional<String> hintFor(ResourceState host, String dockerCommand) {
         return Endpoint.fromOutputs(host.outputs())
-                .filter(_ -> !SimulatedEndpoint.is(host.outputs()))
-                .map(endpoint -> "\nTo inspect the result on " + SshSyntax.alias(nameOf(host)) + ", run:\n  ssh -F " + Command.quoted(List.of(skep.seenFromShell(file).toString(), SshSyntax.alias(nameOf(host)))) + (endpoint.user().equals("root") ? " " : " sudo ") + docker);
+                .filter(_ -> !SimulatedEndpoint.isSimulated(host.outputs()))
+                .map(endpoint -> "\nTo inspect the result on " + SshSyntax.alias(nameOf(host)) + ", run:\n  ssh -F " + Command.quoteAll(List.of(skep.displayPath(file).toString(), SshSyntax.alias(nameOf(host)))) + (endpoint.user().equals("root") ? " " : " sudo ") + dockerCommand);
     }
 
     /** Returns the SSH endpoints by host name, excluding simulated hosts. */
-    private SortedMap<String, Endpoint> hosts(State state) {
+    private SortedMap<String, Endpoint> endpoints(State state) {
         LocalPaths paths = new LocalPaths(skep.directory());
         TreeMap<String, Endpoint> hosts = new TreeMap<>();
-        recorded(state)
+        sshHosts(state)
                 .forEach((name, host) -> Endpoint.fromOutputs(paths.resolve(host.outputs()))
                         .ifPresent(endpoint -> hosts.put(name, endpoint)));
         return hosts;
     }
 
     /** Returns the hosts in the state by name, excluding simulated hosts. */
-    public static SortedMap<String, ResourceState> recorded(State state) {
+    public static SortedMap<String, ResourceState> sshHosts(State state) {
         TreeMap<String, ResourceState> hosts = new TreeMap<>();
         for (ResourceState each : state.resources().values()) {
-            if (each.address().kind().equals("host") && !SimulatedEndpoint.is(each.outputs())) {
+            if (each.address().kind().equals("host") && !SimulatedEndpoint.isSimulated(each.outputs())) {
                 hosts.put(nameOf(each), each);
             }
         }
@@ -96,7 +98,7 @@ public final class SshConfig {
     }
 
     /** Writes the file, creating its directory if needed. Empty content deletes the file. */
-    static void put(Path path, String content) {
+    static void writeOrDelete(Path path, String content) {
         try {
             if (content.isEmpty()) {
                 Files.deleteIfExists(path);
@@ -105,8 +107,8 @@ public final class SshConfig {
                 GeneratedKeys.keepOutOfGit(path);
                 Files.writeString(path, content);
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot write " + path, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write " + path, e);
         }
     }
 }

@@ -3,6 +3,9 @@ package io.skep.cli.access;
 import io.skep.cli.context.SkepCommand;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
+import io.skep.provision.tls.context.DockerContexts;
+import io.skep.provision.tls.context.TlsEngine;
+import io.skep.provision.tls.context.TlsEngineLookup;
 import java.util.Optional;
 
 /** Looks up TLS engines in the selected workspace, with warnings on standard error. */
@@ -12,16 +15,16 @@ public final class TlsEngines {
     public static TlsEngine find(SkepCommand skep, Optional<String> host, Optional<String> client) {
         State state = skep.state()
                 .orElseThrow(
-                        () -> new UserError("The state is empty. Run `" + skep.typed() + " apply` to create the resources in the topology."));
+                        () -> new UserError("The state is empty. Run `" + skep.invocation() + " apply` to create the resources in the topology."));
         return lookup(skep).find(state, host, client);
     }
 
     public static TlsEngineLookup lookup(SkepCommand skep) {
         return new TlsEngineLookup(
-                skep.ownFolder(), skep::seenFromShell, skep.around().err()::println);
+                skep.dataDirectory(), skep::displayPath, skep.context().err()::println);
     }
 
     public static DockerContexts contexts(SkepCommand skep) {
-        return new DockerContexts(skep.ownFolder(), skep.around().environment());
+        return new DockerContexts(skep.dataDirectory(), skep.context().environment());
     }
 }

@@ -22,69 +22,69 @@ public record AdoptReport(LiveSwarm live) {
     /** Returns the summary as text. */
     public String text() {
         StringBuilder text = new StringBuilder("Attributes written:\n");
-        attributes()
-                .forEach((kind, told) -> text.append("  ")
+        summarizeByKind()
+                .forEach((kind, summary) -> text.append("  ")
                         .append(kind)
                         .append(" (")
-                        .append(told.number)
+                        .append(summary.count)
                         .append("): ")
-                        .append(told.paths.isEmpty() ? "defaults only" : String.join(", ", told.paths))
+                        .append(summary.paths.isEmpty() ? "defaults only" : String.join(", ", summary.paths))
                         .append('\n'));
-        List<String> left = left();
-        if (!left.isEmpty()) {
+        List<String> notAdopted = notAdopted();
+        if (!notAdopted.isEmpty()) {
             text.append("\nNot added to the topology, and left unchanged:\n");
-            left.forEach(line -> text.append("  ").append(line).append('\n'));
+            notAdopted.forEach(line -> text.append("  ").append(line).append('\n'));
         }
         return text.toString();
     }
 
     /** Returns one line for each part of the live swarm that the generated topology does not describe. */
-    public List<String> left() {
-        List<String> left = new ArrayList<>(live.left());
+    public List<String> notAdopted() {
+        List<String> notAdopted = new ArrayList<>(live.skipped());
         live.members().stream()
                 .filter(member -> member.host().isEmpty())
                 .map(member ->
                         "node " + member.hostname() + " (" + member.address() + ") is not a host in this topology")
-                .forEach(left::add);
-        all().forEach(each -> each.unsaid().forEach(what -> left.add(each.address() + ": " + what)));
-        return left;
+                .forEach(notAdopted::add);
+        resources().forEach(resource -> resource.unsupported().forEach(detail -> notAdopted.add(resource.address() + ": " + detail)));
+        return notAdopted;
     }
 
-    private record Told(int number, SortedSet<String> paths) {}
+    private record KindSummary(int count, SortedSet<String> paths) {}
 
-    private SortedMap<String, Told> attributes() {
-        TreeMap<String, Told> told = new TreeMap<>();
-        for (AdoptedResource each : all()) {
+    private SortedMap<String, KindSummary> summarizeByKind() {
+        TreeMap<String, KindSummary> summaries = new TreeMap<>();
+        for (AdoptedResource resource : resources()) {
             SortedSet<String> paths = new TreeSet<>();
-            collect("", each.body(), each, paths);
-            told.merge(each.address().kind(), new Told(1, paths), (one, other) -> {
-                one.paths.addAll(other.paths);
-                return new Told(one.number + other.number, one.paths);
+            collectPaths("", resource.body(), resource, paths);
+            summaries.merge(resource.address().kind(), new KindSummary(1, paths), (first, second) -> {
+                first.paths.addAll(second.paths);
+                return new KindSummary(first.count + second.count, first.paths);
             });
         }
-        return told;
+        return summaries;
     }
 
-    private List<AdoptedResource> all() {
-        List<AdoptedResource> all = new ArrayList<>(live.nodes().values());
-        live.swarm().ifPresent(all::addFirst);
-        all.addAll(live.legacy().values());
-        all.addAll(live.objects());
-        return all;
+    private List<AdoptedResource> resources() {
+        List<AdoptedResource> resources = new ArrayList<>(live.nodes().values());
+        live.swarm().ifPresent(resources::addFirst);
+        resources.addAll(live.legacy().values());
+        resources.addAll(live.objects());
+        return resources;
     }
 
-    private static void collect(String path, Entries body, AdoptedResource of, SortedSet<String> paths) {
-        for (Map.Entry<String, Value> each : body.entries().entrySet()) {
-            String here = path + each.getKey();
-            boolean block = !path.isEmpty() || of.schema().block(each.getKey()).isPresent();
-            if (block && each.getValue() instanceof Entries inner) {
-                collect(here + ".", inner, of, paths);
-            } else if (block
-                    && each.getValue() instanceof Items(List<Value> items)
+    private static void collectPaths(String path, Entries body, AdoptedResource resource, SortedSet<String> paths) {
+        for (Map.Entry<String, Value> entry : body.entries().entrySet()) {
+            String entryPath = path + entry.getKey();
+            boolean isBlock = !path.isEmpty() || resource.schema().block(entry.getKey()).isPresent();
+            if (isBlock && entry.getValue() instanceof Entries inner) {
+                collectPaths(entryPath + ".", inner, resource, paths);
+            } else if (isBlock
+                    && entry.getValue() instanceof Items(List<Value> items)
                     && items.stream().allMatch(Entries.class::isInstance)) {
-                items.forEach(item -> collect(here + ".", (Entries) item, of, paths));
+                items.forEach(item -> collectPaths(entryPath + ".", (Entries) item, resource, paths));
             } else {
-                paths.add(here);
+                paths.add(entryPath);
             }
         }
     }

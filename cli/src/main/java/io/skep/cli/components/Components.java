@@ -34,18 +34,18 @@ import java.util.function.BiFunction;
 /**
  * The components that skep is assembled from. This is the composition root: the only class that knows every module.
  *
- * @param list all resource types
+ * @param resourceTypes all resource types
  * @param blocks all top-level block types of a topology
  * @param rules the ordering rules, in the order in which they are applied
- * @param connecting creates the host connections of one run from the data directory and the clock
+ * @param connectionFactory creates the host connections of one run from the data directory and the clock
  */
 public record Components(
-        List<ResourceType> list,
+        List<ResourceType> resourceTypes,
         List<BlockType> blocks,
         List<OrderRule> rules,
-        BiFunction<Path, Pace, HostConnections> connecting) {
+        BiFunction<Path, Pace, HostConnections> connectionFactory) {
     public Components {
-        list = List.copyOf(list);
+        resourceTypes = List.copyOf(resourceTypes);
         blocks = List.copyOf(blocks);
         rules = List.copyOf(rules);
     }
@@ -65,46 +65,46 @@ public record Components(
         rules.add(new DataPathPortWarning());
         rules.addAll(ProvisionTypes.rules());
         rules.addAll(SwarmTypes.rules());
-        return new Components(types, blocks, rules, Components::connections);
+        return new Components(types, blocks, rules, Components::createConnections);
     }
 
     /** Returns the real components, with all host connections routed to a simulated fleet. */
-    public static Components in(SimulatedFleet world) {
+    public static Components withFleet(SimulatedFleet fleet) {
         Components real = real();
-        return new Components(real.list, real.blocks, real.rules, (_, _) -> new SimulatedConnections(world));
+        return new Components(real.resourceTypes, real.blocks, real.rules, (_, _) -> new SimulatedConnections(fleet));
     }
 
     /**
      * Returns a copy for a simulated run, in which every host is in the given fleet regardless of its configured
      * driver.
      */
-    public Components simulating(SimulatedFleet world) {
+    public Components simulateAllHosts(SimulatedFleet fleet) {
         List<BlockType> simulated = blocks.stream()
-                .map(each -> each instanceof HostBlock ? new HostBlock(true) : each)
+                .map(block -> block instanceof HostBlock ? new HostBlock(true) : block)
                 .toList();
-        return new Components(list, simulated, rules, (_, _) -> new SimulatedConnections(world));
+        return new Components(resourceTypes, simulated, rules, (_, _) -> new SimulatedConnections(fleet));
     }
 
     /** Returns the topology completed with the configuration that is derived from more than one block. */
-    public Topology completed(Topology read) {
-        return read.with(SwarmTypes.completed(ProvisionTypes.completed(read.resources())));
+    public Topology complete(Topology topology) {
+        return topology.with(SwarmTypes.withDefaults(ProvisionTypes.withImpliedResources(topology.resources())));
     }
 
     public ResourceTypes types() {
-        return new ResourceTypes(list);
+        return new ResourceTypes(resourceTypes);
     }
 
     /** Returns the registry credentials stored on this machine. */
-    public CredentialStore logins(Map<String, String> environment) {
+    public CredentialStore credentials(Map<String, String> environment) {
         return DockerConfig.of(environment);
     }
 
-    private static HostConnections connections(Path ownFolder, Pace pace) {
-        return new RoutingConnections(ownFolder, pace, SshHostConnections::new);
+    private static HostConnections createConnections(Path dataDirectory, Pace pace) {
+        return new RoutingConnections(dataDirectory, pace, SshHostConnections::new);
     }
 
     /** Creates the state store for a topology's backend settings. */
-    public BackendStateStore store(StateSettings settings, Path ownFolder, StateEncryption sealing, BackendType.Asked around) {
-        return Backends.of(settings, ownFolder, new StateCodec(types(), sealing), around);
+    public BackendStateStore createStateStore(StateSettings settings, Path dataDirectory, StateEncryption encryption, BackendType.BackendConfig context) {
+        return Backends.createStore(settings, dataDirectory, new StateCodec(types(), encryption), context);
     }
 }

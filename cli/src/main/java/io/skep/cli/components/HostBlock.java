@@ -33,8 +33,8 @@ final class HostBlock implements BlockType {
     private final boolean simulated;
     private final Schema schema = Schema.of(NAME)
             .withLabelledBlock("driver", true, Drivers.schemas())
-            .withBlock("engine", false, false, EngineBlock.INSIDE_HOST)
-            .withBlock("swarm", false, false, NodeType.BLOCK)
+            .withBlock("engine", false, false, EngineBlock.HOST_BLOCK_SCHEMA)
+            .withBlock("swarm", false, false, NodeType.BLOCK_SCHEMA)
             .withBlock(LegacyType.KIND, false, false, LegacySchema.BLOCK);
 
     /**
@@ -52,7 +52,7 @@ final class HostBlock implements BlockType {
     }
 
     @Override
-    public boolean named() {
+    public boolean hasLabel() {
         return true;
     }
 
@@ -63,7 +63,7 @@ final class HostBlock implements BlockType {
 
     @Override
     public List<String> outputs() {
-        return new HostType().outputs();
+        return new HostType().outputNames();
     }
 
     @Override
@@ -72,14 +72,14 @@ final class HostBlock implements BlockType {
     }
 
     @Override
-    public List<List<String>> within(String kind, List<String> written) {
-        List<String> inner = written.subList(1, written.size());
-        return switch (written.getFirst()) {
+    public List<List<String>> specPaths(String kind, List<String> path) {
+        List<String> inner = path.subList(1, path.size());
+        return switch (path.getFirst()) {
             case ".engine" -> kind.equals("engine") ? List.of(inner) : List.of();
             case ".swarm" -> kind.equals("node") ? List.of(inner) : List.of();
             case ".legacy_swarm" -> kind.equals(LegacyType.KIND) ? List.of(inner) : List.of();
-            case ".driver" -> kind.equals("host") ? driver(inner) : List.of();
-            default -> kind.equals("host") ? List.of(written) : List.of();
+            case ".driver" -> kind.equals("host") ? driverSettingPaths(inner) : List.of();
+            default -> kind.equals("host") ? List.of(path) : List.of();
         };
     }
 
@@ -87,7 +87,7 @@ final class HostBlock implements BlockType {
      * Returns the paths of a driver setting in the host's spec. The spec stores these settings in two maps, without the
      * driver's name.
      */
-    private static List<List<String>> driver(List<String> inner) {
+    private static List<List<String>> driverSettingPaths(List<String> inner) {
         List<String> setting = inner.isEmpty() ? inner : inner.subList(1, inner.size());
         return Stream.of(".settings", ".access")
                 .map(map -> Stream.concat(Stream.of(map), setting.stream()).toList())
@@ -97,40 +97,40 @@ final class HostBlock implements BlockType {
     @Override
     public List<Resource> resources(EvaluatedBlock item) {
         List<Resource> resources = new ArrayList<>();
-        resources.add(simulated ? HostType.simulated(item) : HostType.resource(item));
+        resources.add(simulated ? HostType.simulatedResource(item) : HostType.resource(item));
         if (item.body().get("engine") instanceof Entries engine) {
-            SourceRange place = item.written().getOrDefault("engine", item.place());
-            SourceRange version = item.written().getOrDefault("engine.version", place);
+            SourceRange range = item.sourceRanges().getOrDefault("engine", item.range());
+            SourceRange version = item.sourceRanges().getOrDefault("engine.version", range);
             Resource resource =
-                    EngineType.resource(item.address(), engine, item.needs(), place, version, item.problems());
-            resources.add(LegacyType.asksEngines(item.body()) ? EngineType.peering(resource) : resource);
+                    EngineType.resource(item.address(), engine, item.dependencies(), range, version, item.diagnostics());
+            resources.add(LegacyType.isTlsManager(item.body()) ? EngineType.withPeerAuthentication(resource) : resource);
             if (item.body().get("swarm") instanceof Entries) {
-                SourceRange options = item.written().getOrDefault("engine.options", place);
-                EngineType.checkMember(resource, options, item.problems());
+                SourceRange options = item.sourceRanges().getOrDefault("engine.options", range);
+                EngineType.validateSwarmMember(resource, options, item.diagnostics());
             }
         } else {
-            withoutEngine(item, "swarm", "Swarm node has no engine", "the swarm");
-            withoutEngine(item, LegacyType.KIND, "Legacy swarm member has no engine", "a legacy swarm");
+            reportMissingEngine(item, "swarm", "Swarm node has no engine", "the swarm");
+            reportMissingEngine(item, LegacyType.KIND, "Legacy swarm member has no engine", "a legacy swarm");
         }
         if (item.body().get("swarm") instanceof Entries swarm) {
-            SourceRange place = item.written().getOrDefault("swarm", item.place());
-            resources.add(NodeType.resource(item.address(), swarm, place.toString()));
+            SourceRange range = item.sourceRanges().getOrDefault("swarm", item.range());
+            resources.add(NodeType.resource(item.address(), swarm, range.toString()));
         }
         if (item.body().get(LegacyType.KIND) instanceof Entries legacy) {
-            SourceRange place = item.written().getOrDefault(LegacyType.KIND, item.place());
-            LegacyValidator.of(item, legacy);
-            resources.add(LegacyType.resource(item.address(), legacy, item.needs(), place.toString()));
+            SourceRange range = item.sourceRanges().getOrDefault(LegacyType.KIND, item.range());
+            LegacyValidator.validate(item, legacy);
+            resources.add(LegacyType.resource(item.address(), legacy, item.dependencies(), range.toString()));
         }
         return resources;
     }
 
-    private static void withoutEngine(EvaluatedBlock item, String block, String summary, String what) {
+    private static void reportMissingEngine(EvaluatedBlock item, String block, String summary, String swarmDescription) {
         if (item.body().get(block) instanceof Entries) {
-            item.problems()
+            item.diagnostics()
                     .add(Diagnostic.error(
                                     summary,
-                                    item.address() + " is configured to join " + what + ", but has no engine block.",
-                                    item.written().getOrDefault(block, item.place()))
+                                    item.address() + " is configured to join " + swarmDescription + ", but has no engine block.",
+                                    item.sourceRanges().getOrDefault(block, item.range()))
                             .withHint("Add engine {} to the host block."));
         }
     }

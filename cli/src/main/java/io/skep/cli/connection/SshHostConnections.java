@@ -3,7 +3,6 @@ package io.skep.cli.connection;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Looking;
-import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -14,9 +13,9 @@ import java.util.function.Consumer;
 
 /** Connects to hosts over SSH, using the endpoints in their outputs. */
 public final class SshHostConnections implements HostConnections {
-    private static final Duration BOOT = Duration.ofSeconds(60);
+    private static final Duration BOOT_TIMEOUT = Duration.ofSeconds(60);
 
-    private final SshConnections connections = SshConnections.ofEnvironment();
+    private final SshConnections connections = SshConnections.fromEnvironment();
 
     @Override
     public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
@@ -25,20 +24,20 @@ public final class SshHostConnections implements HostConnections {
 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return connect(host, outputs, BOOT, _ -> {});
+        return connect(host, outputs, BOOT_TIMEOUT, _ -> {});
     }
 
     @Override
-    public Connection connect(Address host, Entries outputs, Consumer<String> waiting)
+    public Connection connect(Address host, Entries outputs, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
-        return connect(host, outputs, BOOT, waiting);
+        return connect(host, outputs, BOOT_TIMEOUT, onWait);
     }
 
-    private Connection connect(Address host, Entries outputs, Duration patience, Consumer<String> waiting)
+    private Connection connect(Address host, Entries outputs, Duration timeout, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
         Endpoint endpoint = Endpoint.fromOutputs(outputs)
                 .orElseThrow(() -> new RemoteException(host + " has no address yet", true));
-        return connections.connect(Values.textOf(outputs, "name").orElse(host.name()), endpoint, patience, waiting);
+        return connections.connect(Values.textOf(outputs, "name").orElse(host.name()), endpoint, timeout, onWait);
     }
 
     @Override

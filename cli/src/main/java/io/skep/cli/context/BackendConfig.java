@@ -10,6 +10,9 @@ import io.skep.plans.core.keys.KeyDirectory;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.EncryptionKeys;
+import io.skep.plans.core.workspace.PlanWorkspace;
+import io.skep.plans.core.workspace.Workspace;
+import io.skep.provision.tls.CheckoutKeys;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,79 +24,79 @@ import java.util.TreeMap;
  * environment.
  *
  * @param workspace the workspace that the state belongs to
- * @param sealing the encryption of the state and of saved plans
+ * @param encryption the encryption of the state and of saved plans
  */
-public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings settings, StateEncryption sealing) {
+public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings settings, StateEncryption encryption) {
 
     /** Returns the configuration of the current workspace, evaluated with the variables from the command line. */
-    public static BackendConfig here(SkepCommand skep, List<VariableInput> given) {
-        return in(skep.workspace(), skep, given);
+    public static BackendConfig current(SkepCommand skep, List<VariableInput> inputs) {
+        return forWorkspace(skep.workspace(), skep, inputs);
     }
 
     /** Returns the configuration of the given workspace. */
-    public static BackendConfig in(Workspace workspace, SkepCommand skep, List<VariableInput> given) {
-        return with(skep, workspace, settings(workspace, skep, given));
+    public static BackendConfig forWorkspace(Workspace workspace, SkepCommand skep, List<VariableInput> inputs) {
+        return create(skep, workspace, settings(workspace, skep, inputs));
     }
 
     /**
      * Returns the configuration stored in a saved plan, which needs no topology. Fails if the plan belongs to another
      * workspace.
      */
-    public static BackendConfig of(SkepCommand skep, Plan plan, List<VariableInput> given) {
+    public static BackendConfig forPlan(SkepCommand skep, Plan plan, List<VariableInput> inputs) {
         Workspace workspace = skep.workspace();
-        StateSettings settings = early(skep, workspace).of(skep.directory(), plan.sources(), plan.variables(), given);
-        PlanWorkspace.check(plan, settings, skep.typed());
-        return with(skep, workspace, settings.name().declared() ? settings : settings.named(plan.topology()));
+        StateSettings settings = settingsReader(skep, workspace).read(skep.directory(), plan.sources(), plan.variables(), inputs);
+        PlanWorkspace.check(plan, settings, skep.invocation());
+        return create(skep, workspace, settings.name().declared() ? settings : settings.withName(plan.topology()));
     }
 
     /** Returns where a workspace's state is stored, without reading any encryption key. */
-    static StateSettings settings(Workspace workspace, SkepCommand skep, List<VariableInput> given) {
-        return early(skep, workspace).of(skep.directory(), given);
+    static StateSettings settings(Workspace workspace, SkepCommand skep, List<VariableInput> inputs) {
+        return settingsReader(skep, workspace).read(skep.directory(), inputs);
     }
 
     /** Returns what a backend needs from the environment. */
-    static BackendType.Asked backendEnvironment(SkepCommand skep) {
-        Map<String, String> environment = skep.around().environment();
+    static BackendType.BackendConfig backendEnvironment(SkepCommand skep) {
+        Map<String, String> environment = skep.context().environment();
         Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
-        return Backends.around(environment, home, skep.around().pace());
+        return Backends.baseConfig(environment, home, skep.context().pace());
     }
 
     /** Creates the state store for this backend. */
     public BackendStateStore store() {
         BackendStateStore store =
-                skep.around().rooms().get().store(settings, workspace.folder(), sealing, backendEnvironment(skep));
+                skep.context().components().get().createStateStore(settings, workspace.directory(), encryption, backendEnvironment(skep));
         store.onChange(skep::markChanged);
-        return store.sharingKeys(new KeyDirectory(workspace.folder()), sealing, new CheckoutKeys(workspace.folder()));
+        return store.withSharedKeys(new KeyDirectory(workspace.directory()), encryption, new CheckoutKeys(workspace.directory()));
     }
 
     /**
      * Returns a copy that reuses already derived keys. Returns this configuration if only one of the two has encryption
      * enabled.
      */
-    public BackendConfig sharing(StateEncryption made) {
-        return made.seals() == sealing.seals() ? new BackendConfig(skep, workspace, settings, made) : this;
+    public BackendConfig reusingKeys(StateEncryption existing) {
+        return existing.isEnabled() == encryption.isEnabled() ? new BackendConfig(skep, workspace, settings, existing) : this;
     }
 
     /** Returns a copy that also reads unencrypted data when a key is configured. */
-    public BackendConfig readingPlain() {
-        return new BackendConfig(skep, workspace, settings, sealing.readingPlain());
+    public BackendConfig allowingPlaintext() {
+        return new BackendConfig(skep, workspace, settings, encryption.allowingPlaintext());
     }
 
     /** Returns a copy that uses the local backend. */
-    public BackendConfig onThisMachine() {
+    public BackendConfig withLocalBackend() {
         StateSettings local =
                 new StateSettings(settings.topology(), settings.workspace(), Optional.empty(), settings.encryption());
-        return new BackendConfig(skep, workspace, local, sealing);
+        return new BackendConfig(skep, workspace, local, encryption);
     }
 
-    private static BackendConfig with(SkepCommand skep, Workspace workspace, StateSettings settings) {
-        EncryptionKeys keys = new EncryptionKeys(skep.directory(), skep.around().environment());
-        return new BackendConfig(skep, workspace, settings, keys.sealing(settings.encryption()));
+    private static BackendConfig create(SkepCommand skep, Workspace workspace, StateSettings settings) {
+        EncryptionKeys keys = new EncryptionKeys(skep.directory(), skep.context().environment());
+        return new BackendConfig(skep, workspace, settings, keys.resolve(settings.encryption()));
     }
 
-    private static StateSettingsReader early(SkepCommand skep, Workspace workspace) {
-        TreeMap<String, String> environment = new TreeMap<>(skep.around().environment());
+    private static StateSettingsReader settingsReader(SkepCommand skep, Workspace workspace) {
+        TreeMap<String, String> environment = new TreeMap<>(skep.context().environment());
         environment.put(Workspace.VARIABLE, workspace.name());
-        return new StateSettingsReader(skep.around().rooms().get().blocks(), environment);
+        return new StateSettingsReader(skep.context().components().get().blocks(), environment);
     }
 }

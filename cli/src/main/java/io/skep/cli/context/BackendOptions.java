@@ -24,13 +24,13 @@ public final class BackendOptions {
     }
 
     /** Returns the topology's backend with the currently configured keys. */
-    public BackendConfig keeping() {
+    public BackendConfig backend() {
         SkepCommand skep = SkepCommand.of(command);
-        return BackendConfig.here(skep, variables.given(skep.directory()));
+        return BackendConfig.current(skep, variables.inputs(skep.directory()));
     }
 
     /** Prints a line to standard output. */
-    public void say(String line) {
-        SkepCommand.of(command).around().out().println(line);
+    public void print(String line) {
+        SkepCommand.of(command).context().out().println(line);
     }
 }

@@ -8,6 +8,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateStore;
+import io.skep.plans.core.store.LocalizedStore;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -19,7 +20,7 @@ import java.util.Optional;
 /** Adapts a shared state to the directory and the user of one command. */
 public final class Checkout {
     private final SkepCommand skep;
-    private final Map<Address, Entries> configured = new HashMap<>();
+    private final Map<Address, Entries> configuredSpecs = new HashMap<>();
     private Optional<State> loaded = Optional.empty();
 
     public Checkout(SkepCommand skep) {
@@ -30,31 +31,31 @@ public final class Checkout {
      * Loads the state for a command that works without a valid topology. If the topology is invalid, the paths stored
      * in the state are used.
      */
-    public static Optional<State> state(SkepCommand skep, List<VariableInput> variables) {
-        StateStore store = BackendConfig.here(skep, variables).store();
+    public static Optional<State> loadState(SkepCommand skep, List<VariableInput> variables) {
+        StateStore store = BackendConfig.current(skep, variables).store();
         Optional<State> state = store.load();
-        store.remarks().forEach(remark -> skep.around().err().println("Warning: " + remark));
+        store.warnings().forEach(warning -> skep.context().err().println("Warning: " + warning));
         if (state.isEmpty()) {
             return state;
         }
         Checkout checkout = new Checkout(skep);
-        LoadedTopology.read(skep, skep.around().rooms().get(), variables).topology().ifPresent(checkout::use);
+        LoadedTopology.read(skep, skep.context().components().get(), variables).topology().ifPresent(checkout::usePathsFrom);
         return state.map(checkout::localize);
     }
 
     /** Takes the paths to local files from this topology. */
-    public void use(Topology topology) {
-        topology.resources().forEach((address, resource) -> configured.put(address, resource.spec()));
+    public void usePathsFrom(Topology topology) {
+        topology.resources().forEach((address, resource) -> configuredSpecs.put(address, resource.spec()));
     }
 
     /** Takes the paths to local files from this saved plan. */
-    public void use(Plan plan) {
+    public void usePathsFrom(Plan plan) {
         for (Change change : plan.changes()) {
             if (change instanceof Change.Delete delete) {
-                configured.put(delete.address(), delete.before());
+                configuredSpecs.put(delete.address(), delete.before());
             }
         }
-        plan.wanted().forEach((address, resource) -> configured.put(address, resource.spec()));
+        plan.desired().forEach((address, resource) -> configuredSpecs.put(address, resource.spec()));
     }
 
     public StateStore localizing(StateStore store) {
@@ -73,7 +74,7 @@ public final class Checkout {
     }
 
     private State localize(State state) {
-        State localized = HostPaths.localized(state, configured);
+        State localized = HostPaths.localize(state, configuredSpecs);
         loaded = Optional.of(localized);
         return localized;
     }

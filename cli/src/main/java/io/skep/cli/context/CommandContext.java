@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  *
  * @param in the stream that answers to prompts are read from
  * @param terminal returns the output terminal, given whether {@code -no-color} was passed
- * @param rooms supplies the components that skep is assembled from
+ * @param components supplies the components that skep is assembled from
  */
 public record CommandContext(
         InputStream in,
@@ -26,16 +26,16 @@ public record CommandContext(
         Map<String, String> environment,
         Function<Boolean, Terminal> terminal,
         Pace pace,
-        Supplier<Components> rooms) {
+        Supplier<Components> components) {
 
     /** Returns the context of the current process. */
-    public static CommandContext ours(PrintWriter out, PrintWriter err) {
-        return new CommandContext(System.in, out, err, System.getenv(), Terminal::ours, Pace.real(), Components::real);
+    public static CommandContext system(PrintWriter out, PrintWriter err) {
+        return new CommandContext(System.in, out, err, System.getenv(), Terminal::detect, Pace.real(), Components::real);
     }
 
     /** Returns a copy whose writers escape control characters. */
-    public CommandContext escaping(boolean noColor) {
-        BooleanSupplier colored = () -> terminal.apply(noColor).paint() == AnsiStyle.COLOURED;
+    public CommandContext withEscaping(boolean noColor) {
+        BooleanSupplier colored = () -> terminal.apply(noColor).style() == AnsiStyle.COLORED;
         return new CommandContext(
                 in,
                 new EscapingWriter(out, colored),
@@ -43,11 +43,11 @@ public record CommandContext(
                 environment,
                 terminal,
                 pace,
-                rooms);
+                components);
     }
 
     /** Returns standard output for data, such as a file's content. It is exact in a pipe or a file, and escaped on a terminal. */
-    public PrintWriter data() {
-        return terminal.apply(false).writes() ? out : EscapingWriter.unescaped(out);
+    public PrintWriter dataOut() {
+        return terminal.apply(false).interactiveOutput() ? out : EscapingWriter.unescaped(out);
     }
 }

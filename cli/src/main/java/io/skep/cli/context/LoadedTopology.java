@@ -1,17 +1,20 @@
 package io.skep.cli.context;
 
 import io.skep.cli.components.Components;
+import io.skep.plans.core.apply.TopologyValueResolver;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.eval.Policy;
 import io.skep.plans.core.config.files.DirectoryFiles;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Planner;
 import io.skep.plans.core.state.State;
+import io.skep.plans.files.TerraformVariableFiles;
+import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
@@ -41,7 +44,7 @@ import java.util.stream.Stream;
  * @param policies the policies that its plans must satisfy
  * @param problems the errors and warnings
  * @param files the source files that were read
- * @param resolving computes the topology's sensitive and deferred values
+ * @param resolver computes the topology's sensitive and deferred values
  * @param reader the reader that loaded it, for further queries
  */
 public record LoadedTopology(
@@ -49,27 +52,27 @@ public record LoadedTopology(
         List<Policy> policies,
         List<Diagnostic> problems,
         List<SourceFile> files,
-        ValueResolver resolving,
+        ValueResolver resolver,
         TopologyReader reader) {
 
     /** Reads the topology in the working directory. */
-    public static LoadedTopology read(SkepCommand skep, Components rooms, VariableOptions variables) {
-        return read(skep, rooms, variables.given(skep.directory()));
+    public static LoadedTopology read(SkepCommand skep, Components components, VariableOptions variables) {
+        return read(skep, components, variables.inputs(skep.directory()));
     }
 
     /** Reads the topology with the given variable values. Later values take precedence. */
-    public static LoadedTopology read(SkepCommand skep, Components rooms, List<VariableInput> given) {
+    public static LoadedTopology read(SkepCommand skep, Components components, List<VariableInput> inputs) {
         Diagnostics problems = new Diagnostics();
-        TopologyReader reader = new TopologyReader(rooms.blocks(), skep.environment(), problems);
-        Optional<Topology> topology = reader.read(skep.directory(), given)
+        TopologyReader reader = new TopologyReader(components.blocks(), skep.environment(), problems);
+        Optional<Topology> topology = reader.read(skep.directory(), inputs)
                 .filter(_ -> !problems.hasErrors())
-                .map(rooms::completed);
+                .map(components::complete);
         if (topology.isPresent() || !reader.unsetVariables().isEmpty()) {
-            TerraformVariableFiles.warnings(skep.directory(), given).forEach(problems::add);
+            TerraformVariableFiles.warnings(skep.directory(), inputs).forEach(problems::add);
         }
-        ValueResolver resolving = topology.map(read -> resolving(skep, rooms, read.sources(), read.variables(), given))
+        ValueResolver resolver = topology.map(parsed -> resolver(skep, components, parsed.sources(), parsed.variables(), inputs))
                 .orElse((_, _) -> Optional.empty());
-        return new LoadedTopology(topology, reader.policies(), problems.list(), reader.files(), resolving, reader);
+        return new LoadedTopology(topology, reader.policies(), problems.list(), reader.files(), resolver, reader);
     }
 
     /** Returns a copy in whose plans every unknown value stays unknown. */
@@ -89,15 +92,15 @@ public record LoadedTopology(
      * <p>A saved plan is applied as is, so problems with those variables are only warnings. They are reported
      * immediately, unless the plan needs no sensitive value.
      */
-    public static ValueResolver resolving(
-            Plan plan, SkepCommand skep, Components rooms, VariableOptions variables, Consumer<List<Diagnostic>> told) {
+    public static ValueResolver resolver(
+            Plan plan, SkepCommand skep, Components components, VariableOptions variables, Consumer<List<Diagnostic>> onWarnings) {
         if (plan.sources().values().stream().noneMatch(text -> text.contains("sensitive"))) {
             return new TopologyValueResolver(skep.directory(), skep.environment(), TreeMap::new);
         }
         Diagnostics problems = new Diagnostics();
         SortedMap<String, Value> secrets =
-                sensitive(skep, rooms, plan.sources(), plan.variables(), variables.given(skep.directory()), problems);
-        told.accept(problems.list().stream().map(Diagnostic::asWarning).toList());
+                readSensitiveVariables(skep, components, plan.sources(), plan.variables(), variables.inputs(skep.directory()), problems);
+        onWarnings.accept(problems.list().stream().map(Diagnostic::asWarning).toList());
         return new TopologyValueResolver(skep.directory(), skep.environment(), () -> secrets);
     }
 
@@ -105,21 +108,21 @@ public record LoadedTopology(
      * Returns {@link #problems} plus those that only planning against an empty state reveals, such as a dependency
      * cycle.
      */
-    public List<Diagnostic> allProblems(Components rooms) {
+    public List<Diagnostic> allProblems(Components components) {
         if (topology.isEmpty()) {
             return problems;
         }
-        State nothing = new State("", 0, topology.get().name(), new TreeMap<>(), new TreeMap<>());
+        State emptyState = new State("", 0, topology.get().name(), new TreeMap<>(), new TreeMap<>());
         List<Diagnostic> all = new ArrayList<>(problems);
-        new Planner(rooms.types(), rooms.rules(), resolving, new SecretDigest(""))
-                .plan(topology.get(), nothing, new TreeMap<>(), PlanOptions.USUAL)
+        new Planner(components.types(), components.rules(), resolver, new SecretDigest(""))
+                .plan(topology.get(), emptyState, new TreeMap<>(), PlanOptions.DEFAULT)
                 .diagnostics()
                 .forEach(all::add);
         return all;
     }
 
     /** Returns a summary such as {@code It has 3 hosts, 1 network and 2 services.} */
-    public String contents() {
+    public String summary() {
         SortedMap<String, Long> counts = topology.map(Topology::resources).orElseGet(TreeMap::new).keySet().stream()
                 .collect(Collectors.groupingBy(Address::kind, TreeMap::new, Collectors.counting()));
         if (counts.isEmpty()) {
@@ -130,37 +133,37 @@ public record LoadedTopology(
         return list.toString();
     }
 
-    private static ValueResolver resolving(
-            SkepCommand skep, Components rooms, Map<String, String> sources, Map<String, Value> known, Collection<VariableInput> typed) {
-        Diagnostics toldAlready = new Diagnostics(); // reported when the topology was read
+    private static ValueResolver resolver(
+            SkepCommand skep, Components components, Map<String, String> sources, Map<String, Value> savedValues, Collection<VariableInput> commandLineInputs) {
+        Diagnostics alreadyReported = new Diagnostics(); // reported when the topology was read
         return new TopologyValueResolver(
-                skep.directory(), skep.environment(), () -> sensitive(skep, rooms, sources, known, typed, toldAlready));
+                skep.directory(), skep.environment(), () -> readSensitiveVariables(skep, components, sources, savedValues, commandLineInputs, alreadyReported));
     }
 
-    private static SortedMap<String, Value> sensitive(
+    private static SortedMap<String, Value> readSensitiveVariables(
             SkepCommand skep,
-            Components rooms,
+            Components components,
             Map<String, String> sources,
-            Map<String, Value> known,
-            Collection<VariableInput> typed,
+            Map<String, Value> savedValues,
+            Collection<VariableInput> commandLineInputs,
             Diagnostics problems) {
-        List<VariableInput> given = new ArrayList<>(variableFiles(skep.directory()));
-        given.addAll(typed);
-        return new TopologyReader(rooms.blocks(), skep.environment(), problems)
-                .sensitive(skep.directory(), sources, known, given);
+        List<VariableInput> inputs = new ArrayList<>(variableFiles(skep.directory()));
+        inputs.addAll(commandLineInputs);
+        return new TopologyReader(components.blocks(), skep.environment(), problems)
+                .readSensitiveVariables(skep.directory(), sources, savedValues, inputs);
     }
 
     /** Returns the variable files that are loaded automatically. */
-    private static List<VariableInput> variableFiles(Path folder) {
-        if (!Files.isDirectory(folder)) {
+    private static List<VariableInput> variableFiles(Path directory) {
+        if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return DirectoryFiles.variableFiles(files.toList()).stream()
-                    .<VariableInput>map(VariableInput.InFile::new)
+                    .<VariableInput>map(VariableInput.VarFile::new)
                     .toList();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot read the directory " + folder, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the directory " + directory, e);
         }
     }
 }

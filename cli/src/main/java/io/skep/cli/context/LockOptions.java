@@ -28,25 +28,25 @@ public final class LockOptions {
             description = "How long to wait for the lock, such as 30s or 5m. Default: do not wait.")
     private String timeout = "0s";
 
-    public boolean takesLock() {
+    public boolean isLockEnabled() {
         return lock;
     }
 
-    public Duration patience() {
+    public Duration timeout() {
         Matcher matcher = DURATION.matcher(timeout);
         if (timeout.isEmpty() || !matcher.matches()) {
             throw new UserError("Invalid value -lock-timeout=" + timeout + ": expected a duration such as 30s, 5m or 1h30m.");
         }
-        return Duration.ofHours(part(matcher, 1)).plusMinutes(part(matcher, 2)).plusSeconds(part(matcher, 3));
+        return Duration.ofHours(parseGroup(matcher, 1)).plusMinutes(parseGroup(matcher, 2)).plusSeconds(parseGroup(matcher, 3));
     }
 
     /** Acquires the state lock, unless locking is disabled with {@code -lock=false}. */
-    public StateLock take(StateStore store, String operation) throws InterruptedException {
-        Duration patience = patience();
-        return lock ? store.lock(operation, patience) : () -> {};
+    public StateLock acquire(StateStore store, String operation) throws InterruptedException {
+        Duration lockTimeout = timeout();
+        return lock ? store.lock(operation, lockTimeout) : () -> {};
     }
 
-    private static long part(Matcher matcher, int group) {
+    private static long parseGroup(Matcher matcher, int group) {
         String digits = matcher.group(group);
         return digits == null ? 0 : Long.parseLong(digits);
     }

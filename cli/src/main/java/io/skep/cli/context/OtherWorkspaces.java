@@ -3,6 +3,7 @@ package io.skep.cli.context;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
+import io.skep.plans.core.workspace.Workspace;
 import io.skep.plans.failure.UserError;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -17,53 +18,53 @@ import java.util.TreeMap;
  * <p>A workspace's name is appended to the topology's name, so hosts of another workspace carry the same topology name
  * only if that name has since been changed.
  *
- * @param keepers the workspace names by the lineage of their state
- * @param unread the reason why a workspace's lineage could not be read, by workspace name
+ * @param workspaceByLineage the workspace names by the lineage of their state
+ * @param readErrors the reason why a workspace's lineage could not be read, by workspace name
  */
-public record OtherWorkspaces(SortedMap<String, String> keepers, SortedMap<String, String> unread) {
+public record OtherWorkspaces(SortedMap<String, String> workspaceByLineage, SortedMap<String, String> readErrors) {
 
     /** Reads the other workspaces' states, using the given variables. Changes nothing. */
-    public static OtherWorkspaces of(SkepCommand skep, List<VariableInput> given) {
-        Workspace here = skep.workspace();
-        TreeMap<String, String> keepers = new TreeMap<>();
-        TreeMap<String, String> unread = new TreeMap<>();
-        for (String name : Workspaces.orLocal(skep, given).names()) {
-            if (name.equals(here.name())) {
+    public static OtherWorkspaces of(SkepCommand skep, List<VariableInput> inputs) {
+        Workspace current = skep.workspace();
+        TreeMap<String, String> workspaceByLineage = new TreeMap<>();
+        TreeMap<String, String> readErrors = new TreeMap<>();
+        for (String name : Workspaces.orLocal(skep, inputs).names()) {
+            if (name.equals(current.name())) {
                 continue;
             }
             try {
-                lineage(BackendConfig.in(new Workspace(name, here.own()), skep, given).store())
-                        .ifPresent(lineage -> keepers.put(lineage, name));
-            } catch (UserError | UncheckedIOException unreadable) {
-                unread.put(name, String.valueOf(unreadable.getMessage()));
+                readLineage(BackendConfig.forWorkspace(new Workspace(name, current.skepDirectory()), skep, inputs).store())
+                        .ifPresent(lineage -> workspaceByLineage.put(lineage, name));
+            } catch (UserError | UncheckedIOException e) {
+                readErrors.put(name, String.valueOf(e.getMessage()));
             }
         }
-        return new OtherWorkspaces(keepers, unread);
+        return new OtherWorkspaces(workspaceByLineage, readErrors);
     }
 
     /** Returns the state's lineage. If the state is damaged, its readable part usually still contains it. */
-    private static Optional<String> lineage(BackendStateStore store) {
+    private static Optional<String> readLineage(BackendStateStore store) {
         try {
             return store.load().map(State::lineage);
-        } catch (UserError damaged) {
+        } catch (UserError e) {
             return Optional.of(
-                    store.salvage().state().orElseThrow(() -> damaged).lineage());
+                    store.salvage().state().orElseThrow(() -> e).lineage());
         }
     }
 
     /** Fails if the lineage belongs to another workspace, which owns the resources tagged with it. */
-    public void refuseKept(String lineage, String typed) {
-        String keeper = keepers.get(lineage);
-        if (keeper != null) {
-            throw new UserError("The state with lineage " + lineage + " is not lost: it belongs to workspace \"" + keeper + "\". Nothing was changed. To inspect it, run: SKEP_WORKSPACE=" + keeper + " " + typed + " plan");
+    public void requireUnowned(String lineage, String program) {
+        String owner = workspaceByLineage.get(lineage);
+        if (owner != null) {
+            throw new UserError("The state with lineage " + lineage + " is not lost: it belongs to workspace \"" + owner + "\". Nothing was changed. To inspect it, run: SKEP_WORKSPACE=" + owner + " " + program + " plan");
         }
     }
 
     /** Fails if another workspace's state is unreadable, because the lineage may belong to it. */
-    public void refuseUnread(String lineage, String typed) {
-        if (!unread.isEmpty()) {
-            String name = unread.firstKey();
-            throw new UserError("The state of workspace \"" + name + "\" cannot be read, and lineage " + lineage + " may belong to it. Nothing was changed. To repair that state, run: SKEP_WORKSPACE=" + name + " " + typed + " recover\n" + unread.get(name));
+    public void requireAllReadable(String lineage, String program) {
+        if (!readErrors.isEmpty()) {
+            String name = readErrors.firstKey();
+            throw new UserError("The state of workspace \"" + name + "\" cannot be read, and lineage " + lineage + " may belong to it. Nothing was changed. To repair that state, run: SKEP_WORKSPACE=" + name + " " + program + " recover\n" + readErrors.get(name));
         }
     }
 }

@@ -1,9 +1,10 @@
 package io.skep.cli.context;
 
-import static io.skep.plans.remote.Command.quoted;
+import static io.skep.plans.remote.Command.quoteAll;
 
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
+import io.skep.plans.core.workspace.Workspace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,17 +29,17 @@ import picocli.CommandLine.Option;
         synopsisSubcommandLabel = "COMMAND",
         subcommandsRepeatable = false)
 public final class SkepCommand {
-    private final CommandContext around;
+    private final CommandContext context;
     private volatile boolean changed;
 
-    public SkepCommand(CommandContext around) {
-        this.around = around;
+    public SkepCommand(CommandContext context) {
+        this.context = context;
     }
 
     /** Creates a command that works in the given directory, as with {@code -chdir}. */
-    public static SkepCommand in(Path folder, CommandContext around) {
-        SkepCommand skep = new SkepCommand(around);
-        skep.chdir = folder;
+    public static SkepCommand inDirectory(Path directory, CommandContext context) {
+        SkepCommand skep = new SkepCommand(context);
+        skep.chdir = directory;
         return skep;
     }
 
@@ -61,23 +62,23 @@ public final class SkepCommand {
     }
 
     /** Returns the context that the command runs in. */
-    public CommandContext around() {
-        return around;
+    public CommandContext context() {
+        return context;
     }
 
     /** Returns the directory with skep's files for the current workspace: state, keys and ssh_config. */
-    public Path ownFolder() {
-        return workspace().folder();
+    public Path dataDirectory() {
+        return workspace().directory();
     }
 
     /** Returns the current workspace. */
     public Workspace workspace() {
-        return Workspace.current(directory(), around.environment());
+        return Workspace.current(directory(), context.environment());
     }
 
     /** Returns the environment with the workspace's name added, so that the topology can read it. */
     public Map<String, String> environment() {
-        TreeMap<String, String> environment = new TreeMap<>(around.environment());
+        TreeMap<String, String> environment = new TreeMap<>(context.environment());
         environment.put(Workspace.VARIABLE, workspace().name());
         return environment;
     }
@@ -86,31 +87,31 @@ public final class SkepCommand {
     public Optional<State> state() {
         BackendStateStore store = store();
         Optional<State> state = store.load();
-        store.remarks().forEach(remark -> around.err().println("Warning: " + remark));
+        store.warnings().forEach(warning -> context.err().println("Warning: " + warning));
         return state;
     }
 
     /** Returns the state store of the current workspace. */
     public BackendStateStore store() {
-        return keeping().store();
+        return backend().store();
     }
 
     /** Returns the backend and the encryption keys of the current workspace. */
-    public BackendConfig keeping() {
-        return BackendConfig.here(this, List.of());
+    public BackendConfig backend() {
+        return BackendConfig.current(this, List.of());
     }
 
     /** Returns the command prefix that runs skep in the same directory, such as {@code ./skep -chdir=shop}. */
-    public String typed() {
-        String word = startedAsDockerMachine() ? "skep" : System.getProperty("skep.typed", "skep");
-        String program = quoted(List.of(word));
-        return chdir.toString().isEmpty() ? program : program + " -chdir=" + quoted(List.of(chdir.toString()));
+    public String invocation() {
+        String executable = isStartedAsDockerMachine() ? "skep" : System.getProperty("skep.typed", "skep");
+        String program = quoteAll(List.of(executable));
+        return chdir.toString().isEmpty() ? program : program + " -chdir=" + quoteAll(List.of(chdir.toString()));
     }
 
     /** Returns a path for display: relative to the directory that skep was started in, if the file is inside it. */
-    public Path seenFromShell(Path file) {
-        Path here = Path.of("").toAbsolutePath();
-        return file.startsWith(here) ? here.relativize(file) : file;
+    public Path displayPath(Path file) {
+        Path startDirectory = Path.of("").toAbsolutePath();
+        return file.startsWith(startDirectory) ? startDirectory.relativize(file) : file;
     }
 
 
@@ -128,12 +129,12 @@ public final class SkepCommand {
         return changed;
     }
 
-    boolean helpAsked() {
+    boolean isHelpRequested() {
         return help;
     }
 
     /** Returns whether skep was started under the name {@code docker-machine}. */
-    public static boolean startedAsDockerMachine() {
+    public static boolean isStartedAsDockerMachine() {
         return Path.of(System.getProperty("skep.typed", "skep")).endsWith("docker-machine");
     }
 }

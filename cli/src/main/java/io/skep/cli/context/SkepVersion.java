@@ -20,7 +20,7 @@ public final class SkepVersion {
 
     /** Returns the output of {@code skep version -json}. */
     public static String json() {
-        return JsonWriter.text(JsonWriter.object()
+        return JsonWriter.toJson(JsonWriter.object()
                 .with("skep_version", NUMBER)
                 .with("platform", System.getProperty("os.name") + "_" + System.getProperty("os.arch"))
                 .with("java_version", System.getProperty("java.version")));

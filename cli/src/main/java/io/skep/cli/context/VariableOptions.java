@@ -19,29 +19,29 @@ import picocli.CommandLine.TypeConversionException;
  * earlier one.
  */
 public final class VariableOptions {
-    private static final AtomicLong TURN = new AtomicLong();
+    private static final AtomicLong SEQUENCE = new AtomicLong();
 
     @Option(
             names = "--var",
             paramLabel = "NAME=VALUE",
-            converter = Typed.class,
+            converter = VarConverter.class,
             description =
                     "Set a variable. A string is taken literally; other types use the topology's syntax. Repeatable.")
-    private final List<InTurn> typed = new ArrayList<>();
+    private final List<OrderedInput> vars = new ArrayList<>();
 
     @Option(
             names = "--var-file",
             paramLabel = "FILE",
-            converter = Filed.class,
+            converter = VarFileConverter.class,
             description = "Read variables from a file. Repeatable.")
-    private final List<InTurn> filed = new ArrayList<>();
+    private final List<OrderedInput> varFiles = new ArrayList<>();
 
     /** Returns the inputs in command-line order. File paths are resolved against the given directory. */
-    public List<VariableInput> given(Path folder) {
-        return Stream.concat(typed.stream(), filed.stream())
-                .sorted((one, other) -> Long.compare(one.turn(), other.turn()))
-                .map(InTurn::given)
-                .map(each -> each instanceof VariableInput.InFile(Path file) ? new VariableInput.InFile(folder.resolve(file)) : each)
+    public List<VariableInput> inputs(Path directory) {
+        return Stream.concat(vars.stream(), varFiles.stream())
+                .sorted((left, right) -> Long.compare(left.sequence(), right.sequence()))
+                .map(OrderedInput::input)
+                .map(each -> each instanceof VariableInput.VarFile(Path file) ? new VariableInput.VarFile(directory.resolve(file)) : each)
                 .toList();
     }
 
@@ -49,14 +49,14 @@ public final class VariableOptions {
      * Returns the options as arguments, for suggesting a command. Only the values of the variables in {@code
      * nonSensitive} are included.
      */
-    public List<String> typedAgain(Set<String> open) {
-        return Stream.concat(typed.stream(), filed.stream())
-                .sorted(Comparator.comparingLong(InTurn::turn))
-                .map(each -> switch (each.given()) {
-                    case VariableInput.InFile(Path file) -> "-var-file=" + file;
-                    case VariableInput.Typed(String name, String text) ->
-                        "-var=" + name + "=" + (open.contains(name) ? text : "...");
-                    case VariableInput.Valued(String name, Value _, SourceRange _) -> "-var=" + name + "=...";
+    public List<String> toArguments(Set<String> nonSensitive) {
+        return Stream.concat(vars.stream(), varFiles.stream())
+                .sorted(Comparator.comparingLong(OrderedInput::sequence))
+                .map(each -> switch (each.input()) {
+                    case VariableInput.VarFile(Path file) -> "-var-file=" + file;
+                    case VariableInput.Flag(String name, String text) ->
+                        "-var=" + name + "=" + (nonSensitive.contains(name) ? text : "...");
+                    case VariableInput.Computed(String name, Value _, SourceRange _) -> "-var=" + name + "=...";
                 })
                 .toList();
     }
@@ -65,24 +65,24 @@ public final class VariableOptions {
      * An input with its position on the command line. The position is needed because picocli collects each option in a
      * separate list.
      */
-    record InTurn(long turn, VariableInput given) {}
+    record OrderedInput(long sequence, VariableInput input) {}
 
-    static final class Typed implements ITypeConverter<InTurn> {
+    static final class VarConverter implements ITypeConverter<OrderedInput> {
         @Override
-        public InTurn convert(String text) {
+        public OrderedInput convert(String text) {
             int equals = text.indexOf('=');
             if (equals < 1) {
                 throw new TypeConversionException("expected a name and a value, such as -var name=value");
             }
-            VariableInput given = new VariableInput.Typed(text.substring(0, equals).strip(), text.substring(equals + 1));
-            return new InTurn(TURN.getAndIncrement(), given);
+            VariableInput input = new VariableInput.Flag(text.substring(0, equals).strip(), text.substring(equals + 1));
+            return new OrderedInput(SEQUENCE.getAndIncrement(), input);
         }
     }
 
-    static final class Filed implements ITypeConverter<InTurn> {
+    static final class VarFileConverter implements ITypeConverter<OrderedInput> {
         @Override
-        public InTurn convert(String path) {
-            return new InTurn(TURN.getAndIncrement(), new VariableInput.InFile(Path.of(path)));
+        public OrderedInput convert(String path) {
+            return new OrderedInput(SEQUENCE.getAndIncrement(), new VariableInput.VarFile(Path.of(path)));
         }
     }
 }

@@ -6,6 +6,7 @@ import io.skep.plans.backends.remote.BackendType;
 import io.skep.plans.backends.remote.WorkspaceRegistry;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.core.workspace.Workspace;
 import io.skep.plans.failure.UserError;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ public final class Workspaces {
             WorkspaceRegistry registry,
             SortedSet<String> registered,
             StateSettings settings,
-            BackendType.Asked environment) {}
+            BackendType.BackendConfig environment) {}
 
     private Workspaces(Workspace current, Optional<Remote> remote) {
         this.current = current;
@@ -30,10 +31,10 @@ public final class Workspaces {
     }
 
     /** Returns the workspaces in the topology's backend. Fails with {@link UserError} if its configuration is incomplete or it denies access. */
-    public static Workspaces of(SkepCommand skep, List<VariableInput> given) {
+    public static Workspaces of(SkepCommand skep, List<VariableInput> inputs) {
         Workspace current = skep.workspace();
-        StateSettings settings = BackendConfig.settings(current, skep, given);
-        BackendType.Asked environment = BackendConfig.backendEnvironment(skep);
+        StateSettings settings = BackendConfig.settings(current, skep, inputs);
+        BackendType.BackendConfig environment = BackendConfig.backendEnvironment(skep);
         return new Workspaces(
                 current,
                 Backends.workspaces(settings, environment)
@@ -45,14 +46,14 @@ public final class Workspaces {
      * a workspace before they supply the backend's variables, and a pipeline's credentials may be limited to one
      * workspace.
      */
-    public static Workspaces orLocal(SkepCommand skep, List<VariableInput> given) {
+    public static Workspaces orLocal(SkepCommand skep, List<VariableInput> inputs) {
         try {
-            return of(skep, given);
-        } catch (UserError unavailable) {
-            skep.around()
+            return of(skep, inputs);
+        } catch (UserError e) {
+            skep.context()
                     .err()
                     .println("Warning: Using only the workspaces of this checkout, not those in the backend. "
-                            + unavailable.getMessage());
+                            + e.getMessage());
             return local(skep);
         }
     }
@@ -70,7 +71,7 @@ public final class Workspaces {
         SortedSet<String> names = new TreeSet<>(remote.get().registered());
         names.add(Workspace.DEFAULT);
         for (String name : current.names()) {
-            if (!names.contains(name) && hasState(new Workspace(name, current.own()))) {
+            if (!names.contains(name) && hasState(new Workspace(name, current.skepDirectory()))) {
                 names.add(name);
             }
         }
@@ -94,7 +95,7 @@ public final class Workspaces {
     }
 
     private boolean hasState(Workspace workspace) {
-        return LocalStateStore.exists(workspace.folder())
+        return LocalStateStore.exists(workspace.directory())
                 || remote.filter(backend -> Backends.hasRemoteState(
                                 backend.settings().inWorkspace(workspace.name()), backend.environment()))
                         .isPresent();

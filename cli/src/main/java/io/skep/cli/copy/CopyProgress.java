@@ -3,6 +3,8 @@ package io.skep.cli.copy;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.EscapingWriter;
 import io.skep.cli.terminal.Terminal;
+import io.skep.provision.copy.CopyListener;
+import io.skep.provision.copy.CopyLocation;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,38 +19,38 @@ import java.util.Locale;
  */
 public final class CopyProgress implements CopyListener {
 
-    private static final Duration BETWEEN = Duration.ofMillis(200);
+    private static final Duration UPDATE_INTERVAL = Duration.ofMillis(200);
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB"};
 
     private final PrintWriter out;
-    private final boolean moving;
+    private final boolean interactive;
     private final InstantSource clock;
-    private String what = "";
+    private String description = "";
     private long size;
-    private Instant begun = Instant.EPOCH;
-    private Instant told = Instant.EPOCH;
+    private Instant startedAt = Instant.EPOCH;
+    private Instant lastPrintedAt = Instant.EPOCH;
 
     public CopyProgress(PrintWriter out, Terminal terminal, InstantSource clock) {
         this.out = EscapingWriter.unescaped(out);
-        this.moving = terminal.writes();
+        this.interactive = terminal.interactiveOutput();
         this.clock = clock;
     }
 
     @Override
     public void started(CopyLocation from, CopyLocation to, long bytes) {
-        what = ControlCharacters.escape(from + " -> " + to);
+        description = ControlCharacters.escape(from + " -> " + to);
         size = bytes;
-        begun = clock.instant();
-        told = begun;
+        startedAt = clock.instant();
+        lastPrintedAt = startedAt;
     }
 
     @Override
     public void copied(long bytes) {
         Instant now = clock.instant();
-        if (moving && Duration.between(told, now).compareTo(BETWEEN) >= 0) {
-            told = now;
+        if (interactive && Duration.between(lastPrintedAt, now).compareTo(UPDATE_INTERVAL) >= 0) {
+            lastPrintedAt = now;
             long percent = size == 0 ? 100 : Math.min(100, bytes * 100 / size);
-            out.print("\r\033[K" + what + "  " + percent + "% of " + amount(size));
+            out.print("\r\033[K" + description + "  " + percent + "% of " + formatBytes(size));
             out.flush();
         }
     }
@@ -56,13 +58,13 @@ public final class CopyProgress implements CopyListener {
     @Override
     public void finished(long bytes) {
         double seconds =
-                Math.max(0.001, Duration.between(begun, clock.instant()).toMillis() / 1000.0);
-        String pace = seconds >= 1 ? ", " + amount(Math.round(bytes / seconds)) + "/s" : "";
-        out.println((moving ? "\r\033[K" : "") + what + "  " + amount(bytes) + pace);
+                Math.max(0.001, Duration.between(startedAt, clock.instant()).toMillis() / 1000.0);
+        String rate = seconds >= 1 ? ", " + formatBytes(Math.round(bytes / seconds)) + "/s" : "";
+        out.println((interactive ? "\r\033[K" : "") + description + "  " + formatBytes(bytes) + rate);
         out.flush();
     }
 
-    private static String amount(long bytes) {
+    private static String formatBytes(long bytes) {
         double amount = bytes;
         int unit = 0;
         while (amount >= 1000 && unit < UNITS.length - 1) {

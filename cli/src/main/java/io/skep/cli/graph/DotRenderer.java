@@ -1,27 +1,29 @@
 package io.skep.cli.graph;
 
+import io.skep.plans.core.graph.DependencyGraph;
+
 /** Renders a dependency graph in Graphviz's DOT language, as input for {@code dot -Tsvg}. */
 public final class DotRenderer {
     private DotRenderer() {}
 
     /** Returns the DOT source, ending with a newline. */
-    public static String of(DependencyGraph drawing) {
+    public static String render(DependencyGraph graph) {
         StringBuilder out = new StringBuilder("digraph skep {\n  rankdir = \"LR\";\n  node [shape = rect];\n");
-        drawing.boxes()
-                .forEach((id, text) -> out.append("  ")
-                        .append(quoted(id))
-                        .append(text.equals(id) ? "" : " [label = " + quoted(text) + "]")
+        graph.nodes()
+                .forEach((id, label) -> out.append("  ")
+                        .append(quote(id))
+                        .append(label.equals(id) ? "" : " [label = " + quote(label) + "]")
                         .append(";\n"));
-        drawing.arrows()
-                .forEach(arrow -> out.append("  ")
-                        .append(quoted(arrow.from()))
+        graph.edges()
+                .forEach(edge -> out.append("  ")
+                        .append(quote(edge.from()))
                         .append(" -> ")
-                        .append(quoted(arrow.to()))
+                        .append(quote(edge.to()))
                         .append(";\n"));
         return out.append("}\n").toString();
     }
 
-    private static String quoted(String text) {
+    private static String quote(String text) {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.cli.graph;
 
+import io.skep.plans.core.graph.DependencyGraph;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -8,24 +9,24 @@ public final class MermaidRenderer {
     private MermaidRenderer() {}
 
     /** Returns the Mermaid source, ending with a newline. */
-    public static String of(DependencyGraph drawing) {
+    public static String render(DependencyGraph graph) {
         StringBuilder out = new StringBuilder("flowchart LR\n");
         Map<String, String> names = new HashMap<>();
-        drawing.boxes().forEach((id, text) -> {
+        graph.nodes().forEach((id, text) -> {
             String name = "n" + names.size();
             names.put(id, name);
-            out.append("  ").append(name).append("[\"").append(escaped(text)).append("\"]\n");
+            out.append("  ").append(name).append("[\"").append(escape(text)).append("\"]\n");
         });
-        drawing.arrows()
-                .forEach(arrow -> out.append("  ")
-                        .append(names.get(arrow.from()))
+        graph.edges()
+                .forEach(edge -> out.append("  ")
+                        .append(names.get(edge.from()))
                         .append(" --> ")
-                        .append(names.get(arrow.to()))
+                        .append(names.get(edge.to()))
                         .append('\n'));
         return out.toString();
     }
 
-    private static String escaped(String text) {
+    private static String escape(String text) {
         return text.replace("#", "#35;")
                 .replace("\"", "#quot;")
                 .replace("<", "#lt;")

@@ -1,5 +1,6 @@
 package io.skep.cli.graph;
 
+import io.skep.plans.core.graph.DependencyGraph;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -20,21 +21,21 @@ import org.eclipse.elk.graph.util.ElkGraphUtil;
  * only for this purpose.
  */
 public final class SvgRenderer {
-    private static final double LETTER = 7.3;
+    private static final double CHARACTER_WIDTH = 7.3;
     private static final double MARGIN = 24;
-    private static final double HEIGHT = 30;
+    private static final double NODE_HEIGHT = 30;
 
     private final StringBuilder out = new StringBuilder();
 
     private SvgRenderer() {}
 
     /** Returns the SVG document, ending with a newline. */
-    public static String of(DependencyGraph drawing) {
-        return new SvgRenderer().draw(drawing);
+    public static String render(DependencyGraph dependencies) {
+        return new SvgRenderer().draw(dependencies);
     }
 
-    private String draw(DependencyGraph drawing) {
-        ElkNode graph = placed(drawing);
+    private String draw(DependencyGraph dependencies) {
+        ElkNode graph = layOut(dependencies);
         out.append(String.format(
                 Locale.ROOT,
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%1$.0f\" height=\"%2$.0f\" viewBox=\"0 0 %1$.0f %2$.0f\""
@@ -44,44 +45,44 @@ public final class SvgRenderer {
         out.append(
                 "<defs><marker id=\"tip\" markerWidth=\"8\" markerHeight=\"8\" refX=\"7\" refY=\"4\" orient=\"auto\">"
                         + "<path d=\"M0,0 L8,4 L0,8 z\" fill=\"#555\"/></marker></defs>\n");
-        graph.getContainedEdges().forEach(this::arrow);
-        graph.getChildren().forEach(this::box);
+        graph.getContainedEdges().forEach(this::drawEdge);
+        graph.getChildren().forEach(this::drawNode);
         return out.append("</svg>\n").toString();
     }
 
-    private static ElkNode placed(DependencyGraph drawing) {
+    private static ElkNode layOut(DependencyGraph dependencies) {
         LayoutMetaDataService.getInstance().registerLayoutMetaDataProviders(new LayeredMetaDataProvider());
         ElkNode graph = ElkGraphUtil.createGraph();
         graph.setProperty(CoreOptions.ALGORITHM, "org.eclipse.elk.layered");
         graph.setProperty(CoreOptions.DIRECTION, Direction.RIGHT);
-        Map<String, ElkNode> boxes = new HashMap<>();
-        drawing.boxes().forEach((id, text) -> {
-            ElkNode box = ElkGraphUtil.createNode(graph);
-            box.setIdentifier(text);
-            box.setDimensions(text.length() * LETTER + MARGIN, HEIGHT);
-            boxes.put(id, box);
+        Map<String, ElkNode> nodes = new HashMap<>();
+        dependencies.nodes().forEach((id, text) -> {
+            ElkNode node = ElkGraphUtil.createNode(graph);
+            node.setIdentifier(text);
+            node.setDimensions(text.length() * CHARACTER_WIDTH + MARGIN, NODE_HEIGHT);
+            nodes.put(id, node);
         });
-        drawing.arrows()
-                .forEach(arrow -> ElkGraphUtil.createSimpleEdge(boxes.get(arrow.from()), boxes.get(arrow.to())));
+        dependencies.edges()
+                .forEach(edge -> ElkGraphUtil.createSimpleEdge(nodes.get(edge.from()), nodes.get(edge.to())));
         new RecursiveGraphLayoutEngine().layout(graph, new BasicProgressMonitor());
         return graph;
     }
 
-    private void box(ElkNode box) {
+    private void drawNode(ElkNode node) {
         out.append(String.format(
                 Locale.ROOT,
                 "<g><rect x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\" rx=\"4\" fill=\"#fff8e1\" stroke=\"#8d6e63\"/>"
                         + "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"middle\">%s</text></g>%n",
-                box.getX(),
-                box.getY(),
-                box.getWidth(),
-                box.getHeight(),
-                box.getX() + box.getWidth() / 2,
-                box.getY() + box.getHeight() / 2 + 4,
-                escaped(box.getIdentifier())));
+                node.getX(),
+                node.getY(),
+                node.getWidth(),
+                node.getHeight(),
+                node.getX() + node.getWidth() / 2,
+                node.getY() + node.getHeight() / 2 + 4,
+                escape(node.getIdentifier())));
     }
 
-    private void arrow(ElkEdge edge) {
+    private void drawEdge(ElkEdge edge) {
         for (ElkEdgeSection section : edge.getSections()) {
             StringBuilder path = new StringBuilder(point("M", section.getStartX(), section.getStartY()));
             for (ElkBendPoint bend : section.getBendPoints()) {
@@ -94,11 +95,11 @@ public final class SvgRenderer {
         }
     }
 
-    private static String point(String letter, double x, double y) {
-        return String.format(Locale.ROOT, "%s%.1f,%.1f", letter, x, y);
+    private static String point(String command, double x, double y) {
+        return String.format(Locale.ROOT, "%s%.1f,%.1f", command, x, y);
     }
 
-    private static String escaped(String text) {
+    private static String escape(String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")

@@ -1,7 +1,7 @@
 package io.skep.cli.health;
 
-import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.state.State;
 import io.skep.plans.remote.RemoteException;
@@ -29,84 +29,84 @@ import java.util.stream.Collectors;
  * Compares a refreshed cluster with its state: every resource that skep has finished creating must be working
  * (guarantee 15).
  */
-public record ClusterHealth(State state, ReadContext window) {
-    private static final int PARALLEL = 16;
-    private static final String APPLY = "Run `skep plan` to see how apply would repair it";
+public record ClusterHealth(State state, ReadContext context) {
+    private static final int PARALLELISM = 16;
+    private static final String REPAIR_HINT = "Run `skep plan` to see how apply would repair it";
 
     /** Returns all problems with hosts, engines, nodes and services, except for unreachable hosts. */
     public List<Finding> findings() throws InterruptedException {
-        List<Finding> found = new ArrayList<>();
-        hosts().forEach(host -> ofHost(host).ifPresent(found::add));
+        List<Finding> findings = new ArrayList<>();
+        hosts().forEach(host -> checkHost(host).ifPresent(findings::add));
         state.resources().values().stream()
-                .filter(ResourceState::pending)
-                .forEach(resource -> found.add(new Finding(
+                .filter(ResourceState::isPending)
+                .forEach(resource -> findings.add(new Finding(
                         true,
                         "apply",
                         "",
                         "an apply has not finished changing " + resource.address(),
                         "Unless that apply is still running, run `skep apply` again")));
-        found.addAll(networking());
+        findings.addAll(checkNetworking());
         try {
-            SwarmStatusReader.of(window).ifPresent(swarm -> found.addAll(ofSwarm(swarm)));
-        } catch (RemoteException silent) {
-            found.add(new Finding(
+            SwarmStatusReader.read(context).ifPresent(swarm -> findings.addAll(checkSwarm(swarm)));
+        } catch (RemoteException e) {
+            findings.add(new Finding(
                     true,
                     "swarm",
                     "",
-                    String.valueOf(silent.getMessage()),
+                    String.valueOf(e.getMessage()),
                     "Restore a quorum of managers, or run `skep swarm recover` if they are permanently lost"));
         }
-        return found;
+        return findings;
     }
 
     /** Returns a finding for each host whose engine is running but whose container networking is broken. */
-    public List<Finding> networking() throws InterruptedException {
-        List<Address> hosts = hosts().stream().filter(this::engineRuns).toList();
-        try (ExecutorService threads =
-                Executors.newFixedThreadPool(PARALLEL, Thread.ofVirtual().factory())) {
-            List<Finding> found = new ArrayList<>();
-            for (Future<Optional<Finding>> answer : threads.invokeAll(hosts.stream()
-                    .<Callable<Optional<Finding>>>map(host -> () -> networking(host))
+    public List<Finding> checkNetworking() throws InterruptedException {
+        List<Address> hosts = hosts().stream().filter(this::isEngineRunning).toList();
+        try (ExecutorService executor =
+                Executors.newFixedThreadPool(PARALLELISM, Thread.ofVirtual().factory())) {
+            List<Finding> findings = new ArrayList<>();
+            for (Future<Optional<Finding>> future : executor.invokeAll(hosts.stream()
+                    .<Callable<Optional<Finding>>>map(host -> () -> checkNetworking(host))
                     .toList())) {
-                answer.get().ifPresent(found::add);
+                future.get().ifPresent(findings::add);
             }
-            return found;
-        } catch (ExecutionException failure) {
-            throw new IllegalStateException("the networking check failed", failure.getCause());
+            return findings;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the networking check failed", e.getCause());
         }
     }
 
-    private Optional<Finding> networking(Address host) throws InterruptedException {
+    private Optional<Finding> checkNetworking(Address host) throws InterruptedException {
         try {
-            return ContainerNetworking.check(host.label(), window.look(host));
-        } catch (RemoteException failure) {
+            return ContainerNetworking.check(host.label(), context.connectReadOnly(host));
+        } catch (RemoteException e) {
             return Optional.of(new Finding(
                     false,
                     "networking",
                     host.label(),
-                    String.valueOf(failure.getMessage()),
+                    String.valueOf(e.getMessage()),
                     "Check the connection to the host"));
         }
     }
 
     /** Returns only the first problem on a host, because the others follow from it. */
-    private Optional<Finding> ofHost(Address host) {
+    private Optional<Finding> checkHost(Address host) {
         String name = host.label();
         Address engine = host.as("engine");
         Address node = host.as("node");
-        if (window.seen(host) instanceof Observed.Absent) {
+        if (context.observed(host) instanceof Observed.Absent) {
             return Optional.of(
-                    new Finding(true, "reach", name, "the host is in the state, but no longer exists", APPLY));
+                    new Finding(true, "reach", name, "the host is in the state, but no longer exists", REPAIR_HINT));
         }
-        if (created(engine) && window.seen(engine) instanceof Observed.Unreachable(String why)) {
+        if (isCreated(engine) && context.observed(engine) instanceof Observed.Unreachable(String reason)) {
             return Optional.of(new Finding(
                     true,
                     "engine",
                     name,
-                    "its engine could not be read: " + why,
+                    "its engine could not be read: " + reason,
                     "Check the host, and run `journalctl -u docker` on it"));
         }
-        if (created(engine) && !engineRuns(host)) {
+        if (isCreated(engine) && !isEngineRunning(host)) {
             return Optional.of(new Finding(
                     true,
                     "engine",
@@ -114,19 +114,19 @@ public record ClusterHealth(State state, ReadContext window) {
                     "its engine is not running",
                     "Run `journalctl -u docker` on the host to see why. Run `skep apply` to start the engine"));
         }
-        boolean left = window.seen(node) instanceof Observed.Absent
-                || (window.seen(node) instanceof Observed.Present present
+        boolean hasLeft = context.observed(node) instanceof Observed.Absent
+                || (context.observed(node) instanceof Observed.Present present
                         && !Values.boolOf(present.values(), "joined").orElse(true));
-        return created(node) && left
-                ? Optional.of(new Finding(true, "swarm", name, "the host is no longer a node of the swarm", APPLY))
+        return isCreated(node) && hasLeft
+                ? Optional.of(new Finding(true, "swarm", name, "the host is no longer a node of the swarm", REPAIR_HINT))
                 : Optional.empty();
     }
 
-    private static List<Finding> ofSwarm(SwarmStatus swarm) {
-        List<Finding> found = new ArrayList<>();
+    private static List<Finding> checkSwarm(SwarmStatus swarm) {
+        List<Finding> findings = new ArrayList<>();
         for (NodeStatus node : swarm.nodes()) {
             if (!node.state().equals("ready") || !node.reachable()) {
-                found.add(new Finding(
+                findings.add(new Finding(
                         node.host().isPresent() || node.manager(),
                         "node",
                         node.name(),
@@ -143,7 +143,7 @@ public record ClusterHealth(State state, ReadContext window) {
                         NodeStatus::hostname, TreeMap::new, Collectors.mapping(NodeStatus::name, Collectors.toList())))
                 .forEach((hostname, names) -> {
                     if (names.size() > 1) {
-                        found.add(
+                        findings.add(
                                 new Finding(
                                         false,
                                         "hostname",
@@ -154,30 +154,30 @@ public record ClusterHealth(State state, ReadContext window) {
                 });
         for (ServiceStatus service : swarm.services()) {
             service.problems()
-                    .forEach(problem -> found.add(new Finding(
+                    .forEach(problem -> findings.add(new Finding(
                             false,
                             "service",
                             "",
                             problem,
                             "Run `skep ps " + service.name() + "` and `skep logs " + service.name() + "`")));
         }
-        return found;
+        return findings;
     }
 
     private List<Address> hosts() {
         return state.resources().keySet().stream()
-                .filter(address -> address.kind().equals("host") && created(address))
+                .filter(address -> address.kind().equals("host") && isCreated(address))
                 .toList();
     }
 
-    private boolean created(Address address) {
-        return state.recorded(address)
-                .filter(recorded -> recorded.progress() != ResourceStatus.MAKING && recorded.progress() != ResourceStatus.REMOVING)
+    private boolean isCreated(Address address) {
+        return state.resource(address)
+                .filter(resourceState -> resourceState.status() != ResourceStatus.MAKING && resourceState.status() != ResourceStatus.REMOVING)
                 .isPresent();
     }
 
-    private boolean engineRuns(Address host) {
-        return window.seen(host.as("engine")) instanceof Observed.Present engine
+    private boolean isEngineRunning(Address host) {
+        return context.observed(host.as("engine")) instanceof Observed.Present engine
                 && Values.boolOf(engine.values(), "running").orElse(true);
     }
 }

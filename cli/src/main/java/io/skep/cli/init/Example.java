@@ -45,7 +45,7 @@ public record Example(String name, String summary, String firstCommand) {
     private static final String SHARED_IMAGE_SCRIPT = "../images/" + IMAGE_SCRIPT;
     private static final Pattern MANUAL_LINK = Pattern.compile("\\[([^]]+)]\\(\\.\\./\\.\\./(docs/[^)#]+)[^)]*\\)");
 
-    public static Optional<Example> named(String name) {
+    public static Optional<Example> find(String name) {
         return ALL.stream().filter(example -> example.name.equals(name)).findFirst();
     }
 
@@ -64,13 +64,13 @@ public record Example(String name, String summary, String firstCommand) {
                     .getCodeSource()
                     .getLocation()
                     .toURI());
-            try (FileSystem contents = FileSystems.newFileSystem(jar)) {
-                return files(contents.getPath(Example.class.getPackageName().replace('.', '/'), "examples"));
+            try (FileSystem jarFileSystem = FileSystems.newFileSystem(jar)) {
+                return files(jarFileSystem.getPath(Example.class.getPackageName().replace('.', '/'), "examples"));
             }
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException("Cannot read the example " + name + " from " + examples, unreadable);
-        } catch (URISyntaxException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the example " + name + " from " + examples, e);
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -83,13 +83,13 @@ public record Example(String name, String summary, String firstCommand) {
                 if (text.contains(SHARED_IMAGE_SCRIPT)) {
                     files.put(IMAGE_SCRIPT, Files.readString(examples.resolve("images/" + IMAGE_SCRIPT)));
                 }
-                files.put(directory.relativize(file).toString(), outsideTheRepository(text));
+                files.put(directory.relativize(file).toString(), rewriteRepositoryPaths(text));
             }
         }
         return files;
     }
 
-    private String outsideTheRepository(String text) {
+    private String rewriteRepositoryPaths(String text) {
         String local =
                 text.replace("./skep -chdir=examples/" + name, "skep").replace(SHARED_IMAGE_SCRIPT, IMAGE_SCRIPT);
         return MANUAL_LINK

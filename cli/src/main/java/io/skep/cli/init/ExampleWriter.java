@@ -29,13 +29,13 @@ public record ExampleWriter(Path directory) {
     private static final String GITIGNORE = ".gitignore";
     private static final String IGNORE_COMMENT = "# skep: state and private keys, saved plans, image archives";
     private static final List<String> IGNORED = List.of(".skep/", "*.plan", "/images/*.tar");
-    private static final Set<String> WHOLE_TOPOLOGIES = Set.of("topology.yaml", "topology.yml", "topology.json");
+    private static final Set<String> SINGLE_FILE_TOPOLOGIES = Set.of("topology.yaml", "topology.yml", "topology.json");
 
     public Result write(Example example) {
         SortedMap<String, String> files = example.files();
         Result result = new Result(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         try {
-            refuseConflicts(example, files.keySet());
+            requireNoConflicts(example, files.keySet());
             for (Map.Entry<String, String> file : files.entrySet()) {
                 if (file.getKey().equals(README) && exists(README)) {
                     result.kept().add(README);
@@ -45,10 +45,10 @@ public record ExampleWriter(Path directory) {
                 }
             }
             ignorePrivateFiles(result);
-        } catch (AccessDeniedException denied) {
-            throw new UserError("Cannot write " + denied.getFile() + ": permission denied.", denied);
-        } catch (IOException failed) {
-            throw new UserError("Cannot write the example into " + directory + ": " + failed.getMessage(), failed);
+        } catch (AccessDeniedException e) {
+            throw new UserError("Cannot write " + e.getFile() + ": permission denied.", e);
+        } catch (IOException e) {
+            throw new UserError("Cannot write the example into " + directory + ": " + e.getMessage(), e);
         }
         return result;
     }
@@ -57,7 +57,7 @@ public record ExampleWriter(Path directory) {
      * Fails if a file is in the way. Any other topology file is a conflict too, because skep would read it together
      * with the example.
      */
-    private void refuseConflicts(Example example, Set<String> files) throws IOException {
+    private void requireNoConflicts(Example example, Set<String> files) throws IOException {
         if (!Files.isDirectory(directory)) {
             if (Files.exists(directory)) {
                 throw new UserError(directory + " is not a directory.");
@@ -67,7 +67,7 @@ public record ExampleWriter(Path directory) {
         Set<String> conflicts = new TreeSet<>();
         try (Stream<Path> entries = Files.list(directory)) {
             entries.map(entry -> entry.getFileName().toString())
-                    .filter(name -> name.endsWith(".hcl") || WHOLE_TOPOLOGIES.contains(name))
+                    .filter(name -> name.endsWith(".hcl") || SINGLE_FILE_TOPOLOGIES.contains(name))
                     .forEach(conflicts::add);
         }
         for (String file : files) {

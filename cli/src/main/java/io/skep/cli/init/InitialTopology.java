@@ -1,6 +1,7 @@
 package io.skep.cli.init;
 
-import io.skep.cli.adopt.HostBlockWriter;
+import io.skep.drivers.generic.inventory.HostBlockWriter;
+import io.skep.drivers.generic.inventory.InventoryHost;
 import io.skep.plans.files.GeneratedHcl;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
@@ -14,34 +15,34 @@ import java.util.TreeMap;
 public record InitialTopology(List<InventoryHost> machines, List<InventoryHost> managers) {
 
     /** Returns the formatted content of the file. */
-    public String of(String file) {
+    public String render(String file) {
         StringBuilder text = new StringBuilder();
-        List<InventoryHost> waiting = new ArrayList<>(managers);
+        List<InventoryHost> remainingManagers = new ArrayList<>(managers);
         TreeMap<String, String> labels = new TreeMap<>();
         for (InventoryHost machine : machines) {
-            String label = HostBlockWriter.label(machine.name(), labels);
+            String label = HostBlockWriter.uniqueLabel(machine.name(), labels);
             labels.put(label, machine.address());
-            host(text, label, machine, waiting.remove(machine) ? "manager" : "worker");
+            appendHost(text, label, machine, remainingManagers.remove(machine) ? "manager" : "worker");
         }
         text.append("swarm {}\n");
         return GeneratedHcl.format(file, text.toString());
     }
 
-    private static void host(StringBuilder text, String label, InventoryHost machine, String role) {
-        text.append("host ").append(ValuePrinter.quoted(label)).append(" {\ndriver \"generic\" {\n");
-        line(text, "address", ValuePrinter.quoted(machine.address()));
-        machine.user().ifPresent(user -> line(text, "user", ValuePrinter.quoted(user)));
-        machine.key().ifPresent(key -> line(text, "key", ValuePrinter.quoted(key)));
-        if (!machine.usualPort()) {
-            line(text, "port", Integer.toString(machine.port()));
+    private static void appendHost(StringBuilder text, String label, InventoryHost machine, String role) {
+        text.append("host ").append(ValuePrinter.quote(label)).append(" {\ndriver \"generic\" {\n");
+        appendAttribute(text, "address", ValuePrinter.quote(machine.address()));
+        machine.user().ifPresent(user -> appendAttribute(text, "user", ValuePrinter.quote(user)));
+        machine.key().ifPresent(key -> appendAttribute(text, "key", ValuePrinter.quote(key)));
+        if (!machine.hasDefaultPort()) {
+            appendAttribute(text, "port", Integer.toString(machine.port()));
         }
-        machine.knownHosts().ifPresent(known -> line(text, "known_hosts", ValuePrinter.quoted(known)));
+        machine.knownHosts().ifPresent(known -> appendAttribute(text, "known_hosts", ValuePrinter.quote(known)));
         text.append("}\nengine {}\nswarm { role = ")
-                .append(ValuePrinter.quoted(role))
+                .append(ValuePrinter.quote(role))
                 .append(" }\n}\n\n");
     }
 
-    private static void line(StringBuilder text, String name, String value) {
+    private static void appendAttribute(StringBuilder text, String name, String value) {
         text.append(name).append(" = ").append(value).append('\n');
     }
 }

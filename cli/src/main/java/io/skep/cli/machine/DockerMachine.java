@@ -4,11 +4,12 @@ import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.args.MachineUsageException;
 import io.skep.cli.machine.args.ParsedArguments;
-import io.skep.cli.machine.command.MachineCommand;
 import io.skep.cli.machine.command.MachineCreateCommand;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineHelp;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.plans.failure.UserError;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -22,30 +23,30 @@ import java.util.Optional;
  */
 public final class DockerMachine {
     /** The Docker Machine version whose commands, output and store format skep is compatible with. */
-    static final String COMPATIBLE = "0.16.2";
+    static final String COMPATIBLE_VERSION = "0.16.2";
 
     private static final int SUCCESS = 0;
-    private static final List<String> HELP = List.of("-h", "--help", "-help");
+    private static final List<String> HELP_FLAGS = List.of("-h", "--help", "-help");
 
-    public static final List<MachineFlag> GLOBALS = List.of(
-            MachineFlag.truth("debug", "Accepted for compatibility and ignored").orLetter("D").orVariable("MACHINE_DEBUG"),
+    public static final List<MachineFlag> GLOBAL_FLAGS = List.of(
+            MachineFlag.bool("debug", "Accepted for compatibility and ignored").withShortName("D").withEnvVar("MACHINE_DEBUG"),
             MachineFlag.text("storage-path", "", "Configures storage path")
-                    .orLetter("s")
-                    .orVariable("MACHINE_STORAGE_PATH"),
-            MachineFlag.text("tls-ca-cert", "", "CA to verify remotes against").orVariable("MACHINE_TLS_CA_CERT"),
-            MachineFlag.text("tls-ca-key", "", "Private key to generate certificates").orVariable("MACHINE_TLS_CA_KEY"),
-            MachineFlag.text("tls-client-cert", "", "Client cert to use for TLS").orVariable("MACHINE_TLS_CLIENT_CERT"),
+                    .withShortName("s")
+                    .withEnvVar("MACHINE_STORAGE_PATH"),
+            MachineFlag.text("tls-ca-cert", "", "CA to verify remotes against").withEnvVar("MACHINE_TLS_CA_CERT"),
+            MachineFlag.text("tls-ca-key", "", "Private key to generate certificates").withEnvVar("MACHINE_TLS_CA_KEY"),
+            MachineFlag.text("tls-client-cert", "", "Client cert to use for TLS").withEnvVar("MACHINE_TLS_CLIENT_CERT"),
             MachineFlag.text("tls-client-key", "", "Private key used in client TLS auth")
-                    .orVariable("MACHINE_TLS_CLIENT_KEY"),
-            MachineFlag.text("github-api-token", "", "Accepted for compatibility and ignored").orVariable("MACHINE_GITHUB_API_TOKEN"),
-            MachineFlag.truth("native-ssh", "Accepted for compatibility and ignored; skep manages its own SSH connections").orVariable("MACHINE_NATIVE_SSH"),
+                    .withEnvVar("MACHINE_TLS_CLIENT_KEY"),
+            MachineFlag.text("github-api-token", "", "Accepted for compatibility and ignored").withEnvVar("MACHINE_GITHUB_API_TOKEN"),
+            MachineFlag.bool("native-ssh", "Accepted for compatibility and ignored; skep manages its own SSH connections").withEnvVar("MACHINE_NATIVE_SSH"),
             MachineFlag.text("bugsnag-api-token", "", "Accepted for compatibility and ignored; skep sends no crash reports")
-                    .orVariable("MACHINE_BUGSNAG_API_TOKEN"),
-            MachineFlag.truth("help", "Show help").orLetter("h"),
-            MachineFlag.truth("version", "Print the version").orLetter("v"));
+                    .withEnvVar("MACHINE_BUGSNAG_API_TOKEN"),
+            MachineFlag.bool("help", "Show help").withShortName("h"),
+            MachineFlag.bool("version", "Print the version").withShortName("v"));
 
     private final String program;
-    private final CommandContext around;
+    private final CommandContext context;
     private final Optional<Path> topology;
 
     /**
@@ -53,8 +54,8 @@ public final class DockerMachine {
      *
      * @param program the name the program was invoked by
      */
-    public DockerMachine(String program, CommandContext around) {
-        this(program, around, Optional.empty());
+    public DockerMachine(String program, CommandContext context) {
+        this(program, context, Optional.empty());
     }
 
     /**
@@ -62,82 +63,82 @@ public final class DockerMachine {
      *
      * @param topology the topology's directory
      */
-    public DockerMachine(String program, CommandContext around, Optional<Path> topology) {
+    public DockerMachine(String program, CommandContext context, Optional<Path> topology) {
         this.program = program;
-        this.around = around;
+        this.context = context;
         this.topology = topology;
     }
 
     /** Runs the command that the arguments name and returns the exit code. */
-    public int run(List<String> words) throws InterruptedException {
+    public int run(List<String> args) throws InterruptedException {
         ParsedArguments globals;
         try {
-            globals = ParsedArguments.of(GLOBALS, words, around.environment(), false);
-        } catch (MachineUsageException wrong) {
-            return misunderstood(wrong, Optional.empty(), GLOBALS);
+            globals = ParsedArguments.parse(GLOBAL_FLAGS, args, context.environment(), false);
+        } catch (MachineUsageException e) {
+            return reportUsageError(e, Optional.empty(), GLOBAL_FLAGS);
         }
-        if (globals.truth("version")) {
-            around.out().println(version());
+        if (globals.bool("version")) {
+            context.out().println(version());
             return SUCCESS;
         }
-        List<String> rest = globals.words();
-        if (globals.truth("help") || rest.isEmpty() || rest.equals(List.of("help"))) {
-            new MachineHelp(around.out(), program).of(GLOBALS, MachineCommands.ALL);
+        List<String> rest = globals.positional();
+        if (globals.bool("help") || rest.isEmpty() || rest.equals(List.of("help"))) {
+            new MachineHelp(context.out(), program).print(GLOBAL_FLAGS, MachineCommands.ALL);
             return SUCCESS;
         }
         boolean help = rest.getFirst().equals("help");
         String name = help ? rest.get(1) : rest.getFirst();
-        Optional<MachineCommand> command = MachineCommands.named(name);
+        Optional<MachineCommand> command = MachineCommands.find(name);
         if (command.isEmpty()) {
-            around.err()
+            context.err()
                     .println(program + ": '" + name + "' is not a " + program + " command. See '" + program
                             + " --help'.");
             return MachineError.FAILED;
         }
-        return run(globals, command.get(), help ? List.of("--help") : rest.subList(1, rest.size()), words);
+        return run(globals, command.get(), help ? List.of("--help") : rest.subList(1, rest.size()), args);
     }
 
-    private int run(ParsedArguments globals, MachineCommand command, List<String> words, List<String> all)
+    private int run(ParsedArguments globals, MachineCommand command, List<String> args, List<String> allArgs)
             throws InterruptedException {
-        List<String> whole = new ArrayList<>(List.of(program));
-        whole.addAll(all);
+        List<String> commandLine = new ArrayList<>(List.of(program));
+        commandLine.addAll(allArgs);
         List<MachineFlag> flags = new ArrayList<>(command.flags());
-        flags.add(MachineFlag.truth("help", "show help").orLetter("h"));
+        flags.add(MachineFlag.bool("help", "show help").withShortName("h"));
         try {
-            boolean asksForHelp = !words.isEmpty() && HELP.contains(words.getFirst());
-            if (command instanceof MachineCreateCommand create && !asksForHelp) {
-                ParsedArguments plain = ParsedArguments.plain(words, around.environment());
-                flags.addAll(create.driverOf(new MachineInvocation(program, globals, command, plain, whole, around, topology))
+            boolean helpRequested = !args.isEmpty() && HELP_FLAGS.contains(args.getFirst());
+            if (command instanceof MachineCreateCommand create && !helpRequested) {
+                ParsedArguments unparsed = ParsedArguments.unparsed(args, context.environment());
+                flags.addAll(create.selectDriver(new MachineInvocation(program, globals, command, unparsed, commandLine, context, topology))
                         .flags());
             }
-            ParsedArguments typed = command.readsFlags() || asksForHelp
-                    ? ParsedArguments.of(flags, words, around.environment(), true)
-                    : ParsedArguments.plain(words, around.environment());
-            if (asksForHelp || (command.readsFlags() && typed.truth("help"))) {
-                new MachineHelp(around.out(), program)
-                        .of(
+            ParsedArguments arguments = command.parsesFlags() || helpRequested
+                    ? ParsedArguments.parse(flags, args, context.environment(), true)
+                    : ParsedArguments.unparsed(args, context.environment());
+            if (helpRequested || (command.parsesFlags() && arguments.bool("help"))) {
+                new MachineHelp(context.out(), program)
+                        .print(
                                 command,
                                 flags.stream()
                                         .filter(each -> !each.name().equals("help"))
                                         .toList());
                 return SUCCESS;
             }
-            command.run(new MachineInvocation(program, globals, command, typed, whole, around, topology));
+            command.run(new MachineInvocation(program, globals, command, arguments, commandLine, context, topology));
             return SUCCESS;
-        } catch (MachineUsageException wrong) {
-            return misunderstood(wrong, Optional.of(command), flags);
+        } catch (MachineUsageException e) {
+            return reportUsageError(e, Optional.of(command), flags);
         } catch (MachineError error) {
-            around.err().println(error.getMessage());
-            return error.code();
+            context.err().println(error.getMessage());
+            return error.exitCode();
         } catch (UserError error) {
-            around.err().println(error.getMessage());
+            context.err().println(error.getMessage());
             return MachineError.FAILED;
         } catch (UncheckedIOException error) {
-            around.err().println(error.getMessage() + ": " + error.getCause());
+            context.err().println(error.getMessage() + ": " + error.getCause());
             return MachineError.FAILED;
         } finally {
-            around.out().flush();
-            around.err().flush();
+            context.out().flush();
+            context.err().flush();
         }
     }
 
@@ -145,17 +146,17 @@ public final class DockerMachine {
      * Prints the help and the usage error, and returns the exit code. Like Docker Machine, every command except {@code
      * create} exits with 0 after an invalid flag.
      */
-    private int misunderstood(MachineUsageException wrong, Optional<MachineCommand> command, List<MachineFlag> flags) {
-        around.out().println("Incorrect Usage.");
-        around.out().println();
-        MachineHelp help = new MachineHelp(around.out(), program);
-        command.ifPresentOrElse(each -> help.of(each, flags), () -> help.of(GLOBALS, MachineCommands.ALL));
-        around.err().println(wrong.getMessage());
+    private int reportUsageError(MachineUsageException e, Optional<MachineCommand> command, List<MachineFlag> flags) {
+        context.out().println("Incorrect Usage.");
+        context.out().println();
+        MachineHelp help = new MachineHelp(context.out(), program);
+        command.ifPresentOrElse(each -> help.print(each, flags), () -> help.print(GLOBAL_FLAGS, MachineCommands.ALL));
+        context.err().println(e.getMessage());
         return command.filter(MachineCreateCommand.class::isInstance).isPresent() ? MachineError.FAILED : SUCCESS;
     }
 
     /** Returns the line that {@code version} prints. */
     public static String version() {
-        return "docker-machine version " + COMPATIBLE + ", build skep-" + SkepVersion.NUMBER;
+        return "docker-machine version " + COMPATIBLE_VERSION + ", build skep-" + SkepVersion.NUMBER;
     }
 }

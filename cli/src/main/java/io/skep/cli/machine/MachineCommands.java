@@ -1,7 +1,6 @@
 package io.skep.cli.machine;
 
 import io.skep.cli.machine.command.MachineActiveCommand;
-import io.skep.cli.machine.command.MachineCommand;
 import io.skep.cli.machine.command.MachineConfigCommand;
 import io.skep.cli.machine.command.MachineCreateCommand;
 import io.skep.cli.machine.command.MachineEnvCommand;
@@ -17,6 +16,7 @@ import io.skep.cli.machine.command.MachineScpCommand;
 import io.skep.cli.machine.command.MachineSshCommand;
 import io.skep.cli.machine.command.MachineUpgradeCommand;
 import io.skep.cli.machine.command.MachineVersionCommand;
+import io.skep.cli.machine.invocation.MachineCommand;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,25 +29,25 @@ final class MachineCommands {
             new MachineEnvCommand(),
             new MachineInspectCommand(),
             new MachinePropertyCommand("ip", "Get the IP address of a machine", "Argument(s) are one or more machine names."),
-            new MachinePowerCommand(MachinePowerCommand.Act.KILL),
+            new MachinePowerCommand(MachinePowerCommand.Action.KILL),
             new MachineLsCommand(),
             new MachineProvisionCommand(),
             new MachineRegenerateCertsCommand(),
-            new MachinePowerCommand(MachinePowerCommand.Act.RESTART),
+            new MachinePowerCommand(MachinePowerCommand.Action.RESTART),
             new MachineRmCommand(),
             new MachineSshCommand(),
             new MachineScpCommand(),
             new MachineMountCommand(),
-            new MachinePowerCommand(MachinePowerCommand.Act.START),
+            new MachinePowerCommand(MachinePowerCommand.Action.START),
             new MachinePropertyCommand("status", "Get the status of a machine", "Argument is a machine name."),
-            new MachinePowerCommand(MachinePowerCommand.Act.STOP),
+            new MachinePowerCommand(MachinePowerCommand.Action.STOP),
             new MachineUpgradeCommand(),
             new MachinePropertyCommand("url", "Get the URL of a machine", "Argument is a machine name."),
             new MachineVersionCommand());
 
     private MachineCommands() {}
 
-    static Optional<MachineCommand> named(String name) {
-        return ALL.stream().filter(each -> each.name().equals(name)).findFirst();
+    static Optional<MachineCommand> find(String name) {
+        return ALL.stream().filter(command -> command.name().equals(name)).findFirst();
     }
 }

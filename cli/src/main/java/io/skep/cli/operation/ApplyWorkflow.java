@@ -3,7 +3,6 @@ package io.skep.cli.operation;
 import io.skep.cli.access.SshConfig;
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.LoadedTopology;
-import io.skep.cli.context.TopologySources;
 import io.skep.cli.report.InterruptHandler;
 import io.skep.cli.report.PreflightReporter;
 import io.skep.cli.report.Signals;
@@ -26,6 +25,7 @@ import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.text.value.Value;
@@ -44,129 +44,129 @@ import java.util.stream.Collectors;
  * and the next step.
  */
 public final class ApplyWorkflow {
-    private final CommandSession work;
-    private final OutputOptions shown;
-    private final boolean approved;
-    private final boolean looksOver;
+    private final CommandSession session;
+    private final OutputOptions outputOptions;
+    private final boolean autoApprove;
+    private final boolean runPreflight;
 
-    public ApplyWorkflow(CommandSession work, OutputOptions shown, boolean approved) {
-        this(work, shown, approved, true);
+    public ApplyWorkflow(CommandSession session, OutputOptions outputOptions, boolean autoApprove) {
+        this(session, outputOptions, autoApprove, true);
     }
 
     /**
      * Creates a workflow.
      *
-     * @param looksOver whether to run the preflight checks before the first step
+     * @param runPreflight whether to run the preflight checks before the first step
      */
-    public ApplyWorkflow(CommandSession work, OutputOptions shown, boolean approved, boolean looksOver) {
-        this.work = work;
-        this.shown = shown;
-        this.approved = approved;
-        this.looksOver = looksOver;
+    public ApplyWorkflow(CommandSession session, OutputOptions outputOptions, boolean autoApprove, boolean runPreflight) {
+        this.session = session;
+        this.outputOptions = outputOptions;
+        this.autoApprove = autoApprove;
+        this.runPreflight = runPreflight;
     }
 
-    public ExitCode planAndApply(Topology topology, LoadedTopology project, boolean destroy) throws InterruptedException {
-        Optional<Plan> planned = work.plan(topology, project, destroy);
+    public ExitCode planAndApply(Topology topology, LoadedTopology loaded, boolean destroy) throws InterruptedException {
+        Optional<Plan> planned = session.plan(topology, loaded, destroy);
         if (planned.isEmpty()) {
-            return work.unplanned();
+            return session.planFailureExitCode();
         }
         Plan plan = planned.get();
-        SortedMap<String, Value> known = work.knownOutputs();
-        work.show(plan, known);
-        if (PlanView.sameAsBefore(plan, known)) {
-            work.report().outputs(plan.outputs());
+        SortedMap<String, Value> priorOutputs = session.priorOutputs();
+        session.show(plan, priorOutputs);
+        if (PlanView.hasNoChanges(plan, priorOutputs)) {
+            session.reporter().outputs(plan.outputs());
             return ExitCode.SUCCESS;
         }
-        if (work.options().expectsNothing()) {
-            work.report().advice("The plan has changes, but -expect-no-changes is set. Nothing was changed.");
+        if (session.options().expectsNoChanges()) {
+            session.reporter().hint("The plan has changes, but -expect-no-changes is set. Nothing was changed.");
             return ExitCode.CHANGES;
         }
         String operation = destroy ? "destroy" : "apply";
-        LocalChanges local = LocalChanges.neededBy(plan);
-        local.announce(work.report());
-        if (!approved && !new ApprovalPrompt(work.skep().around(), shown).agrees(work, operation, plan)) {
-            work.report().advice("Canceled. Nothing was changed.");
+        LocalChanges localChanges = LocalChanges.neededBy(plan);
+        localChanges.announce(session.reporter());
+        if (!autoApprove && !new ApprovalPrompt(session.skep().context(), outputOptions).confirm(session, operation, plan)) {
+            session.reporter().hint("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
-        return apply(plan, project.resolving(), operation, local);
+        return apply(plan, loaded.resolver(), operation, localChanges);
     }
 
     /** Applies a plan that needs no approval. Changes to this machine are not part of the plan, so they still need it. */
-    public ExitCode apply(Plan plan, ValueResolver resolving, String operation) throws InterruptedException {
-        work.requireKeys(plan);
-        LocalChanges local = LocalChanges.neededBy(plan);
-        local.announce(work.report());
-        if (!approved && !local.approvedBy(work.skep().around(), shown)) {
-            work.report().advice("Canceled. Nothing was changed.");
+    public ExitCode apply(Plan plan, ValueResolver resolver, String operation) throws InterruptedException {
+        session.requireKeys(plan);
+        LocalChanges localChanges = LocalChanges.neededBy(plan);
+        localChanges.announce(session.reporter());
+        if (!autoApprove && !localChanges.confirm(session.skep().context(), outputOptions)) {
+            session.reporter().hint("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
-        return apply(plan, resolving, operation, local);
+        return apply(plan, resolver, operation, localChanges);
     }
 
-    private ExitCode apply(Plan plan, ValueResolver resolving, String operation, LocalChanges local)
+    private ExitCode apply(Plan plan, ValueResolver resolver, String operation, LocalChanges localChanges)
             throws InterruptedException {
-        Instant start = work.skep().around().pace().now();
-        work.report().begins(plan);
-        ApplyResult outcome = carryOut(plan, resolving, local);
-        String took = DurationFormat.inAll(
-                Duration.between(start, work.skep().around().pace().now()));
-        SshConfig ssh = new SshConfig(work.skep());
+        Instant start = session.skep().context().pace().now();
+        session.reporter().applyStarted(plan);
+        ApplyResult result = execute(plan, resolver, localChanges);
+        String elapsed = DurationFormat.total(
+                Duration.between(start, session.skep().context().pace().now()));
+        SshConfig ssh = new SshConfig(session.skep());
         try {
-            ssh.write(outcome.state());
-            TlsEngines.contexts(work.skep()).follow(outcome.state(), TlsEngines.lookup(work.skep()));
-        } catch (UncheckedIOException | UserError unwritable) {
+            ssh.write(result.state());
+            TlsEngines.contexts(session.skep()).sync(result.state(), TlsEngines.lookup(session.skep()));
+        } catch (UncheckedIOException | UserError e) {
             // Only warn: the cluster is unaffected, and these files are just a convenience.
-            work.report()
-                    .advice("Warning: " + unwritable.getMessage()
-                            + (unwritable.getCause() == null ? "" : ": " + unwritable.getCause()));
+            session.reporter()
+                    .hint("Warning: " + e.getMessage()
+                            + (e.getCause() == null ? "" : ": " + e.getCause()));
         }
-        work.report().diagnostics(outcome.warnings(), TopologySources.of(plan));
-        if (outcome.complete()) {
-            work.report().done(PlanSummary.of(plan), operation, took);
-            work.report().outputs(outcome.state().outputs());
-            ssh.nextCommand(outcome.state()).ifPresent(work.report()::advice);
+        session.reporter().diagnostics(result.warnings(), TopologySources.of(plan));
+        if (result.isComplete()) {
+            session.reporter().applyCompleted(PlanSummary.of(plan), operation, elapsed);
+            session.reporter().outputs(result.state().outputs());
+            ssh.nextStepHint(result.state()).ifPresent(session.reporter()::hint);
             return ExitCode.SUCCESS;
         }
-        work.report().diagnostics(CapacityErrors.of(plan, outcome), TopologySources.of(plan));
-        work.report().advice(unfinished(plan, outcome, operation, took));
-        return outcome.interrupted()
+        session.reporter().diagnostics(CapacityErrors.of(plan, result), TopologySources.of(plan));
+        session.reporter().hint(incompleteSummary(plan, result, operation, elapsed));
+        return result.interrupted()
                 ? ExitCode.INTERRUPTED
-                : outcome.missed().map(ExitCode::missed).orElse(ExitCode.PARTIAL);
+                : result.commonConvergenceOutcome().map(ExitCode::forFailureKind).orElse(ExitCode.PARTIAL);
     }
 
-    private ApplyResult carryOut(Plan plan, ValueResolver resolving, LocalChanges local) throws InterruptedException {
+    private ApplyResult execute(Plan plan, ValueResolver resolver, LocalChanges localChanges) throws InterruptedException {
         StopSignal stop = new StopSignal();
-        InterruptHandler interruption = new InterruptHandler(work.report().screen(), stop, Thread.currentThread());
-        try (Signals _ = Signals.during(interruption::signal)) {
-            Preflight preflight = local.before(preflight(interruption), work.report());
-            return new ApplyOperation(work.setting(resolving, interruption), stop, preflight).tell(plan);
+        InterruptHandler interruptHandler = new InterruptHandler(session.reporter().display(), stop, Thread.currentThread());
+        try (Signals _ = Signals.install(interruptHandler::onSignal)) {
+            Preflight preflight = localChanges.before(preflight(interruptHandler), session.reporter());
+            return new ApplyOperation(session.operationContext(resolver, interruptHandler), stop, preflight).run(plan);
         }
     }
 
     private Preflight preflight(EventListener listener) {
-        return looksOver
+        return runPreflight
                 ? (plan, context) -> {
                     checkSwarm(plan, context);
-                    new HostPreflight(work.skep().around().pace()::now, listener, new PreflightReporter(work.report()))
-                            .over(plan, context);
+                    new HostPreflight(session.skep().context().pace()::now, listener, new PreflightReporter(session.reporter()))
+                            .check(plan, context);
                 }
                 : Preflight.NONE;
     }
 
-    private void checkSwarm(Plan plan, ReadContext window) throws InterruptedException {
-        List<Diagnostic> found = SwarmPreflight.check(plan, window);
-        work.report().diagnostics(found, TopologySources.of(plan));
-        if (found.stream().anyMatch(each -> each.severity() == Severity.ERROR)) {
+    private void checkSwarm(Plan plan, ReadContext context) throws InterruptedException {
+        List<Diagnostic> diagnostics = SwarmPreflight.check(plan, context);
+        session.reporter().diagnostics(diagnostics, TopologySources.of(plan));
+        if (diagnostics.stream().anyMatch(each -> each.severity() == Severity.ERROR)) {
             throw new PreflightFailure("This plan would fail partway, for the reasons above. Nothing was changed.");
         }
     }
 
-    private String unfinished(Plan plan, ApplyResult outcome, String operation, String took) {
-        String why = outcome.interrupted() ? "Stopped" : "Failed";
-        String conditions = outcome.failed().stream()
-                .filter(each -> each.step().endsWith("/conditions"))
+    private String incompleteSummary(Plan plan, ApplyResult result, String operation, String elapsed) {
+        String status = result.interrupted() ? "Stopped" : "Failed";
+        String conditions = result.failed().stream()
+                .filter(each -> each.stepId().endsWith("/conditions"))
                 .map(each -> "\n" + each.address() + ": " + each.error())
                 .collect(Collectors.joining());
-        return conditions + "\n" + why + " after " + took + ". Steps: " + outcome.done().size() + " completed, " + outcome.failed().size() + " failed, " + outcome.skipped().size() + " not started.\n" + (outcome.missed().isPresent() ? "Completed steps are in the state. Fix the cause shown above, then run:\n  " : "Completed steps are in the state. To resume, run:\n  ") + work.skep().typed() + " " + operation + (looksOver ? "" : " -skip-preflight") + work.options().typedAgain(plan.variables().keySet());
+        return conditions + "\n" + status + " after " + elapsed + ". Steps: " + result.completed().size() + " completed, " + result.failed().size() + " failed, " + result.skipped().size() + " not started.\n" + (result.commonConvergenceOutcome().isPresent() ? "Completed steps are in the state. Fix the cause shown above, then run:\n  " : "Completed steps are in the state. To resume, run:\n  ") + session.skep().invocation() + " " + operation + (runPreflight ? "" : " -skip-preflight") + session.options().toArguments(plan.variables().keySet());
     }
 }

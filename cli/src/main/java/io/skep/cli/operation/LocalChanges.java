@@ -1,13 +1,11 @@
 package io.skep.cli.operation;
 
-import io.skep.drivers.host.CreateHost;
-
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.report.Reporter;
 import io.skep.cli.session.OutputOptions;
 import io.skep.drivers.LocalSetup;
-import io.skep.drivers.registry.Drivers;
+import io.skep.drivers.host.CreateHost;
 import io.skep.plans.core.apply.Preflight;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.failure.UserError;
@@ -21,37 +19,37 @@ record LocalChanges(List<LocalSetup> setups) {
         return new LocalChanges(CreateHost.localSetupFor(plan));
     }
 
-    void announce(Reporter report) {
+    void announce(Reporter reporter) {
         if (!setups.isEmpty()) {
-            report.screen().say("\nTo create these hosts, skep must first change this machine:\n" + list());
+            reporter.display().print("\nTo create these hosts, skep must first change this machine:\n" + renderList());
         }
     }
 
     /** Asks for approval of only these changes. Returns true without asking if there are none. */
-    boolean approvedBy(CommandContext around, OutputOptions shown) {
+    boolean confirm(CommandContext context, OutputOptions outputOptions) {
         if (setups.isEmpty()) {
             return true;
         }
-        if (!shown.mayAsk()) {
-            throw new UserError("These changes to this machine need approval, so nothing was changed:\n" + list() + "\nRun the command again with -auto-approve.");
+        if (!outputOptions.canPrompt()) {
+            throw new UserError("These changes to this machine need approval, so nothing was changed:\n" + renderList() + "\nRun the command again with -auto-approve.");
         }
-        return ConfirmationPrompt.yes(around, "\nChange this machine?").agrees("the same command with -auto-approve");
+        return ConfirmationPrompt.yes(context, "\nChange this machine?").confirm("the same command with -auto-approve");
     }
 
     /**
      * Returns a preflight that makes the changes before running the next one, so that a stale plan or a held lock
      * installs nothing.
      */
-    Preflight before(Preflight next, Reporter report) {
+    Preflight before(Preflight next, Reporter reporter) {
         return (plan, context) -> {
             for (LocalSetup setup : setups) {
-                setup.run(report.screen()::say);
+                setup.run(reporter.display()::print);
             }
-            next.over(plan, context);
+            next.check(plan, context);
         };
     }
 
-    private String list() {
+    private String renderList() {
         return setups.stream().map(setup -> "  - " + setup.description()).collect(Collectors.joining("\n"));
     }
 }

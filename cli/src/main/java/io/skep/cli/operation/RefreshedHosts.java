@@ -18,27 +18,27 @@ import java.util.TreeSet;
  * The refreshed hosts of a topology, for commands that read no other resources and need no state.
  *
  * @param state the state, which is empty if none exists yet
- * @param window the context for further reads
+ * @param context the context for further reads
  */
-public record RefreshedHosts(State state, SortedMap<Address, Observed> seen, ReadContext window) {
+public record RefreshedHosts(State state, SortedMap<Address, Observed> observed, ReadContext context) {
 
     /** Refreshes all hosts concurrently. */
-    public static RefreshedHosts of(CommandSession work, Topology topology, LoadedTopology project) throws InterruptedException {
+    public static RefreshedHosts refresh(CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
         TreeMap<Address, Resource> hosts = new TreeMap<>(topology.resources());
         hosts.keySet().removeIf(each -> !each.kind().equals("host"));
-        State state = work.store()
+        State state = session.store()
                 .load()
                 .orElseGet(() -> new State("none", 0, topology.name(), new TreeMap<>(), new TreeMap<>()));
-        Refresher looker =
-                new Refresher(work.setting(project.resolving(), work.report().screen()));
-        Refresher.Looked looked = looker.look(state, hosts, topology.name());
-        TreeMap<Address, Observed> seen = new TreeMap<>(looked.seen());
-        seen.keySet().retainAll(hosts.keySet());
-        return new RefreshedHosts(state, seen, looker.window(state, looked));
+        Refresher refresher =
+                new Refresher(session.operationContext(loaded.resolver(), session.reporter().display()));
+        Refresher.Result result = refresher.refresh(state, hosts, topology.name());
+        TreeMap<Address, Observed> observed = new TreeMap<>(result.observed());
+        observed.keySet().retainAll(hosts.keySet());
+        return new RefreshedHosts(state, observed, refresher.readContext(state, result));
     }
 
     /** Returns the hosts that the topology declares, whether or not they exist. */
     public SortedSet<Address> hosts() {
-        return new TreeSet<>(seen.keySet());
+        return new TreeSet<>(observed.keySet());
     }
 }

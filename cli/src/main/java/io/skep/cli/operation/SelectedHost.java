@@ -12,36 +12,36 @@ import java.util.SortedMap;
 /**
  * A host in the state that the user selected by name, by resource address ({@code host.bravo}) or by network address.
  */
-public record SelectedHost(String name, ResourceState recorded) {
+public record SelectedHost(String name, ResourceState resourceState) {
 
     /**
      * Finds the host that the argument refers to.
      *
      * @throws UserError if there is none; the message suggests or lists the available hosts
      */
-    public static SelectedHost named(String typed, Optional<State> state) {
-        SortedMap<String, ResourceState> hosts = SshConfig.recorded(
+    public static SelectedHost find(String argument, Optional<State> state) {
+        SortedMap<String, ResourceState> hosts = SshConfig.sshHosts(
                 state.orElseThrow(
                         () -> new UserError(
                                 "No state exists yet, so no hosts are known. Run `skep apply` to create or import the topology's hosts.")));
         if (hosts.isEmpty()) {
             throw new UserError("The state has no host that accepts SSH connections. Simulated hosts do not support SSH.");
         }
-        ResourceState exactly = hosts.get(typed);
-        if (exactly != null) {
-            return new SelectedHost(typed, exactly);
+        ResourceState byName = hosts.get(argument);
+        if (byName != null) {
+            return new SelectedHost(argument, byName);
         }
         return hosts.entrySet().stream()
-                .filter(each -> is(each.getValue(), typed))
+                .filter(each -> hasAddress(each.getValue(), argument))
                 .map(each -> new SelectedHost(each.getKey(), each.getValue()))
                 .findFirst()
-                .orElseThrow(() -> new UserError("Host " + typed + " is not in the state." + NameSuggester.closest(typed, hosts.keySet()).map(word -> " Did you mean " + word + "?").orElse(" Available hosts: " + String.join(", ", hosts.keySet()))));
+                .orElseThrow(() -> new UserError("Host " + argument + " is not in the state." + NameSuggester.closest(argument, hosts.keySet()).map(suggestion -> " Did you mean " + suggestion + "?").orElse(" Available hosts: " + String.join(", ", hosts.keySet()))));
     }
 
-    private static boolean is(ResourceState host, String typed) {
-        return host.address().toString().equals(typed)
+    private static boolean hasAddress(ResourceState host, String argument) {
+        return host.address().toString().equals(argument)
                 || Endpoint.fromOutputs(host.outputs())
-                        .filter(endpoint -> endpoint.address().equals(typed))
+                        .filter(endpoint -> endpoint.address().equals(argument))
                         .isPresent();
     }
 }

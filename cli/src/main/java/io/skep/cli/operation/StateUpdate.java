@@ -15,17 +15,17 @@ public final class StateUpdate {
     /**
      * Applies a change and returns the resulting state. Nothing is written in a dry run, or if the state is unchanged.
      */
-    public static State make(SkepCommand skep, LockOptions options, String operation, boolean tried, UnaryOperator<State> change)
+    public static State apply(SkepCommand skep, LockOptions options, String operation, boolean dryRun, UnaryOperator<State> change)
             throws InterruptedException {
         BackendStateStore store = skep.store();
-        try (StateLock _ = options.take(store, operation)) {
-            State before = store.load().orElseThrow(StateUpdate::nothingYet);
+        try (StateLock _ = options.acquire(store, operation)) {
+            State before = store.load().orElseThrow(StateUpdate::noStateError);
             State after = change.apply(before);
-            return tried || after.equals(before) ? after : store.replace(before, after);
+            return dryRun || after.equals(before) ? after : store.replace(before, after);
         }
     }
 
-    public static UserError nothingYet() {
+    public static UserError noStateError() {
         return new UserError("No state exists yet. Run `skep apply` first.");
     }
 }

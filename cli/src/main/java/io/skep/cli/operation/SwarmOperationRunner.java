@@ -4,18 +4,18 @@ import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.report.InterruptHandler;
 import io.skep.cli.report.Signals;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.OrphanStateStore;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.drivers.host.OrphanStateStore;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.apply.ApplyOperation;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.apply.FileUploader;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.OperationPlan;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
-import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.core.refresh.RefreshOperation;
@@ -37,115 +37,115 @@ import java.util.function.UnaryOperator;
  * result.
  */
 public final class SwarmOperationRunner {
-    private static final DateTimeFormatter STAMP =
+    private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
-    private final CommandSession work;
-    private final LoadedTopology project;
-    private final Instant now;
+    private final CommandSession session;
+    private final LoadedTopology loaded;
+    private final Instant startTime;
 
-    public SwarmOperationRunner(CommandSession work, LoadedTopology project) {
-        this.work = work;
-        this.project = project;
-        this.now = work.skep().around().pace().now();
+    public SwarmOperationRunner(CommandSession session, LoadedTopology loaded) {
+        this.session = session;
+        this.loaded = loaded;
+        this.startTime = session.skep().context().pace().now();
     }
 
     /** Returns the time at which the operation started. */
-    public Instant now() {
-        return now;
+    public Instant startTime() {
+        return startTime;
     }
 
     /** Returns the start time in a format that can be used in names. */
-    public String stamp() {
-        return STAMP.format(now);
+    public String timestamp() {
+        return TIMESTAMP_FORMAT.format(startTime);
     }
 
     /** Loads the state. If it has no resources, prints a hint and returns empty. */
-    public Optional<State> state() {
+    public Optional<State> loadState() {
         Optional<State> state =
-                work.store().load().filter(found -> !found.resources().isEmpty());
+                session.store().load().filter(found -> !found.resources().isEmpty());
         if (state.isEmpty()) {
-            say("The state has no hosts and no swarm. Run `" + work.skep().typed() + " apply` to create them.");
+            print("The state has no hosts and no swarm. Run `" + session.skep().invocation() + " apply` to create them.");
         }
         return state;
     }
 
-    public RefreshResult survey(State state) throws InterruptedException {
-        return new RefreshOperation(setting()).tell(state);
+    public RefreshResult refresh(State state) throws InterruptedException {
+        return new RefreshOperation(operationContext()).run(state);
     }
 
     /** Plans the destruction of everything in a lost state. If planning fails, reports the errors and returns empty. */
-    public Optional<Plan> destruction(Topology topology, OrphanStateStore lost) throws InterruptedException {
-        PlanResult planning = new PlanOperation(lost.in(setting())).tell(topology, PlanOptions.DESTROY);
-        if (planning.plan().isEmpty()) {
-            work.report().diagnostics(planning.diagnostics().list(), project.sources());
+    public Optional<Plan> planDestroy(Topology topology, OrphanStateStore lostStore) throws InterruptedException {
+        PlanResult result = new PlanOperation(lostStore.applyTo(operationContext())).run(topology, PlanOptions.DESTROY);
+        if (result.plan().isEmpty()) {
+            session.reporter().diagnostics(result.diagnostics().list(), loaded.sources());
         }
-        return planning.plan();
+        return result.plan();
     }
 
     /**
      * Executes the steps in order. Returns empty if all succeed. Otherwise returns the exit code and, unless the
      * operation was refused, prints the command that resumes it.
      */
-    public Optional<ExitCode> carriedOut(List<Step> steps, String typed) throws InterruptedException {
-        State state = work.store().load().orElseThrow();
+    public Optional<ExitCode> execute(List<Step> steps, String resumeCommand) throws InterruptedException {
+        State state = session.store().load().orElseThrow();
         Plan plan = OperationPlan.of(state, steps);
-        work.requireKeys(plan);
-        return carriedOut(plan, UnaryOperator.identity(), typed);
+        session.requireKeys(plan);
+        return execute(plan, UnaryOperator.identity(), resumeCommand);
     }
 
     /**
      * Applies a plan, with the same result as executing steps.
      *
-     * @param where adapts the operation's context, for example to use a state other than the topology's
+     * @param adaptContext adapts the operation's context, for example to use a state other than the topology's
      */
-    public Optional<ExitCode> carriedOut(Plan plan, UnaryOperator<OperationContext> where, String typed) throws InterruptedException {
+    public Optional<ExitCode> execute(Plan plan, UnaryOperator<OperationContext> adaptContext, String resumeCommand) throws InterruptedException {
         StopSignal stop = new StopSignal();
-        InterruptHandler interruption = new InterruptHandler(work.report().screen(), stop, Thread.currentThread());
-        ApplyResult outcome;
-        try (Signals _ = Signals.during(interruption::signal)) {
-            outcome = new ApplyOperation(where.apply(work.setting(project.resolving(), interruption)), stop).tell(plan);
+        InterruptHandler interruptHandler = new InterruptHandler(session.reporter().display(), stop, Thread.currentThread());
+        ApplyResult result;
+        try (Signals _ = Signals.install(interruptHandler::onSignal)) {
+            result = new ApplyOperation(adaptContext.apply(session.operationContext(loaded.resolver(), interruptHandler)), stop).run(plan);
         }
-        if (outcome.complete()) {
+        if (result.isComplete()) {
             return Optional.empty();
         }
-        ExitCode missed = outcome.missed().map(ExitCode::missed).orElse(ExitCode.PARTIAL);
-        if (missed == ExitCode.REFUSED) {
-            return Optional.of(missed);
+        ExitCode exitCode = result.commonConvergenceOutcome().map(ExitCode::forFailureKind).orElse(ExitCode.PARTIAL);
+        if (exitCode == ExitCode.REFUSED) {
+            return Optional.of(exitCode);
         }
-        say("\n" + (outcome.interrupted() ? "Stopped" : "Failed") + ". Steps: " + outcome.done().size() + " completed, " + outcome.failed().size() + " failed, " + outcome.skipped().size() + " not started. To resume, run:\n  " + typed);
-        return Optional.of(outcome.interrupted() ? ExitCode.INTERRUPTED : missed);
+        print("\n" + (result.interrupted() ? "Stopped" : "Failed") + ". Steps: " + result.completed().size() + " completed, " + result.failed().size() + " failed, " + result.skipped().size() + " not started. To resume, run:\n  " + resumeCommand);
+        return Optional.of(result.interrupted() ? ExitCode.INTERRUPTED : exitCode);
     }
 
     /** Returns a read context for the state, without refreshing it. */
-    public ReadContext recorded(State state) {
-        return reach(state).window();
+    public ReadContext readContext(State state) {
+        return hostAccess(state).readContext();
     }
 
     /** Returns access to the hosts, using the connection details in the state. */
-    public HostAccess reach(State state) {
-        return HostAccess.of(setting(), state);
+    public HostAccess hostAccess(State state) {
+        return HostAccess.of(operationContext(), state);
     }
 
-    public FileUploader courier(RefreshResult survey) {
-        return new FileUploader(setting(), survey.window());
+    public FileUploader fileUploader(RefreshResult refresh) {
+        return new FileUploader(operationContext(), refresh.context());
     }
 
     /** Prints a message in the human-readable output. */
-    public void say(String text) {
-        work.report().advice(text);
+    public void print(String text) {
+        session.reporter().hint(text);
     }
 
     public void warn(List<Diagnostic> warnings) {
-        work.report().diagnostics(warnings.stream().distinct().toList(), Sources.NONE);
+        session.reporter().diagnostics(warnings.stream().distinct().toList(), Sources.NONE);
     }
 
     /** Reports why the operation was refused, on standard error or in the JSON output. */
-    public void refuse(String why) {
-        work.report().diagnostics(List.of(Diagnostic.error("Refused", why + ".")), Sources.NONE);
+    public void refuse(String reason) {
+        session.reporter().diagnostics(List.of(Diagnostic.error("Refused", reason + ".")), Sources.NONE);
     }
 
-    private OperationContext setting() {
-        return work.setting(project.resolving(), work.report().screen());
+    private OperationContext operationContext() {
+        return session.operationContext(loaded.resolver(), session.reporter().display());
     }
 }

@@ -20,29 +20,29 @@ public final class SwarmQuery {
 
     /** The body of such a command. */
     @FunctionalInterface
-    public interface Asked {
-        ExitCode through(CommandSession work, HostAccess reach) throws RemoteException, InterruptedException;
+    public interface Query {
+        ExitCode run(CommandSession session, HostAccess access) throws RemoteException, InterruptedException;
     }
 
     /** Runs the query and returns the exit code. */
-    public static int doing(SessionOptions options, Asked asked) throws Exception {
-        return options.doing(work -> work.withTopology((_, project) -> {
+    public static int run(SessionOptions options, Query query) throws Exception {
+        return options.run(session -> session.withTopology((_, loaded) -> {
             Optional<State> state =
-                    work.store().load().filter(found -> !found.resources().isEmpty());
+                    session.store().load().filter(found -> !found.resources().isEmpty());
             if (state.isEmpty()) {
-                throw new UserError("The state has no hosts and no swarm. Run `" + work.skep().typed() + " apply` to create them.");
+                throw new UserError("The state has no hosts and no swarm. Run `" + session.skep().invocation() + " apply` to create them.");
             }
             try {
-                return asked.through(
-                        work,
-                        HostAccess.of(work.setting(project.resolving(), work.report().screen()), state.get()));
-            } catch (RemoteException silent) {
-                throw new UserError(sentence(String.valueOf(silent.getMessage())), silent);
+                return query.run(
+                        session,
+                        HostAccess.of(session.operationContext(loaded.resolver(), session.reporter().display()), state.get()));
+            } catch (RemoteException e) {
+                throw new UserError(toSentence(String.valueOf(e.getMessage())), e);
             }
         }));
     }
 
-    private static String sentence(String words) {
-        return words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1) + ".";
+    private static String toSentence(String message) {
+        return message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1) + ".";
     }
 }

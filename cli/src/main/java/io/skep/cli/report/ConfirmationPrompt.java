@@ -14,37 +14,37 @@ import java.nio.charset.StandardCharsets;
  * @param text the question, including what to type to confirm
  * @param expectedAnswer the only answer that confirms
  */
-public record ConfirmationPrompt(CommandContext around, String text, String expectedAnswer) {
+public record ConfirmationPrompt(CommandContext context, String text, String expectedAnswer) {
 
     /** Creates a prompt that the user confirms by typing {@code yes}. */
-    public static ConfirmationPrompt yes(CommandContext around, String question) {
-        return new ConfirmationPrompt(around, question + " Type \"yes\" to confirm.", "yes");
+    public static ConfirmationPrompt yes(CommandContext context, String question) {
+        return new ConfirmationPrompt(context, question + " Type \"yes\" to confirm.", "yes");
     }
 
     /** Creates a prompt for an irreversible action, which the user confirms by typing the topology name. */
-    public static ConfirmationPrompt name(CommandContext around, String name) {
-        return new ConfirmationPrompt(around, "\nTo confirm, type the name of the topology: " + name, name);
+    public static ConfirmationPrompt requiringName(CommandContext context, String name) {
+        return new ConfirmationPrompt(context, "\nTo confirm, type the name of the topology: " + name, name);
     }
 
     /**
      * Prints the prompt, waits for an answer and returns whether the user confirmed.
      *
-     * @param unasked the command that skips this prompt
+     * @param nonInteractiveCommand the command that skips this prompt
      * @throws UserError if standard input has ended; the error suggests that command
      */
-    public boolean agrees(String unasked) {
-        around.out().print(text + "\n  Answer: ");
-        around.out().flush();
+    public boolean confirm(String nonInteractiveCommand) {
+        context.out().print(text + "\n  Answer: ");
+        context.out().flush();
         try {
-            String answer = new BufferedReader(new InputStreamReader(around.in(), StandardCharsets.UTF_8)).readLine();
-            around.out().println();
+            String answer = new BufferedReader(new InputStreamReader(context.in(), StandardCharsets.UTF_8)).readLine();
+            context.out().println();
             if (answer == null) {
                 throw new UserError(
-                        "Cannot ask for confirmation because no input is available. Nothing was changed. " + "Run the command in a terminal, or run: " + unasked);
+                        "Cannot ask for confirmation because no input is available. Nothing was changed. " + "Run the command in a terminal, or run: " + nonInteractiveCommand);
             }
             return answer.strip().equals(expectedAnswer);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot read the answer from standard input", unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the answer from standard input", e);
         }
     }
 }

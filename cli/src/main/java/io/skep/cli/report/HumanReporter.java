@@ -1,8 +1,6 @@
 package io.skep.cli.report;
 
 import io.skep.cli.context.CommandContext;
-import io.skep.cli.context.TopologySources;
-import io.skep.cli.price.FleetCost;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.Terminal;
 import io.skep.cli.view.diff.OutputView;
@@ -12,7 +10,9 @@ import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.cli.view.progress.Ticker;
+import io.skep.drivers.price.FleetCost;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Severity;
@@ -26,84 +26,84 @@ import java.util.SortedMap;
  * Reports a command's progress and result as text, in color if the terminal supports it. Errors go to standard error.
  */
 public final class HumanReporter implements Reporter {
-    private final AnsiStyle paint;
-    private final PlanDetail view;
+    private final AnsiStyle style;
+    private final PlanDetail detail;
     private final boolean compactWarnings;
-    private final ProgressDisplay screen;
+    private final ProgressDisplay display;
     private final Ticker ticker;
     private final PrintWriter err;
 
-    public HumanReporter(CommandContext around, Terminal terminal, PlanDetail view, boolean compactWarnings) {
-        this.view = view;
+    public HumanReporter(CommandContext context, Terminal terminal, PlanDetail detail, boolean compactWarnings) {
+        this.detail = detail;
         this.compactWarnings = compactWarnings;
-        this.paint = terminal.paint();
-        this.screen = ProgressDisplay.of(terminal,around.out(), around.pace()::now);
-        this.ticker = Ticker.start(screen, terminal.period());
-        this.err = around.err();
+        this.style = terminal.style();
+        this.display = ProgressDisplay.of(terminal,context.out(), context.pace()::now);
+        this.ticker = Ticker.start(display, terminal.tickInterval());
+        this.err = context.err();
     }
 
     @Override
-    public ProgressDisplay screen() {
-        return screen;
+    public ProgressDisplay display() {
+        return display;
     }
 
     @Override
     public void diagnostics(List<Diagnostic> diagnostics, Sources sources) {
-        DiagnosticRenderer text = new DiagnosticRenderer(sources, paint.ofDiagnostics(), 78);
-        for (Diagnostic each : diagnostics) {
-            if (each.severity() == Severity.ERROR) {
-                screen.close();
-                err.println(text.render(each));
+        DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style.diagnosticStyle(), 78);
+        for (Diagnostic diagnostic : diagnostics) {
+            if (diagnostic.severity() == Severity.ERROR) {
+                display.close();
+                err.println(renderer.render(diagnostic));
                 err.flush();
             } else if (compactWarnings) {
-                screen.say(paint.bold(paint.yellow("Warning:")) + " " + each.summary()
-                        + each.subject().map(place -> " (" + place + ")").orElse(""));
+                display.print(style.bold(style.yellow("Warning:")) + " " + diagnostic.summary()
+                        + diagnostic.subject().map(range -> " (" + range + ")").orElse(""));
             } else {
-                screen.say(text.render(each));
+                display.print(renderer.render(diagnostic));
             }
         }
     }
 
     @Override
     public void failed(RuntimeException failure) {
-        screen.close();
+        display.close();
     }
 
     @Override
-    public void plan(Plan plan, SortedMap<String, Value> known) {
+    public void plan(Plan plan, SortedMap<String, Value> priorOutputs) {
         diagnostics(plan.warnings(), TopologySources.of(plan));
-        screen.say(PlanView.of(plan, known, paint, view));
+        display.print(PlanView.render(plan, priorOutputs, style, detail));
     }
 
     @Override
     public void costs(FleetCost cost) {
-        screen.say(CostView.of(cost, paint));
+        display.print(CostView.render(cost, style));
     }
 
     @Override
-    public void begins(Plan plan) {}
+    public void applyStarted(Plan plan) {}
 
     @Override
-    public void done(PlanSummary summary, String operation, String took) {
-        String what = operation.equals("destroy") ? "Destroy" : operation.equals("import") ? "Import" : "Apply";
-        screen.say(paint.bold(paint.green(what + " complete!")) + " Resources: " + summary.done() + ". Took " + took + ".");
+    public void applyCompleted(PlanSummary summary, String operation, String elapsed) {
+        String label = operation.equals("destroy") ? "Destroy" : operation.equals("import") ? "Import" : "Apply";
+        display.print(style.bold(style.green(label + " complete!")) + " Resources: " + summary.appliedText() + ". Took " + elapsed + ".");
     }
 
     @Override
     public void outputs(SortedMap<String, Value> outputs) {
         if (!outputs.isEmpty()) {
-            screen.say("\n" + paint.bold("Outputs:") + "\n\n" + OutputView.all(outputs));
+            display.print("\n" + style.bold("Outputs:") + "\n\n" + OutputView.renderAll(outputs));
         }
     }
 
     @Override
-    public void advice(String text) {
-        screen.say(text);
+    public void hint(String text) {
+        display.print(text);
     }
 
     @Override
     public void close() {
         ticker.close();
-        screen.close();
+        display.close();
     }
 }

@@ -14,33 +14,33 @@ import java.util.concurrent.atomic.AtomicInteger;
  * because the journal records the progress.
  */
 public final class InterruptHandler implements EventListener {
-    private final EventListener next;
+    private final EventListener delegate;
     private final StopSignal stop;
-    private final Thread applying;
-    private final AtomicInteger looks = new AtomicInteger();
+    private final Thread applyThread;
+    private final AtomicInteger activeRefreshes = new AtomicInteger();
 
-    public InterruptHandler(EventListener next, StopSignal stop, Thread applying) {
-        this.next = next;
+    public InterruptHandler(EventListener delegate, StopSignal stop, Thread applyThread) {
+        this.delegate = delegate;
         this.stop = stop;
-        this.applying = applying;
+        this.applyThread = applyThread;
     }
 
     @Override
-    public void on(Event event) {
-        if (event instanceof Event.LookStarted) {
-            looks.incrementAndGet();
-        } else if (event instanceof Event.LookEnded) {
-            looks.decrementAndGet();
+    public void onEvent(Event event) {
+        if (event instanceof Event.RefreshStarted) {
+            activeRefreshes.incrementAndGet();
+        } else if (event instanceof Event.RefreshFinished) {
+            activeRefreshes.decrementAndGet();
         }
-        next.on(event);
+        delegate.onEvent(event);
     }
 
     /** Handles one signal. Never interrupts the apply thread once it may be writing the journal. */
-    public void signal() {
-        stop.ask();
-        if (looks.get() > 0) {
-            applying.interrupt();
-        } else if (stop.asked() > 2) {
+    public void onSignal() {
+        stop.request();
+        if (activeRefreshes.get() > 0) {
+            applyThread.interrupt();
+        } else if (stop.requestCount() > 2) {
             Runtime.getRuntime().halt(ExitCode.INTERRUPTED.number());
         }
     }

@@ -2,8 +2,6 @@ package io.skep.cli.report;
 
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepVersion;
-import io.skep.cli.context.TopologySources;
-import io.skep.cli.price.FleetCost;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.plan.CostJson;
 import io.skep.cli.view.plan.CostView;
@@ -11,7 +9,9 @@ import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.progress.JsonProgress;
 import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.cli.view.progress.Ticker;
+import io.skep.drivers.price.FleetCost;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.value.Value;
@@ -22,63 +22,63 @@ import java.util.SortedMap;
 
 /** Reports a command's progress and result as JSON lines, for {@code -json}. */
 public final class JsonReporter implements Reporter {
-    private final JsonProgress lines;
+    private final JsonProgress output;
     private final Ticker ticker;
 
-    public JsonReporter(CommandContext around) {
-        this.lines = new JsonProgress(around.out(), around.pace()::now);
-        lines.version(SkepVersion.NUMBER);
-        this.ticker = Ticker.start(lines, Duration.ofSeconds(1));
+    public JsonReporter(CommandContext context) {
+        this.output = new JsonProgress(context.out(), context.pace()::now);
+        output.printVersion(SkepVersion.NUMBER);
+        this.ticker = Ticker.start(output, Duration.ofSeconds(1));
     }
 
     @Override
-    public ProgressDisplay screen() {
-        return lines;
+    public ProgressDisplay display() {
+        return output;
     }
 
     @Override
     public void diagnostics(List<Diagnostic> diagnostics, Sources sources) {
-        diagnostics.forEach(each -> lines.diagnostic(each, sources));
+        diagnostics.forEach(diagnostic -> output.printDiagnostic(diagnostic, sources));
     }
 
     @Override
     public void failed(RuntimeException failure) {
         String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-        lines.diagnostic(Diagnostic.error(message, ""), Sources.NONE);
+        output.printDiagnostic(Diagnostic.error(message, ""), Sources.NONE);
     }
 
     @Override
-    public void plan(Plan plan, SortedMap<String, Value> known) {
+    public void plan(Plan plan, SortedMap<String, Value> priorOutputs) {
         diagnostics(plan.warnings(), TopologySources.of(plan));
-        lines.plan(plan, known);
+        output.printPlan(plan, priorOutputs);
     }
 
     @Override
     public void costs(FleetCost cost) {
-        lines.line(CostView.brief(cost), "costs", JsonWriter.object().with("costs", CostJson.of(cost)));
+        output.printMessage(CostView.summary(cost), "costs", JsonWriter.object().with("costs", CostJson.of(cost)));
     }
 
     @Override
-    public void begins(Plan plan) {
-        lines.begins(plan);
+    public void applyStarted(Plan plan) {
+        output.applyStarted(plan);
     }
 
     @Override
-    public void done(PlanSummary summary, String operation, String took) {
-        lines.applied(summary, operation);
+    public void applyCompleted(PlanSummary summary, String operation, String elapsed) {
+        output.applyCompleted(summary, operation);
     }
 
     @Override
     public void outputs(SortedMap<String, Value> outputs) {
-        lines.outputs(outputs);
+        output.printOutputs(outputs);
     }
 
     @Override
-    public void advice(String text) {}
+    public void hint(String text) {}
 
     @Override
     public void close() {
         ticker.close();
-        lines.close();
+        output.close();
     }
 }

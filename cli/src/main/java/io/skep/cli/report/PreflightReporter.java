@@ -10,21 +10,21 @@ import java.util.List;
  * Reports the progress and findings of the preflight checks that run before an apply. Findings have the same wording as
  * in {@code skep doctor}.
  */
-public record PreflightReporter(Reporter report) implements HostPreflight.Told {
+public record PreflightReporter(Reporter reporter) implements HostPreflight.Reporter {
 
     @Override
-    public void line(String text) {
-        report.screen().say(text);
+    public void progress(String text) {
+        reporter.display().print(text);
     }
 
     @Override
-    public void findings(List<Finding> findings) {
-        report.diagnostics(findings.stream().map(PreflightReporter::diagnostic).toList(), Sources.NONE);
+    public void report(List<Finding> findings) {
+        reporter.diagnostics(findings.stream().map(PreflightReporter::toDiagnostic).toList(), Sources.NONE);
     }
 
-    private static Diagnostic diagnostic(Finding finding) {
-        String what = (finding.host().isEmpty() ? "" : finding.host() + ": ") + finding.what();
-        Diagnostic error = Diagnostic.error(what, finding.remedy() + ".");
+    private static Diagnostic toDiagnostic(Finding finding) {
+        String summary = (finding.host().isEmpty() ? "" : finding.host() + ": ") + finding.message();
+        Diagnostic error = Diagnostic.error(summary, finding.remedy() + ".");
         return finding.fatal() ? error : error.asWarning();
     }
 }

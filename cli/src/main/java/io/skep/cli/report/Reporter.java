@@ -1,8 +1,8 @@
 package io.skep.cli.report;
 
-import io.skep.cli.price.FleetCost;
 import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.progress.ProgressDisplay;
+import io.skep.drivers.price.FleetCost;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
@@ -14,7 +14,7 @@ import java.util.SortedMap;
 public interface Reporter extends AutoCloseable {
 
     /** Returns the display that shows progress. */
-    ProgressDisplay screen();
+    ProgressDisplay display();
 
     /** Reports errors and warnings. */
     void diagnostics(List<Diagnostic> diagnostics, Sources sources);
@@ -25,27 +25,27 @@ public interface Reporter extends AutoCloseable {
     /**
      * Reports a plan.
      *
-     * @param known the outputs after the last apply
+     * @param priorOutputs the outputs after the last apply
      */
-    void plan(Plan plan, SortedMap<String, Value> known);
+    void plan(Plan plan, SortedMap<String, Value> priorOutputs);
 
     /** Reports the cost of the hosts in the plan that was just reported. */
     void costs(FleetCost cost);
 
     /** Announces that a plan is about to be applied. A saved plan is applied without being reported first. */
-    void begins(Plan plan);
+    void applyStarted(Plan plan);
 
     /**
      * Reports that the whole plan was applied.
      *
      * @param operation {@code apply}, {@code destroy} or {@code import}
      */
-    void done(PlanSummary summary, String operation, String took);
+    void applyCompleted(PlanSummary summary, String operation, String elapsed);
 
     void outputs(SortedMap<String, Value> outputs);
 
     /** Prints a hint, such as the command to run next. JSON output omits hints. */
-    void advice(String text);
+    void hint(String text);
 
     @Override
     void close();

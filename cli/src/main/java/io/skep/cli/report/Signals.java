@@ -12,28 +12,28 @@ import java.util.Map;
  * reference causes a compiler warning.
  */
 public final class Signals implements AutoCloseable {
-    private final Map<String, Object> before = new LinkedHashMap<>();
+    private final Map<String, Object> previousHandlers = new LinkedHashMap<>();
 
     /** Installs a handler that is called on a JVM thread for each signal. */
-    public static Signals during(Runnable act) {
+    public static Signals install(Runnable action) {
         Signals signals = new Signals();
         try {
-            Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            InvocationHandler calls = (self, method, arguments) -> switch (method.getName()) {
+            Class<?> handlerType = Class.forName("sun.misc.SignalHandler");
+            InvocationHandler invocationHandler = (self, method, arguments) -> switch (method.getName()) {
                 case "handle" -> {
-                    act.run();
+                    action.run();
                     yield null;
                 }
                 case "equals" -> System.identityHashCode(self) == System.identityHashCode(arguments[0]);
                 case "hashCode" -> System.identityHashCode(self);
                 default -> "skep's";
             };
-            Object ours = Proxy.newProxyInstance(Signals.class.getClassLoader(), new Class<?>[] {handler}, calls);
+            Object proxy = Proxy.newProxyInstance(Signals.class.getClassLoader(), new Class<?>[] {handlerType}, invocationHandler);
             for (String name : new String[] {"INT", "TERM"}) {
-                signals.before.put(name, set(name, handler, ours));
+                signals.previousHandlers.put(name, setHandler(name, handlerType, proxy));
             }
-        } catch (ReflectiveOperationException absent) {
-            throw new IllegalStateException("this Java runtime does not provide sun.misc.Signal; use JDK 25", absent);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this Java runtime does not provide sun.misc.Signal; use JDK 25", e);
         }
         return signals;
     }
@@ -41,18 +41,18 @@ public final class Signals implements AutoCloseable {
     @Override
     public void close() {
         try {
-            Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            for (Map.Entry<String, Object> each : before.entrySet()) {
-                set(each.getKey(), handler, each.getValue());
+            Class<?> handlerType = Class.forName("sun.misc.SignalHandler");
+            for (Map.Entry<String, Object> entry : previousHandlers.entrySet()) {
+                setHandler(entry.getKey(), handlerType, entry.getValue());
             }
-        } catch (ReflectiveOperationException absent) {
-            throw new IllegalStateException("this Java runtime does not provide sun.misc.Signal; use JDK 25", absent);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this Java runtime does not provide sun.misc.Signal; use JDK 25", e);
         }
     }
 
-    private static Object set(String name, Class<?> handler, Object value) throws ReflectiveOperationException {
-        Class<?> signal = Class.forName("sun.misc.Signal");
-        Object one = signal.getConstructor(String.class).newInstance(name);
-        return signal.getMethod("handle", signal, handler).invoke(null, one, value);
+    private static Object setHandler(String name, Class<?> handlerType, Object newHandler) throws ReflectiveOperationException {
+        Class<?> signalType = Class.forName("sun.misc.Signal");
+        Object instance = signalType.getConstructor(String.class).newInstance(name);
+        return signalType.getMethod("handle", signalType, handlerType).invoke(null, instance, newHandler);
     }
 }

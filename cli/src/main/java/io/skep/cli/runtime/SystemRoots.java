@@ -40,15 +40,15 @@ final class SystemRoots extends TrustManagerFactorySpi {
         this.environment = environment;
         try {
             this.pkix = TrustManagerFactory.getInstance("PKIX");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java runtime has PKIX", impossible);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has PKIX", e);
         }
     }
 
     @Override
     protected void engineInit(@Nullable KeyStore store) throws KeyStoreException {
-        boolean chosen = store != null || System.getProperty("javax.net.ssl.trustStore") != null;
-        pkix.init(chosen ? store : systemStore());
+        boolean hasExplicitStore = store != null || System.getProperty("javax.net.ssl.trustStore") != null;
+        pkix.init(hasExplicitStore ? store : systemStore());
     }
 
     @Override
@@ -81,11 +81,11 @@ final class SystemRoots extends TrustManagerFactorySpi {
                     }
                 }
             }
-        } catch (IOException | GeneralSecurityException unreadable) {
+        } catch (IOException | GeneralSecurityException e) {
             throw new KeyStoreException(
-                    "Cannot read the CA certificates in " + bundle.orElseThrow() + " (" + unreadable
+                    "Cannot read the CA certificates in " + bundle.orElseThrow() + " (" + e
                             + "). Set SSL_CERT_FILE to a file of PEM certificates.",
-                    unreadable);
+                    e);
         }
         return store;
     }

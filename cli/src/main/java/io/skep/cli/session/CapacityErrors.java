@@ -19,44 +19,44 @@ import java.util.Map;
  */
 public final class CapacityErrors {
 
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_LISTED_HOSTS = 5;
 
     private CapacityErrors() {}
 
-    public static List<Diagnostic> of(Plan plan, ApplyResult outcome) {
-        long planned = plan.changes().stream().filter(CapacityErrors::makesHost).count();
-        Map<List<String>, List<Failure>> alike = new LinkedHashMap<>();
-        for (Failure failure : outcome.failed()) {
+    public static List<Diagnostic> of(Plan plan, ApplyResult result) {
+        long plannedHosts = plan.changes().stream().filter(CapacityErrors::createsHost).count();
+        Map<List<String>, List<Failure>> byShortage = new LinkedHashMap<>();
+        for (Failure failure : result.failed()) {
             failure.shortage()
-                    .ifPresent(lacks -> alike.computeIfAbsent(
-                                    List.of(lacks.machine(), lacks.place(), lacks.word()), _ -> new ArrayList<>())
+                    .ifPresent(shortage -> byShortage.computeIfAbsent(
+                                    List.of(shortage.machineType(), shortage.location(), shortage.errorCode()), _ -> new ArrayList<>())
                             .add(failure));
         }
-        return alike.values().stream().map(failures -> told(failures, planned)).toList();
+        return byShortage.values().stream().map(failures -> toDiagnostic(failures, plannedHosts)).toList();
     }
 
-    private static boolean makesHost(Change change) {
+    private static boolean createsHost(Change change) {
         return change.address().kind().equals(HostType.KIND)
                 && (change instanceof Change.Create || change instanceof Change.Replace);
     }
 
-    private static Diagnostic told(List<Failure> failures, long planned) {
-        CapacityShortage lacks = failures.getFirst().shortage().orElseThrow();
-        String count = failures.size() + " of " + planned + (planned == 1 ? " host" : " hosts") + " could not be created";
-        String named = String.join(
+    private static Diagnostic toDiagnostic(List<Failure> failures, long plannedHosts) {
+        CapacityShortage shortage = failures.getFirst().shortage().orElseThrow();
+        String summary = failures.size() + " of " + plannedHosts + (plannedHosts == 1 ? " host" : " hosts") + " could not be created";
+        String listed = String.join(
                 ", ",
                 failures.stream()
                         .map(Failure::address)
                         .sorted()
-                        .limit(MOST_NAMED)
+                        .limit(MAX_LISTED_HOSTS)
                         .map(Address::toString)
                         .toList());
-        int more = failures.size() - MOST_NAMED;
-        String hosts = more > 0 ? named + " and " + more + " more" : named;
-        String said = lacks.said().isEmpty() ? "" : " The cloud provider reported: " + lacks.said();
+        int omitted = failures.size() - MAX_LISTED_HOSTS;
+        String hosts = omitted > 0 ? listed + " and " + omitted + " more" : listed;
+        String providerMessage = shortage.message().isEmpty() ? "" : " The cloud provider reported: " + shortage.message();
         return Diagnostic.error(
-                        count,
-                        "No " + lacks.machine() + " capacity is available in " + lacks.place() + " (" + lacks.word() + ") for " + hosts + "." + said)
-                .withHint(lacks.advice());
+                        summary,
+                        "No " + shortage.machineType() + " capacity is available in " + shortage.location() + " (" + shortage.errorCode() + ") for " + hosts + "." + providerMessage)
+                .withHint(shortage.advice());
     }
 }

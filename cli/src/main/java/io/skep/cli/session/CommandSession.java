@@ -6,32 +6,34 @@ import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.Checkout;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
-import io.skep.cli.context.PlanWorkspace;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.SkepVersion;
-import io.skep.cli.context.TopologySources;
-import io.skep.cli.context.UnlockedStore;
-import io.skep.cli.price.FleetCost;
-import io.skep.cli.price.PriceFile;
-import io.skep.cli.price.PriceList;
 import io.skep.cli.report.HumanReporter;
 import io.skep.cli.report.JsonReporter;
 import io.skep.cli.report.Reporter;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.plan.PlanJson;
+import io.skep.drivers.host.EmptyStateGuard;
+import io.skep.drivers.price.FleetCost;
+import io.skep.drivers.price.PriceFile;
+import io.skep.drivers.price.PriceList;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.plan.PlanOperation;
-import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.PlanResult;
+import io.skep.plans.core.plan.RejectionTracker;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.StateStore;
+import io.skep.plans.core.store.UnlockedStore;
+import io.skep.plans.core.workspace.PlanWorkspace;
+import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
@@ -53,46 +55,46 @@ import java.util.UUID;
 public final class CommandSession implements AutoCloseable {
     private final SkepCommand skep;
     private final PlanningOptions options;
-    private final Reporter report;
-    private final Components rooms;
+    private final Reporter reporter;
+    private final Components components;
     private final HostConnections connections;
     private final RejectionTracker rules;
     private final Checkout checkout;
-    private boolean policyBroken;
-    private SortedMap<String, Value> knownOutputs = new TreeMap<>();
-    private Optional<BackendConfig> keeping = Optional.empty();
+    private boolean policyViolated;
+    private SortedMap<String, Value> priorOutputs = new TreeMap<>();
+    private Optional<BackendConfig> backend = Optional.empty();
     private Optional<PriceList> prices = Optional.empty();
 
-    private CommandSession(SkepCommand skep, PlanningOptions options, Reporter report) {
+    private CommandSession(SkepCommand skep, PlanningOptions options, Reporter reporter) {
         this.skep = skep;
         this.options = options;
-        this.report = report;
-        this.rooms = skep.around().rooms().get();
+        this.reporter = reporter;
+        this.components = skep.context().components().get();
         this.connections =
-                rooms.connecting().apply(skep.ownFolder(), skep.around().pace());
+                components.connectionFactory().apply(skep.dataDirectory(), skep.context().pace());
         this.checkout = new Checkout(skep);
-        this.rules = new RejectionTracker(rooms.rules());
+        this.rules = new RejectionTracker(components.rules());
     }
 
     /**
      * Runs an action in a new session and returns its exit code. The reporter matches the output options and is
      * notified if the action fails.
      */
-    static int doing(SkepCommand skep, PlanningOptions options, OutputOptions shown, Act act) throws Exception {
-        CommandContext around = skep.around();
-        try (Reporter report = shown.json()
-                        ? new JsonReporter(around)
+    static int run(SkepCommand skep, PlanningOptions options, OutputOptions outputOptions, Action action) throws Exception {
+        CommandContext context = skep.context();
+        try (Reporter reporter = outputOptions.json()
+                        ? new JsonReporter(context)
                         : new HumanReporter(
-                                around,
-                                around.terminal().apply(shown.noColour()),
-                                shown.view(),
-                                shown.compactWarnings());
-                CommandSession work = new CommandSession(skep, options, report)) {
+                                context,
+                                context.terminal().apply(outputOptions.noColor()),
+                                outputOptions.planDetail(),
+                                outputOptions.compactWarnings());
+                CommandSession session = new CommandSession(skep, options, reporter)) {
             try {
-                work.prices = options.prices().map(file -> PriceFile.read(skep.directory(), file));
-                return act.on(work).number();
+                session.prices = options.prices().map(file -> PriceFile.read(skep.directory(), file));
+                return action.run(session).number();
             } catch (RuntimeException failure) {
-                report.failed(failure);
+                reporter.failed(failure);
                 throw failure;
             }
         }
@@ -100,22 +102,22 @@ public final class CommandSession implements AutoCloseable {
 
     /** The body of a command that runs in a session. */
     @FunctionalInterface
-    public interface Act {
-        ExitCode on(CommandSession work) throws InterruptedException, RemoteException;
+    public interface Action {
+        ExitCode run(CommandSession session) throws InterruptedException, RemoteException;
     }
 
-    public Reporter report() {
-        return report;
+    public Reporter reporter() {
+        return reporter;
     }
 
     /**
      * Shows a plan, and the cost of its hosts if prices were given.
      *
-     * @param known the outputs of the last apply
+     * @param outputs the outputs of the last apply
      */
-    public void show(Plan plan, SortedMap<String, Value> known) {
-        report.plan(plan, known);
-        prices.ifPresent(list -> report.costs(FleetCost.of(plan, store().load(), list)));
+    public void show(Plan plan, SortedMap<String, Value> outputs) {
+        reporter.plan(plan, outputs);
+        prices.ifPresent(priceList -> reporter.costs(FleetCost.of(plan, store().load(), priceList)));
     }
 
     public SkepCommand skep() {
@@ -123,16 +125,16 @@ public final class CommandSession implements AutoCloseable {
     }
 
     public ResourceTypes types() {
-        return rooms.types();
+        return components.types();
     }
 
     /** Returns every resource type. */
-    public List<ResourceType> list() {
-        return rooms.list();
+    public List<ResourceType> resourceTypes() {
+        return components.resourceTypes();
     }
 
-    public Path ownFolder() {
-        return skep.ownFolder();
+    public Path dataDirectory() {
+        return skep.dataDirectory();
     }
 
     public PlanningOptions options() {
@@ -140,28 +142,28 @@ public final class CommandSession implements AutoCloseable {
     }
 
     /** Loads the topology in the working directory and reports its diagnostics. */
-    private LoadedTopology project() {
-        LoadedTopology project = LoadedTopology.read(skep, rooms, options.variables());
-        report.diagnostics(project.problems(), project.sources());
-        project.topology().ifPresent(checkout::use);
-        return project;
+    private LoadedTopology loadTopology() {
+        LoadedTopology loaded = LoadedTopology.read(skep, components, options.variables());
+        reporter.diagnostics(loaded.problems(), loaded.sources());
+        loaded.topology().ifPresent(checkout::usePathsFrom);
+        return loaded;
     }
 
     /** An action that needs a valid topology. */
     @FunctionalInterface
-    public interface TopologyAct {
-        ExitCode on(Topology topology, LoadedTopology project) throws InterruptedException;
+    public interface TopologyAction {
+        ExitCode run(Topology topology, LoadedTopology loaded) throws InterruptedException;
     }
 
     /**
      * Runs an action on the topology in the working directory. If the topology has errors, reports them and fails
      * instead.
      */
-    public ExitCode withTopology(TopologyAct act) throws InterruptedException {
-        LoadedTopology project = project();
-        Optional<Topology> topology = project.topology();
+    public ExitCode withTopology(TopologyAction action) throws InterruptedException {
+        LoadedTopology loaded = loadTopology();
+        Optional<Topology> topology = loaded.topology();
         return topology.isPresent()
-                ? act.on(PlanWorkspace.recordIn(named(topology.get()), skep.workspace()), project)
+                ? action.run(PlanWorkspace.recordIn(withEffectiveName(topology.get()), skep.workspace()), loaded)
                 : ExitCode.FAILED;
     }
 
@@ -169,34 +171,34 @@ public final class CommandSession implements AutoCloseable {
      * Returns the topology under its effective name. Without a declared name, it keeps the name that its resources were
      * created under, even if the directory was renamed.
      */
-    private Topology named(Topology topology) {
-        if (keeping().settings().name().declared()) {
+    private Topology withEffectiveName(Topology topology) {
+        if (backend().settings().name().declared()) {
             return topology;
         }
-        return keeping()
+        return backend()
                 .store()
                 .salvage()
                 .state()
                 .filter(state -> !state.resources().isEmpty())
-                .map(state -> topology.named(state.topology()))
+                .map(state -> topology.withName(state.topology()))
                 .orElse(topology);
     }
 
     /** Returns the backend and the encryption keys of the state. */
-    public BackendConfig keeping() {
-        BackendConfig found =
-                keeping.orElseGet(() -> BackendConfig.here(skep, options.variables().given(skep.directory())));
-        keeping = Optional.of(found);
-        return found;
+    public BackendConfig backend() {
+        BackendConfig config =
+                backend.orElseGet(() -> BackendConfig.current(skep, options.variables().inputs(skep.directory())));
+        backend = Optional.of(config);
+        return config;
     }
 
     /** Reads a saved plan. From then on, the session uses the backend that the plan specifies. */
-    public Plan saved(Path typed) {
+    public Plan loadSavedPlan(Path planFile) {
         Plan plan = PlanFile.read(
-                skep.directory().resolve(typed), types(), keeping().sealing());
-        keeping = Optional.of(BackendConfig.of(skep, plan, options.variables().given(skep.directory()))
-                .sharing(keeping().sealing()));
-        checkout.use(plan);
+                skep.directory().resolve(planFile), types(), backend().encryption());
+        backend = Optional.of(BackendConfig.forPlan(skep, plan, options.variables().inputs(skep.directory()))
+                .reusingKeys(backend().encryption()));
+        checkout.usePathsFrom(plan);
         return plan;
     }
 
@@ -204,42 +206,42 @@ public final class CommandSession implements AutoCloseable {
      * Returns a resolver that recomputes a saved plan's sensitive values, and reports problems with the variables that
      * it needs.
      */
-    public ValueResolver resolving(Plan plan) {
-        return LoadedTopology.resolving(
-                plan, skep, rooms, options.variables(), problems -> report.diagnostics(problems, TopologySources.of(plan)));
+    public ValueResolver resolverFor(Plan plan) {
+        return LoadedTopology.resolver(
+                plan, skep, components, options.variables(), problems -> reporter.diagnostics(problems, TopologySources.of(plan)));
     }
 
     /**
      * Creates the context for an operation.
      *
-     * @param resolving computes the sensitive values of the topology or saved plan
+     * @param resolver computes the sensitive values of the topology or saved plan
      */
-    public OperationContext setting(ValueResolver resolving, EventListener listener) {
+    public OperationContext operationContext(ValueResolver resolver, EventListener listener) {
         return new OperationContext(
                 skep.directory(),
-                ownFolder(),
+                dataDirectory(),
                 types(),
-                rules.list(),
+                rules.rules(),
                 store(),
                 connections,
-                rooms.logins(skep.around().environment()),
+                components.credentials(skep.context().environment()),
                 name -> Optional.ofNullable(skep.environment().get(name)),
-                resolving,
+                resolver,
                 event -> {
                     if (event instanceof Event.StepStarted) {
                         skep.markChanged();
                     }
-                    listener.on(event);
+                    listener.onEvent(event);
                 },
-                skep.around().pace(),
+                skep.context().pace(),
                 () -> UUID.randomUUID().toString(),
                 options.parallelism(),
-                options.lock().patience());
+                options.lock().timeout());
     }
 
     public StateStore store() {
-        StateStore store = checkout.localizing(keeping().store());
-        return options.lock().takesLock() ? store : new UnlockedStore(store);
+        StateStore store = checkout.localizing(backend().store());
+        return options.lock().isLockEnabled() ? store : new UnlockedStore(store);
     }
 
     /** Rejects a plan that needs an SSH key that is not on this machine. */
@@ -248,56 +250,56 @@ public final class CommandSession implements AutoCloseable {
     }
 
     /** Returns the outputs of the last apply, as the most recent plan read them under the lock. */
-    public SortedMap<String, Value> knownOutputs() {
-        return knownOutputs;
+    public SortedMap<String, Value> priorOutputs() {
+        return priorOutputs;
     }
 
     /** Creates a plan with the command-line options. If there are errors, reports them and returns empty. */
-    public Optional<Plan> plan(Topology topology, LoadedTopology project, boolean destroy) throws InterruptedException {
-        return plan(topology, project, options.toPlan(destroy));
+    public Optional<Plan> plan(Topology topology, LoadedTopology loaded, boolean destroy) throws InterruptedException {
+        return plan(topology, loaded, options.toPlanOptions(destroy));
     }
 
     /** Creates a plan with the given options. If there are errors, reports them and returns empty. */
-    public Optional<Plan> plan(Topology topology, LoadedTopology project, PlanOptions asked) throws InterruptedException {
-        OperationContext setting = setting(project.resolving(), report.screen());
-        PlanResult planning = new PlanOperation(setting).tell(topology, asked);
-        knownOutputs = planning.knownOutputs();
-        setting.store().remarks().forEach(remark -> report.advice("Warning: " + remark));
-        if (planning.plan().isEmpty()) {
-            report.diagnostics(planning.diagnostics().list(), project.sources());
+    public Optional<Plan> plan(Topology topology, LoadedTopology loaded, PlanOptions planOptions) throws InterruptedException {
+        OperationContext operationContext = operationContext(loaded.resolver(), reporter.display());
+        PlanResult result = new PlanOperation(operationContext).run(topology, planOptions);
+        priorOutputs = result.priorOutputs();
+        operationContext.store().warnings().forEach(warning -> reporter.hint("Warning: " + warning));
+        if (result.plan().isEmpty()) {
+            reporter.diagnostics(result.diagnostics().list(), loaded.sources());
         }
-        if (asked.mode() == PlanOptions.Mode.DESTROY
-                && planning.plan()
-                        .filter(plan -> plan.serial() == 0 && plan.empty())
+        if (planOptions.mode() == PlanOptions.Mode.DESTROY
+                && result.plan()
+                        .filter(plan -> plan.serial() == 0 && plan.isEmpty())
                         .isPresent()) {
-            EmptyStateGuard unrecorded = new EmptyStateGuard(setting, topology, skep.typed());
-            report.diagnostics(unrecorded.check(planning.plan().orElseThrow()), Sources.NONE);
+            EmptyStateGuard unrecorded = new EmptyStateGuard(operationContext, topology, skep.invocation());
+            reporter.diagnostics(unrecorded.check(result.plan().orElseThrow()), Sources.NONE);
         }
-        planning.plan().ifPresent(this::requireKeys);
-        return planning.plan().filter(plan -> keepsPolicies(plan, project));
+        result.plan().ifPresent(this::requireKeys);
+        return result.plan().filter(plan -> satisfiesPolicies(plan, loaded));
     }
 
-    private boolean keepsPolicies(Plan plan, LoadedTopology project) {
-        if (project.policies().isEmpty()) {
+    private boolean satisfiesPolicies(Plan plan, LoadedTopology loaded) {
+        if (loaded.policies().isEmpty()) {
             return true;
         }
-        Value seen = JsonDecoder.value(new PlanJson(SkepVersion.NUMBER).plan(plan, Optional.empty()));
-        List<Diagnostic> said = project.policies().stream()
-                .flatMap(policy -> policy.judge(seen).stream())
+        Value planJson = JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(plan, Optional.empty()));
+        List<Diagnostic> diagnostics = loaded.policies().stream()
+                .flatMap(policy -> policy.check(planJson).stream())
                 .toList();
-        report.diagnostics(said, project.sources());
-        policyBroken = said.stream().anyMatch(each -> each.severity() == Severity.ERROR);
-        return !policyBroken;
+        reporter.diagnostics(diagnostics, loaded.sources());
+        policyViolated = diagnostics.stream().anyMatch(each -> each.severity() == Severity.ERROR);
+        return !policyViolated;
     }
 
     /** Returns the exit code for a failure to plan, which depends on whether a rule or policy rejected the plan. */
-    public ExitCode unplanned() {
-        return rules.refused() || policyBroken ? ExitCode.REFUSED : ExitCode.FAILED;
+    public ExitCode planFailureExitCode() {
+        return rules.hasRejection() || policyViolated ? ExitCode.REFUSED : ExitCode.FAILED;
     }
 
     @Override
     public void close() {
         connections.close();
-        GeneratedKeys.keepOutOfGit(ownFolder());
+        GeneratedKeys.keepOutOfGit(dataDirectory());
     }
 }

@@ -10,7 +10,7 @@ public final class OutputOptions {
     private boolean json;
 
     @Option(names = "--no-color", description = "Disable colored output. NO_COLOR in the environment does the same.")
-    private boolean noColour;
+    private boolean noColor;
 
     @Option(names = "--compact-warnings", description = "Show only the summary and the location of each warning.")
     private boolean compactWarnings;
@@ -27,23 +27,23 @@ public final class OutputOptions {
     @Mixin
     private final ViewOptions view = new ViewOptions();
 
-    PlanDetail view() {
-        return view.view();
+    PlanDetail planDetail() {
+        return view.planDetail();
     }
 
     public boolean json() {
         return json;
     }
 
-    boolean noColour() {
-        return noColour;
+    boolean noColor() {
+        return noColor;
     }
 
     boolean compactWarnings() {
         return compactWarnings;
     }
 
-    public boolean mayAsk() {
+    public boolean canPrompt() {
         return input && !json;
     }
 }

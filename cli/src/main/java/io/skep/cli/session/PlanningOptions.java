@@ -18,9 +18,9 @@ import picocli.CommandLine.Option;
 
 /** The options that {@code plan}, {@code apply} and {@code destroy} share. */
 public final class PlanningOptions {
-    public static final String PRICES = "Estimate the monthly cost of the hosts from the prices in this file.";
+    public static final String PRICES_DESCRIPTION = "Estimate the monthly cost of the hosts from the prices in this file.";
 
-    private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
+    private static final Pattern SHELL_SAFE = Pattern.compile("[\\w@%+=:,./-]+");
 
     @Mixin
     private final VariableOptions variables = new VariableOptions();
@@ -52,7 +52,7 @@ public final class PlanningOptions {
     private boolean refreshOnly;
 
     @Option(names = "--expect-no-changes", description = "If there are any changes, make none and exit with 2.")
-    private boolean expectsNothing;
+    private boolean expectsNoChanges;
 
     @Option(
             names = "--refresh",
@@ -73,9 +73,9 @@ public final class PlanningOptions {
     @Option(
             names = "--forget-unreachable",
             description = "If a resource to be destroyed is unreachable, only remove it from the state.")
-    private boolean forgetsUnreachable;
+    private boolean forgetUnreachable;
 
-    @Option(names = "--prices", paramLabel = "FILE", description = PRICES)
+    @Option(names = "--prices", paramLabel = "FILE", description = PRICES_DESCRIPTION)
     private @Nullable Path prices;
 
     /** Returns the price file. Without one, no costs are shown. */
@@ -84,13 +84,13 @@ public final class PlanningOptions {
     }
 
     /** Returns whether any option is set that shapes the plan, and therefore conflicts with a saved plan. */
-    public boolean decides() {
-        return !targets.isEmpty() || !excludes.isEmpty() || !replaces.isEmpty() || refreshOnly || forgetsUnreachable;
+    public boolean hasPlanShapingOptions() {
+        return !targets.isEmpty() || !excludes.isEmpty() || !replaces.isEmpty() || refreshOnly || forgetUnreachable;
     }
 
     /** Returns whether {@code -expect-no-changes} is set. */
-    public boolean expectsNothing() {
-        return expectsNothing;
+    public boolean expectsNoChanges() {
+        return expectsNoChanges;
     }
 
     VariableOptions variables() {
@@ -106,47 +106,47 @@ public final class PlanningOptions {
     }
 
     /** Converts these options to the planner's options. */
-    PlanOptions toPlan(boolean destroy) {
+    PlanOptions toPlanOptions(boolean destroy) {
         if (destroy && refreshOnly) {
             throw new UserError("-refresh-only and -destroy are mutually exclusive. Specify only one of them.");
         }
         Mode mode = destroy ? Mode.DESTROY : refreshOnly ? Mode.REFRESH_ONLY : Mode.USUAL;
-        return new PlanOptions(targets, excludes, replaces, mode, forgetsUnreachable, refresh);
+        return new PlanOptions(targets, excludes, replaces, mode, forgetUnreachable, refresh);
     }
 
     /**
      * Returns these options as shell arguments, for suggesting a command.
      *
-     * @param open the variables whose values may be shown; the user must fill in the others
+     * @param nonSensitive the variables whose values may be shown; the user must fill in the others
      */
-    public String typedAgain(Set<String> open) {
-        List<String> words = new ArrayList<>();
-        targets.forEach(each -> words.add("-target=" + each));
-        excludes.forEach(each -> words.add("-exclude=" + each));
-        replaces.forEach(each -> words.add("-replace=" + each));
+    public String toArguments(Set<String> nonSensitive) {
+        List<String> args = new ArrayList<>();
+        targets.forEach(each -> args.add("-target=" + each));
+        excludes.forEach(each -> args.add("-exclude=" + each));
+        replaces.forEach(each -> args.add("-replace=" + each));
         if (refreshOnly) {
-            words.add("-refresh-only");
+            args.add("-refresh-only");
         }
         if (!refresh) {
-            words.add("-refresh=false");
+            args.add("-refresh=false");
         }
-        if (forgetsUnreachable) {
-            words.add("-forget-unreachable");
+        if (forgetUnreachable) {
+            args.add("-forget-unreachable");
         }
-        return words(words) + typedVariables(open);
+        return joinQuoted(args) + variableArguments(nonSensitive);
     }
 
     /** Returns only the variable options as shell arguments, because a saved plan may need them too. */
-    public String typedVariables(Set<String> open) {
-        return words(variables.typedAgain(open));
+    public String variableArguments(Set<String> nonSensitive) {
+        return joinQuoted(variables.toArguments(nonSensitive));
     }
 
-    private static String words(List<String> words) {
-        return words.stream().map(word -> " " + quoted(word)).collect(Collectors.joining());
+    private static String joinQuoted(List<String> args) {
+        return args.stream().map(arg -> " " + shellQuote(arg)).collect(Collectors.joining());
     }
 
     /** Quotes an argument for the shell if necessary. */
-    private static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    private static String shellQuote(String arg) {
+        return SHELL_SAFE.matcher(arg).matches() ? arg : "'" + arg.replace("'", "'\\''") + "'";
     }
 }

@@ -17,7 +17,7 @@ public final class SessionOptions {
     private final PlanningOptions planning = new PlanningOptions();
 
     @Mixin
-    private final OutputOptions shown = new OutputOptions();
+    private final OutputOptions output = new OutputOptions();
 
     public SkepCommand skep() {
         return SkepCommand.of(command);
@@ -27,17 +27,17 @@ public final class SessionOptions {
         return planning;
     }
 
-    public OutputOptions shown() {
-        return shown;
+    public OutputOptions output() {
+        return output;
     }
 
     /** Returns the variable inputs from the command line. */
-    public List<VariableInput> given() {
-        return planning.variables().given(skep().directory());
+    public List<VariableInput> variableInputs() {
+        return planning.variables().inputs(skep().directory());
     }
 
     /** Runs an action in a session with these options and returns the exit code. */
-    public int doing(CommandSession.Act act) throws Exception {
-        return CommandSession.doing(skep(), planning, shown, act);
+    public int run(CommandSession.Action action) throws Exception {
+        return CommandSession.run(skep(), planning, output, action);
     }
 }

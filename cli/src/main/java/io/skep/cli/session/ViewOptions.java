@@ -7,9 +7,9 @@ import picocli.CommandLine.Option;
 /** The mutually exclusive options that reduce how much of a plan is shown. By default, the whole plan is shown. */
 public final class ViewOptions {
     @ArgGroup(exclusive = true)
-    private final One one = new One();
+    private final Choice choice = new Choice();
 
-    static final class One {
+    static final class Choice {
         @Option(names = "--concise", description = "Show one line for each change.")
         private boolean concise;
 
@@ -20,13 +20,13 @@ public final class ViewOptions {
         private boolean summary;
     }
 
-    public PlanDetail view() {
-        if (one.concise) {
+    public PlanDetail planDetail() {
+        if (choice.concise) {
             return PlanDetail.CONCISE;
         }
-        if (one.tree) {
+        if (choice.tree) {
             return PlanDetail.TREE;
         }
-        return one.summary ? PlanDetail.SUMMARY : PlanDetail.FULL;
+        return choice.summary ? PlanDetail.SUMMARY : PlanDetail.FULL;
     }
 }

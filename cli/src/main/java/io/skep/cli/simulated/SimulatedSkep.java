@@ -21,8 +21,8 @@ import java.util.Map;
  */
 public final class SimulatedSkep {
 
-    private final Path folder;
-    private final Components rooms;
+    private final Path directory;
+    private final Components components;
     private final Pace pace;
     private final Map<String, String> environment;
 
@@ -32,44 +32,44 @@ public final class SimulatedSkep {
     /**
      * Creates a runner for a topology directory.
      *
-     * @param world a fleet that was created for the {@code .skep} subdirectory of that directory
+     * @param fleet a fleet that was created for the {@code .skep} subdirectory of that directory
      * @param pace the fleet's clock
      */
-    public SimulatedSkep(Path folder, SimulatedWorld world, Pace pace) {
-        this(folder, Components.in(world), pace, Map.of());
+    public SimulatedSkep(Path directory, SimulatedWorld fleet, Pace pace) {
+        this(directory, Components.withFleet(fleet), pace, Map.of());
     }
 
     /** Creates a runner whose fleet is stored in the topology directory, as it is with the real command line. */
-    public SimulatedSkep(Path folder, Pace pace) {
-        this(folder, Components.real(), pace, Map.of());
+    public SimulatedSkep(Path directory, Pace pace) {
+        this(directory, Components.real(), pace, Map.of());
     }
 
-    private SimulatedSkep(Path folder, Components rooms, Pace pace, Map<String, String> environment) {
+    private SimulatedSkep(Path directory, Components components, Pace pace, Map<String, String> environment) {
         this.environment = Map.copyOf(environment);
-        this.folder = folder;
-        this.rooms = rooms;
+        this.directory = directory;
+        this.components = components;
         this.pace = pace;
     }
 
     /** Returns a copy that runs commands with the given environment variables. */
     public SimulatedSkep with(Map<String, String> variables) {
-        return new SimulatedSkep(folder, rooms, pace, variables);
+        return new SimulatedSkep(directory, components, pace, variables);
     }
 
     /** Runs a command, for example {@code type("apply", "-auto-approve")}. */
-    public Left type(String... words) {
+    public Left type(String... args) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        CommandContext around = new CommandContext(
+        CommandContext context = new CommandContext(
                 new ByteArrayInputStream(new byte[0]),
                 new PrintWriter(out),
                 new PrintWriter(err),
                 environment,
                 _ -> Terminal.NONE,
                 pace,
-                () -> rooms);
-        List<String> all = new ArrayList<>(List.of("-chdir=" + folder));
-        all.addAll(List.of(words));
-        return new Left(Main.run(all, around), out.toString(), err.toString());
+                () -> components);
+        List<String> allArgs = new ArrayList<>(List.of("-chdir=" + directory));
+        allArgs.addAll(List.of(args));
+        return new Left(Main.run(allArgs, context), out.toString(), err.toString());
     }
 }

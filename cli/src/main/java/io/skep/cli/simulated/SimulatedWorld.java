@@ -20,8 +20,8 @@ public final class SimulatedWorld extends SimulatedFleet implements Hosts, AutoC
      * @param fate decides which operations fail
      */
     public static SimulatedWorld inMemory(Path dataDirectory, Pace pace, Fate fate) {
-        SimulatedWorld world = new SimulatedWorld(dataDirectory, pace, fate);
-        world.open();
-        return world;
+        SimulatedWorld fleet = new SimulatedWorld(dataDirectory, pace, fate);
+        fleet.open();
+        return fleet;
     }
 }

@@ -30,46 +30,46 @@ import java.util.TreeMap;
  */
 final class HostFaults implements Fate {
 
-    private static final Duration LATE = Duration.ofMinutes(1);
-    private static final Duration REBOOT = Duration.ofSeconds(30);
+    private static final Duration DELAY = Duration.ofMinutes(1);
+    private static final Duration REBOOT_DURATION = Duration.ofSeconds(30);
     private static final List<Duration> SKEWS =
             List.of(Duration.ofSeconds(10), Duration.ofMinutes(10), Duration.ofHours(2));
-    private static final Set<String> LOOKS = Set.of("look", "dial", "find");
+    private static final Set<String> READ_OPERATIONS = Set.of("look", "dial", "find");
 
     private final Map<String, Double> rates = new TreeMap<>();
     private final SplittableRandom random;
-    private final SimulatedFleet world;
+    private final SimulatedFleet fleet;
     private final Pace pace;
 
     /** Parses a fault specification such as {@code fail=0.1,seed=7}. */
-    HostFaults(String text, String host, SimulatedFleet world, Pace pace) {
-        for (String part : text.split(",", -1)) {
-            String[] sides = part.split("=", 2);
-            rates.put(sides[0], Double.parseDouble(sides[1]));
+    HostFaults(String specification, String host, SimulatedFleet fleet, Pace pace) {
+        for (String part : specification.split(",", -1)) {
+            String[] nameAndRate = part.split("=", 2);
+            rates.put(nameAndRate[0], Double.parseDouble(nameAndRate[1]));
         }
         this.random =
                 new SplittableRandom(Double.doubleToLongBits(rates.getOrDefault("seed", 0.0)) * 31 + host.hashCode());
-        this.world = world;
+        this.fleet = fleet;
         this.pace = pace;
     }
 
     @Override
-    public void before(String place, String act) throws RemoteException, InterruptedException {
-        if (strikes("late")) {
-            pace.pause(LATE);
+    public void before(String host, String operation) throws RemoteException, InterruptedException {
+        if (shouldInject("late")) {
+            pace.pause(DELAY);
         }
-        befall(place);
-        if (strikes("conflict")) {
-            world.touch();
+        injectHostFaults(host);
+        if (shouldInject("conflict")) {
+            fleet.touch();
         }
-        if (strikes("leader")) {
-            world.swarms().forEach(FakeSwarm::changeLeader);
+        if (shouldInject("leader")) {
+            fleet.swarms().forEach(FakeSwarm::changeLeader);
         }
-        if (strikes("cut")) {
-            throw new RemoteException(place + ": the connection was dropped (a simulated fault)", true);
+        if (shouldInject("cut")) {
+            throw new RemoteException(host + ": the connection was dropped (a simulated fault)", true);
         }
-        if (!LOOKS.contains(act.split(" ", 2)[0]) && strikes("fail")) {
-            throw new RemoteException(place + ": " + act + " failed (a simulated fault)", false);
+        if (!READ_OPERATIONS.contains(operation.split(" ", 2)[0]) && shouldInject("fail")) {
+            throw new RemoteException(host + ": " + operation + " failed (a simulated fault)", false);
         }
     }
 
@@ -77,39 +77,39 @@ final class HostFaults implements Fate {
      * Injects the faults that change the host itself. Holds the fleet's lock from the quorum check until the fault is
      * applied, so that two managers cannot both go down, each counting on the other for quorum.
      */
-    private void befall(String place) {
-        synchronized (world) {
-            if (strikes("disk") && world.has(place)) {
-                world.fillDisk(place, true);
+    private void injectHostFaults(String host) {
+        synchronized (fleet) {
+            if (shouldInject("disk") && fleet.has(host)) {
+                fleet.fillDisk(host, true);
             }
-            if (strikes("reboot") && world.spares(place)) {
-                world.fillDisk(place, false);
-                world.reboot(place, REBOOT);
+            if (shouldInject("reboot") && fleet.spares(host)) {
+                fleet.fillDisk(host, false);
+                fleet.reboot(host, REBOOT_DURATION);
             }
-            if (strikes("gone") && world.spares(place)) {
-                world.vanish(place);
+            if (shouldInject("gone") && fleet.spares(host)) {
+                fleet.vanish(host);
             }
-            if (strikes("skew")
-                    && world.has(place)
-                    && world.engine(place).skew().isZero()) {
-                world.skew(place, someSkew());
+            if (shouldInject("skew")
+                    && fleet.has(host)
+                    && fleet.engine(host).skew().isZero()) {
+                fleet.skew(host, randomSkew());
             }
         }
     }
 
     @Override
-    public void after(String place, String act) throws RemoteException {
-        if (strikes("lose")) {
-            throw new RemoteException(place + ": the response was lost (a simulated fault)", true);
+    public void after(String host, String operation) throws RemoteException {
+        if (shouldInject("lose")) {
+            throw new RemoteException(host + ": the response was lost (a simulated fault)", true);
         }
     }
 
-    private synchronized Duration someSkew() {
+    private synchronized Duration randomSkew() {
         Duration skew = SKEWS.get(random.nextInt(SKEWS.size()));
         return random.nextBoolean() ? skew : skew.negated();
     }
 
-    private synchronized boolean strikes(String fault) {
+    private synchronized boolean shouldInject(String fault) {
         double rate = rates.getOrDefault(fault, 0.0);
         return rate > 0 && random.nextDouble() < rate;
     }

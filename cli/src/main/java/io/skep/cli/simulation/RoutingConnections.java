@@ -5,7 +5,6 @@ import io.skep.drivers.simulated.SimulatedMachines;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
-import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -20,76 +19,76 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RoutingConnections implements HostConnections {
 
-    private final Path ownFolder;
+    private final Path dataDirectory;
     private final Pace pace;
-    private final Supplier<HostConnections> others;
+    private final Supplier<HostConnections> delegateFactory;
     private final Supplier<SimulatedMachines> machines = this::machines;
     private @Nullable SimulationFile file;
-    private @Nullable SimulatedFleet world;
-    private @Nullable HostConnections other;
+    private @Nullable SimulatedFleet fleet;
+    private @Nullable HostConnections delegate;
 
     /**
      * Creates the router.
      *
-     * @param others creates the connections to hosts that are not simulated
+     * @param delegateFactory creates the connections to hosts that are not simulated
      */
-    public RoutingConnections(Path ownFolder, Pace pace, Supplier<HostConnections> others) {
-        this.ownFolder = ownFolder;
+    public RoutingConnections(Path dataDirectory, Pace pace, Supplier<HostConnections> delegateFactory) {
+        this.dataDirectory = dataDirectory;
         this.pace = pace;
-        this.others = others;
-        SimulatedMachines.open(ownFolder, machines);
+        this.delegateFactory = delegateFactory;
+        SimulatedMachines.open(dataDirectory, machines);
     }
 
     private SimulatedMachines machines() {
-        return world().machines();
+        return fleet().machines();
     }
 
-    private synchronized SimulatedFleet world() {
-        SimulatedFleet known = world;
-        if (known == null) {
-            SimulationFile opened = new SimulationFile(ownFolder.resolve("simulated").resolve("world"));
-            file = opened;
-            known = SimulatedFleet.kept(ownFolder, opened, pace);
-            world = known;
+    private synchronized SimulatedFleet fleet() {
+        SimulatedFleet current = fleet;
+        if (current == null) {
+            SimulationFile simulationFile = new SimulationFile(dataDirectory.resolve("simulated").resolve("world"));
+            file = simulationFile;
+            current = SimulatedFleet.load(dataDirectory, simulationFile, pace);
+            fleet = current;
         }
-        return known;
+        return current;
     }
 
-    private synchronized HostConnections other() {
-        HostConnections known = other;
-        if (known == null) {
-            known = others.get();
-            other = known;
+    private synchronized HostConnections delegate() {
+        HostConnections current = delegate;
+        if (current == null) {
+            current = delegateFactory.get();
+            delegate = current;
         }
-        return known;
+        return current;
     }
 
     @Override
     public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return SimulatedEndpoint.is(outputs) ? world().look(host, outputs) : other().look(host, outputs);
+        return SimulatedEndpoint.isSimulated(outputs) ? fleet().look(host, outputs) : delegate().look(host, outputs);
     }
 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return SimulatedEndpoint.is(outputs) ? world().connect(host, outputs) : other().connect(host, outputs);
+        return SimulatedEndpoint.isSimulated(outputs) ? fleet().connect(host, outputs) : delegate().connect(host, outputs);
     }
 
     @Override
     public Connection connect(Address host, Entries outputs, Consumer<String> waiting)
             throws RemoteException, InterruptedException {
-        return SimulatedEndpoint.is(outputs) ? world().connect(host, outputs) : other().connect(host, outputs, waiting);
+        return SimulatedEndpoint.isSimulated(outputs) ? fleet().connect(host, outputs) : delegate().connect(host, outputs, waiting);
     }
 
     @Override
     public synchronized void close() {
-        SimulatedMachines.close(ownFolder, machines);
-        SimulationFile opened = file;
-        if (opened != null) {
-            opened.close();
+        SimulatedMachines.close(dataDirectory, machines);
+        SimulationFile simulationFile = file;
+        if (simulationFile != null) {
+            simulationFile.close();
         }
-        HostConnections known = other;
-        if (known != null) {
-            known.close();
+        HostConnections current = delegate;
+        if (current != null) {
+            current.close();
         }
     }
 }

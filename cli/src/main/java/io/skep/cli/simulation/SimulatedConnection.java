@@ -19,99 +19,99 @@ import java.util.function.Consumer;
  */
 final class SimulatedConnection implements Connection {
 
-    private static final CommandResult FULL = new CommandResult(1, "E: Write error - write (28: No space left on device)\n", "");
+    private static final CommandResult DISK_FULL_RESULT = new CommandResult(1, "E: Write error - write (28: No space left on device)\n", "");
 
-    private final SimulatedFleet world;
-    private final int number;
-    private final String name;
+    private final SimulatedFleet fleet;
+    private final int machineNumber;
+    private final String hostName;
 
-    SimulatedConnection(SimulatedFleet world, int number, String name) {
-        this.world = world;
-        this.number = number;
-        this.name = name;
+    SimulatedConnection(SimulatedFleet fleet, int machineNumber, String hostName) {
+        this.fleet = fleet;
+        this.machineNumber = machineNumber;
+        this.hostName = hostName;
     }
 
     /** An operation on the host. */
-    private interface Act<T> {
-        T on(SimulatedHost host) throws RemoteException;
+    private interface HostOperation<T> {
+        T apply(SimulatedHost host) throws RemoteException;
     }
 
-    private <T> T done(String act, Act<T> what) throws RemoteException, InterruptedException {
-        Fate fate = world.fate(number);
-        fate.before(name, act);
-        T result = what.on(world.reached(number, name));
-        fate.after(name, act);
+    private <T> T execute(String description, HostOperation<T> operation) throws RemoteException, InterruptedException {
+        Fate fate = fleet.fate(machineNumber);
+        fate.before(hostName, description);
+        T result = operation.apply(fleet.requireReachable(machineNumber, hostName));
+        fate.after(hostName, description);
         return result;
     }
 
     @Override
     public CommandResult look(Command command) throws RemoteException, InterruptedException {
-        if (command.changes()) {
+        if (command.mutates()) {
             throw new IllegalArgumentException("not a read-only command: " + command);
         }
-        return done("look", host -> answer(host, command));
+        return execute("look", host -> respond(host, command));
     }
 
     @Override
     public CommandResult run(Command command) throws RemoteException, InterruptedException {
-        return done("run " + command, host -> changed(host, command));
+        return execute("run " + command, host -> runAndPersist(host, command));
     }
 
     /** Runs a command entered by the user. Like a minimal system, a simulated host supports only a few commands. */
     @Override
     public int run(Command command, Consumer<String> out, Consumer<String> err)
             throws RemoteException, InterruptedException {
-        CommandResult output = done(
+        CommandResult output = execute(
                 "run " + command,
-                host -> typed(command)
-                        .or(() -> host.computer().answer(command))
+                host -> runBuiltin(command)
+                        .or(() -> host.computer().respond(command))
                         .orElseGet(() ->
                                 new CommandResult(127, "", "sh: 1: " + command.line().split(" ", 2)[0] + ": not found\n")));
-        output.out().lines().forEach(out);
-        output.err().lines().forEach(err);
-        return output.exit();
+        output.stdout().lines().forEach(out);
+        output.stderr().lines().forEach(err);
+        return output.exitCode();
     }
 
-    private Optional<CommandResult> typed(Command command) {
+    private Optional<CommandResult> runBuiltin(Command command) {
         return switch (command.line().split(" ", 2)[0]) {
             case "true" -> Optional.of(new CommandResult(0, "", ""));
             case "false" -> Optional.of(new CommandResult(1, "", ""));
-            case "hostname" -> Optional.of(new CommandResult(0, name + "\n", ""));
+            case "hostname" -> Optional.of(new CommandResult(0, hostName + "\n", ""));
             default -> Optional.empty();
         };
     }
 
-    private CommandResult changed(SimulatedHost host, Command command) {
-        CommandResult output = answer(host, command);
-        host.ran(command);
-        world.keep(host);
+    private CommandResult runAndPersist(SimulatedHost host, Command command) {
+        CommandResult output = respond(host, command);
+        host.afterCommand(command);
+        fleet.persist(host);
         return output;
     }
 
     @Override
     public CommandResult runDetached(String id, Command command, Consumer<String> lines)
             throws RemoteException, InterruptedException {
-        CommandResult output = done(
+        CommandResult output = execute(
                 "detached " + command,
-                host -> host.computer().left(id).orElseGet(() -> {
-                    CommandResult left = host.diskFull() ? FULL : answer(host, command);
-                    host.computer().leave(id, left);
-                    host.ran(command);
-                    world.keep(host);
-                    return left;
+                host -> host.computer().detachedResult(id).orElseGet(() -> {
+                    CommandResult result = host.isDiskFull() ? DISK_FULL_RESULT : respond(host, command);
+                    host.computer().storeDetachedResult(id, result);
+                    host.afterCommand(command);
+                    fleet.persist(host);
+                    return result;
                 }));
-        output.out().lines().forEach(lines);
+        output.stdout().lines().forEach(lines);
         return output;
     }
 
-    private CommandResult answer(SimulatedHost host, Command command) {
-        if (host.firewallFlushed() && command.line().equals(ContainerNetworking.COMMAND.line())) {
+    private CommandResult respond(SimulatedHost host, Command command) {
+        if (host.isFirewallFlushed() && command.line().equals(ContainerNetworking.COMMAND.line())) {
             return new CommandResult(0, "Docker's iptables rules are missing from FORWARD\n", "");
         }
         return host.computer()
-                .answer(command)
-                .map(world::passed)
-                .map(answer -> SimulatedInspection.timed(command, answer, world.clock(host)))
+                .respond(command)
+                .map(fleet::applyPortBlocks)
+                .map(response -> SimulatedInspection.withClock(command, response, fleet.clock(host)))
                 .or(() -> host.engine().answer(command))
                 .orElseThrow(() -> new IllegalStateException(
                         "simulated hosts do not support this command; add it to SimulatedComputer or SimulatedEngine: " + command));
@@ -119,46 +119,46 @@ final class SimulatedConnection implements Connection {
 
     @Override
     public Optional<byte[]> download(String path) throws RemoteException, InterruptedException {
-        return done("look", host -> host.computer().file(path));
+        return execute("look", host -> host.computer().readFile(path));
     }
 
     @Override
     public void upload(byte[] content, String path, String mode) throws RemoteException, InterruptedException {
-        done("upload", host -> {
+        execute("upload", host -> {
             checkDisk(host, path);
-            host.computer().write(path, content);
-            world.keep(host);
+            host.computer().writeFile(path, content);
+            fleet.persist(host);
             return path;
         });
     }
 
     @Override
     public void upload(Path file, String path) throws RemoteException, InterruptedException {
-        done("upload", host -> {
+        execute("upload", host -> {
             checkDisk(host, path);
             try {
-                host.computer().copy(file, path);
-            } catch (IOException failed) {
-                throw new RemoteException(name + ": cannot copy " + file, false, failed);
+                host.computer().uploadArchive(file, path);
+            } catch (IOException e) {
+                throw new RemoteException(hostName + ": cannot copy " + file, false, e);
             }
-            world.keep(host);
+            fleet.persist(host);
             return path;
         });
     }
 
     private void checkDisk(SimulatedHost host, String path) throws RemoteException {
-        if (host.diskFull()) {
-            throw new RemoteException(name + ": cannot write " + path + ": No space left on device", false);
+        if (host.isDiskFull()) {
+            throw new RemoteException(hostName + ": cannot write " + path + ": No space left on device", false);
         }
     }
 
     @Override
     public RemoteStream dial(String socketPath) throws RemoteException, InterruptedException {
-        world.fate(number).before(name, "dial");
-        SimulatedHost host = world.reached(number, name);
-        if (!host.computer().engineRuns()) {
-            throw new RemoteException(name + ": nothing is listening on " + socketPath, true);
+        fleet.fate(machineNumber).before(hostName, "dial");
+        SimulatedHost host = fleet.requireReachable(machineNumber, hostName);
+        if (!host.computer().isEngineRunning()) {
+            throw new RemoteException(hostName + ": nothing is listening on " + socketPath, true);
         }
-        return new SimulatedStream(host.engine().dial(socketPath), world.fate(number), name);
+        return new SimulatedStream(host.engine().dial(socketPath), fleet.fate(machineNumber), hostName);
     }
 }

@@ -3,22 +3,21 @@ package io.skep.cli.simulation;
 import io.skep.cli.connection.HostConnections;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
-import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /** The connections of one run to a simulated fleet. The fleet outlives the run, so closing them does not close it. */
-public record SimulatedConnections(SimulatedFleet world) implements HostConnections {
+public record SimulatedConnections(SimulatedFleet fleet) implements HostConnections {
 
     @Override
     public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return world.look(host, outputs);
+        return fleet.look(host, outputs);
     }
 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return world.connect(host, outputs);
+        return fleet.connect(host, outputs);
     }
 
     @Override

@@ -15,16 +15,16 @@ public final class SimulatedEndpoint {
     private SimulatedEndpoint() {}
 
     /** Returns whether the outputs refer to a simulated host. */
-    public static boolean is(Entries outputs) {
+    public static boolean isSimulated(Entries outputs) {
         return Values.textOf(outputs, "host_key")
-                .filter(key -> key.startsWith(SimulatedDriver.HOST_KEY))
+                .filter(key -> key.startsWith(SimulatedDriver.HOST_KEY_PREFIX))
                 .isPresent();
     }
 
-    static int number(Address host, Entries outputs) throws RemoteException {
+    static int machineNumber(Address host, Entries outputs) throws RemoteException {
         return Values.textOf(outputs, "host_key")
-                .filter(key -> key.startsWith(SimulatedDriver.HOST_KEY))
-                .map(key -> Integer.parseInt(key.substring(SimulatedDriver.HOST_KEY.length())))
+                .filter(key -> key.startsWith(SimulatedDriver.HOST_KEY_PREFIX))
+                .map(key -> Integer.parseInt(key.substring(SimulatedDriver.HOST_KEY_PREFIX.length())))
                 .orElseThrow(() -> new RemoteException(host + " has no address yet", true));
     }
 
@@ -40,12 +40,12 @@ public final class SimulatedEndpoint {
             if (SshKey.publicKeyOf(key).filter(authorizedKey::startsWith).isEmpty()) {
                 throw new RemoteException(name + ": permission denied: SSH key " + key + " is not authorized", false);
             }
-        } catch (IOException unreadable) {
-            throw new RemoteException(name + ": cannot read SSH key " + key + ": " + unreadable, false);
+        } catch (IOException e) {
+            throw new RemoteException(name + ": cannot read SSH key " + key + ": " + e, false);
         }
     }
 
-    static String name(Address host, Entries outputs) {
+    static String hostName(Address host, Entries outputs) {
         return Values.textOf(outputs, "name").orElse(host.name());
     }
 }

@@ -42,37 +42,37 @@ import java.util.function.Supplier;
  */
 public class SimulatedFleet implements Hosts, AutoCloseable {
 
-    private static final String COMPUTER = "computer/";
-    private static final String TURN = "turn";
-    private static final Duration BOOT = Duration.ofSeconds(60);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final String COMPUTER_KEY_PREFIX = "computer/";
+    private static final String RUN_NUMBER_KEY = "turn";
+    private static final Duration BOOT_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-    private final Path ownFolder;
-    private final SimulationStore keeper;
+    private final Path dataDirectory;
+    private final SimulationStore store;
     private final Pace pace;
     private final Fate fate;
     private final FakeSwarms swarms;
     private final SimulatedMachines machines;
-    private final Supplier<SimulatedMachines> opened = this::machines;
+    private final Supplier<SimulatedMachines> machinesSupplier = this::machines;
     private final SortedMap<Integer, SimulatedHost> hosts = new TreeMap<>();
-    private final Map<Integer, SimulatedHost> away = new ConcurrentHashMap<>();
-    private final Set<String> blocked = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, SimulatedHost> unreachableHosts = new ConcurrentHashMap<>();
+    private final Set<String> blockedAddresses = ConcurrentHashMap.newKeySet();
     private final Map<Integer, HostFaults> faults = new ConcurrentHashMap<>();
-    private final int turn;
+    private final int runNumber;
 
-    private SimulatedFleet(Path ownFolder, SortedMap<String, String> kept, SimulationStore keeper, Pace pace, Fate fate) {
-        this.ownFolder = ownFolder;
-        this.keeper = keeper;
+    private SimulatedFleet(Path dataDirectory, SortedMap<String, String> stored, SimulationStore store, Pace pace, Fate fate) {
+        this.dataDirectory = dataDirectory;
+        this.store = store;
         this.pace = pace;
         this.fate = fate;
-        this.turn = Integer.parseInt(kept.getOrDefault(TURN, "0")) + 1;
-        this.swarms = new FakeSwarms(kept, keeper);
-        this.machines = new SimulatedMachines(kept, keeper, pace::now, fate, this::gone);
+        this.runNumber = Integer.parseInt(stored.getOrDefault(RUN_NUMBER_KEY, "0")) + 1;
+        this.swarms = new FakeSwarms(stored, store);
+        this.machines = new SimulatedMachines(stored, store, pace::now, fate, this::onMachineDestroyed);
         for (SimulatedMachine machine : machines.all()) {
-            Optional.ofNullable(kept.get(COMPUTER + machine.number())).ifPresent(text -> {
+            Optional.ofNullable(stored.get(COMPUTER_KEY_PREFIX + machine.number())).ifPresent(text -> {
                 SimulatedHost host = host(machine);
-                host.computer().read(text);
-                host.heard();
+                host.computer().restore(text);
+                host.updateHeartbeat();
             });
         }
     }
@@ -80,31 +80,31 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     /**
      * Creates an empty fleet that exists only in memory.
      *
-     * @param ownFolder the {@code .skep} directory of the topology that will use the fleet
+     * @param dataDirectory the {@code .skep} directory of the topology that will use the fleet
      * @param pace the fleet's clock
      * @param fate decides which operations fail
      */
-    public static SimulatedFleet inMemory(Path ownFolder, Pace pace, Fate fate) {
-        SimulatedFleet fleet = new SimulatedFleet(ownFolder, pace, fate);
+    public static SimulatedFleet inMemory(Path dataDirectory, Pace pace, Fate fate) {
+        SimulatedFleet fleet = new SimulatedFleet(dataDirectory, pace, fate);
         fleet.open();
         return fleet;
     }
 
     /** Creates an empty fleet in memory, which the driver finds once it is {@linkplain #open opened}. */
-    protected SimulatedFleet(Path ownFolder, Pace pace, Fate fate) {
-        this(ownFolder, new TreeMap<>(), SimulationStore.NONE, pace, fate);
+    protected SimulatedFleet(Path dataDirectory, Pace pace, Fate fate) {
+        this(dataDirectory, new TreeMap<>(), SimulationStore.NONE, pace, fate);
     }
 
     /** Registers this fleet with the simulated driver until it is closed. */
     protected final void open() {
-        SimulatedMachines.open(ownFolder, opened);
+        SimulatedMachines.open(dataDirectory, machinesSupplier);
     }
 
     /**
      * Loads the fleet that is stored in a file. Every change is written to the file before any client can observe it.
      */
-    static SimulatedFleet kept(Path ownFolder, SimulationFile file, Pace pace) {
-        return new SimulatedFleet(ownFolder, file.pieces(), file, pace, Fate.KIND);
+    static SimulatedFleet load(Path dataDirectory, SimulationFile file, Pace pace) {
+        return new SimulatedFleet(dataDirectory, file.entries(), file, pace, Fate.KIND);
     }
 
     /** Returns the machines, for use by the simulated driver. */
@@ -135,7 +135,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     /** Returns whether an engine is running on a host. */
     public boolean engineRuns(String name) {
-        return host(machine(name)).computer().engineRuns();
+        return host(machine(name)).computer().isEngineRunning();
     }
 
     /** Returns every swarm that was ever created, for inspection and for changes outside skep. */
@@ -145,33 +145,33 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     /** Returns the contents of a file on a host as text. */
     public Optional<String> file(String name, String path) {
-        return host(machine(name)).computer().file(path).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+        return host(machine(name)).computer().readFile(path).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
     /** Writes a file on a host, as a change made outside skep. */
     public void write(String name, String path, String text) {
-        host(machine(name)).computer().write(path, text.getBytes(StandardCharsets.UTF_8));
+        host(machine(name)).computer().writeFile(path, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Destroys a host, as a change made outside skep. */
     public void vanish(String name) {
-        machines.lose(machine(name).tag());
+        machines.removeWithoutFaults(machine(name).tag());
     }
 
     /** Makes a host unreachable for the given duration, after which the host and its engine have restarted. */
-    public void reboot(String name, Duration length) {
-        leave(name, length, true);
+    public void reboot(String name, Duration duration) {
+        makeUnreachable(name, duration, true);
     }
 
     /** Makes a host unreachable for the given duration. Its processes keep running. */
-    public void cut(String name, Duration length) {
-        leave(name, length, false);
+    public void cut(String name, Duration duration) {
+        makeUnreachable(name, duration, false);
     }
 
-    private synchronized void leave(String name, Duration length, boolean reboots) {
+    private synchronized void makeUnreachable(String name, Duration duration, boolean reboots) {
         SimulatedHost host = host(machine(name));
-        host.leave(pace.now().plus(length), reboots);
-        away.put(host.machine().number(), host);
+        host.makeUnreachable(pace.now().plus(duration), reboots);
+        unreachableHosts.put(host.machine().number(), host);
     }
 
     /** Makes every host reachable again, frees all disks and corrects all clocks. */
@@ -179,10 +179,10 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         hosts.values().forEach(host -> {
             host.fillDisk(false);
             host.engine().skew(Duration.ZERO);
-            host.leave(Instant.MIN, false);
-            host.there(pace.now());
+            host.makeUnreachable(Instant.MIN, false);
+            host.checkReachable(pace.now());
         });
-        away.clear();
+        unreachableHosts.clear();
     }
 
     /** Sets whether a host's disk is full. */
@@ -197,14 +197,14 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     /** Returns whether a host has lost Docker's firewall rules. */
     public synchronized boolean firewallFlushed(String name) {
-        return host(machine(name)).firewallFlushed();
+        return host(machine(name)).isFirewallFlushed();
     }
 
     /** Stops a host's engine, as a change made outside skep. */
     public synchronized void stopEngine(String name) {
         SimulatedHost host = host(machine(name));
         host.computer().stopEngine();
-        host.heard();
+        host.updateHeartbeat();
     }
 
     /** Sets how far a host's clock is ahead of the fleet's. A negative value sets it behind. */
@@ -219,12 +219,12 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     /** Makes a host drop all port probes from other hosts. */
     public void block(String name) {
-        blocked.add(machine(name).address());
+        blockedAddresses.add(machine(name).address());
     }
 
     /** Adjusts a command's result so that probes sent to blocked hosts fail. */
-    CommandResult passed(CommandResult answer) {
-        return blocked.isEmpty() ? answer : SimulatedInspection.blocked(answer, blocked);
+    CommandResult applyPortBlocks(CommandResult result) {
+        return blockedAddresses.isEmpty() ? result : SimulatedInspection.withBlockedAddresses(result, blockedAddresses);
     }
 
     /** Returns whether a host with this name exists. */
@@ -253,7 +253,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
                         .forEach(object -> swarm.byHand(
                                 kind,
                                 object.path("ID").asString(object.path("Id").asString("")),
-                                same -> {}));
+                                unchanged -> {}));
             }
         }
     }
@@ -275,10 +275,10 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         });
     }
 
-    private synchronized void gone(SimulatedMachine machine) {
+    private synchronized void onMachineDestroyed(SimulatedMachine machine) {
         SimulatedHost host = hosts.remove(machine.number());
-        away.remove(machine.number());
-        keeper.drop(COMPUTER + machine.number());
+        unreachableHosts.remove(machine.number());
+        store.remove(COMPUTER_KEY_PREFIX + machine.number());
         if (host != null) {
             host.engine().silence();
             swarms.forget(host.engine());
@@ -287,18 +287,18 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     /** Returns the fault injector for a host: its own if it has faults configured, otherwise the fleet's. */
     Fate fate(int number) {
-        Optional<SimulatedMachine> cursed =
-                machines.numbered(number).filter(machine -> !machine.faults().isEmpty());
-        if (cursed.isPresent() && faults.isEmpty()) {
+        Optional<SimulatedMachine> faultyMachine =
+                machines.findByNumber(number).filter(machine -> !machine.faults().isEmpty());
+        if (faultyMachine.isPresent() && faults.isEmpty()) {
             // Store the run number so that the next process gets a different sequence of faults.
-            keeper.keep(TURN, () -> Integer.toString(turn));
+            store.put(RUN_NUMBER_KEY, () -> Integer.toString(runNumber));
         }
-        return cursed.isEmpty()
+        return faultyMachine.isEmpty()
                 ? fate
                 : faults.computeIfAbsent(
                         number,
                         _ -> new HostFaults(
-                                cursed.get().faults(), cursed.get().tag().name() + turn, this, pace));
+                                faultyMachine.get().faults(), faultyMachine.get().tag().name() + runNumber, this, pace));
     }
 
     /**
@@ -306,53 +306,53 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
      *
      * @throws RemoteException if the host does not exist, is still booting or is unreachable
      */
-    SimulatedHost reached(int number, String name) throws RemoteException {
+    SimulatedHost requireReachable(int number, String name) throws RemoteException {
         Instant now = pace.now();
-        away.values().removeIf(host -> host.there(now));
+        unreachableHosts.values().removeIf(host -> host.checkReachable(now));
         SimulatedMachine machine =
-                machines.numbered(number).orElseThrow(() -> new RemoteException(name + ": no route to host", true));
+                machines.findByNumber(number).orElseThrow(() -> new RemoteException(name + ": no route to host", true));
         SimulatedHost host = host(machine);
-        if (now.isBefore(machine.bootedAt()) || !host.there(now)) {
+        if (now.isBefore(machine.bootedAt()) || !host.checkReachable(now)) {
             throw new RemoteException(name + ": connection timed out", true);
         }
         return host;
     }
 
     /** Persists a host after a change. */
-    void keep(SimulatedHost host) {
-        keeper.keep(COMPUTER + host.machine().number(), host.computer()::text);
+    void persist(SimulatedHost host) {
+        store.put(COMPUTER_KEY_PREFIX + host.machine().number(), host.computer()::toJson);
     }
 
     @Override
     public Connection look(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        int number = SimulatedEndpoint.number(host, outputs);
-        String name = SimulatedEndpoint.name(host, outputs);
+        int number = SimulatedEndpoint.machineNumber(host, outputs);
+        String name = SimulatedEndpoint.hostName(host, outputs);
         fate(number).before(name, "look");
-        reached(number, name);
+        requireReachable(number, name);
         SimulatedEndpoint.authenticate(
                 name,
                 outputs,
-                machines.numbered(number).map(SimulatedMachine::authorizedKey).orElse(""));
+                machines.findByNumber(number).map(SimulatedMachine::authorizedKey).orElse(""));
         return new SimulatedConnection(this, number, name);
     }
 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        Instant end = pace.now().plus(BOOT);
+        Instant deadline = pace.now().plus(BOOT_TIMEOUT);
         while (true) {
             try {
                 return look(host, outputs);
-            } catch (RemoteException failed) {
-                if (!failed.retryable() || !pace.now().isBefore(end)) {
-                    throw failed;
+            } catch (RemoteException e) {
+                if (!e.retryable() || !pace.now().isBefore(deadline)) {
+                    throw e;
                 }
             }
-            pace.pause(PAUSE);
+            pace.pause(RETRY_INTERVAL);
         }
     }
 
     @Override
     public void close() {
-        SimulatedMachines.close(ownFolder, opened);
+        SimulatedMachines.close(dataDirectory, machinesSupplier);
     }
 }

@@ -13,15 +13,15 @@ final class SimulatedHost {
     private final SimulatedMachine machine;
     private final SimulatedComputer computer;
     private final FakeEngine engine;
-    private @Nullable Instant awayUntil;
-    private boolean reboots;
+    private @Nullable Instant unreachableUntil;
+    private boolean rebootPending;
     private boolean firewallFlushed;
 
     SimulatedHost(SimulatedMachine machine, SimulatedComputer computer, FakeEngine engine) {
         this.machine = machine;
         this.computer = computer;
         this.engine = engine;
-        heard();
+        updateHeartbeat();
     }
 
     SimulatedMachine machine() {
@@ -40,12 +40,12 @@ final class SimulatedHost {
         return engine;
     }
 
-    boolean diskFull() {
-        return computer.diskFull();
+    boolean isDiskFull() {
+        return computer.isDiskFull();
     }
 
     void fillDisk(boolean full) {
-        computer.fillDisk(full);
+        computer.setDiskFull(full);
     }
 
     /** Removes Docker's firewall rules until the engine restarts. */
@@ -53,7 +53,7 @@ final class SimulatedHost {
         firewallFlushed = true;
     }
 
-    boolean firewallFlushed() {
+    boolean isFirewallFlushed() {
         return firewallFlushed;
     }
 
@@ -63,42 +63,42 @@ final class SimulatedHost {
     }
 
     /** Makes the host unreachable until the given time. Its engine sends no heartbeats meanwhile. */
-    void leave(Instant until, boolean rebooting) {
-        awayUntil = until;
-        reboots = rebooting;
-        heard();
+    void makeUnreachable(Instant until, boolean rebooting) {
+        unreachableUntil = until;
+        rebootPending = rebooting;
+        updateHeartbeat();
     }
 
     /**
      * Ends the host's outage if it has elapsed, completing a pending reboot, and returns whether the host is reachable.
      */
-    boolean there(Instant now) {
-        Instant until = awayUntil;
+    boolean checkReachable(Instant now) {
+        Instant until = unreachableUntil;
         if (until != null && !now.isBefore(until)) {
-            awayUntil = null;
-            if (reboots) {
+            unreachableUntil = null;
+            if (rebootPending) {
                 computer.reboot();
                 restartEngine();
             }
-            heard();
+            updateHeartbeat();
         }
-        return awayUntil == null;
+        return unreachableUntil == null;
     }
 
     /** Applies the side effects of a command that ran on the host, such as an engine restart. */
-    void ran(Command command) {
+    void afterCommand(Command command) {
         if (command.line().contains("systemctl restart docker")) {
             restartEngine();
         }
-        heard();
+        updateHeartbeat();
     }
 
     /**
      * Starts or stops the engine's heartbeats. The swarm receives them only while the engine runs and the host is
      * reachable.
      */
-    void heard() {
-        if (awayUntil == null && computer.engineRuns()) {
+    void updateHeartbeat() {
+        if (unreachableUntil == null && computer.isEngineRunning()) {
             if (engine.silenced()) {
                 engine.wake();
             }

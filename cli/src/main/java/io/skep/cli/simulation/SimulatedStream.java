@@ -9,62 +9,62 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 
 /** A stream to a simulated engine, whose response can be lost through an injected fault. */
-record SimulatedStream(RemoteStream inner, Fate fate, String host) implements RemoteStream {
+record SimulatedStream(RemoteStream delegate, Fate fate, String host) implements RemoteStream {
 
     @Override
     public InputStream in() {
-        return new Answer(inner.in());
+        return new ResponseStream(delegate.in());
     }
 
     @Override
     public OutputStream out() {
-        return inner.out();
+        return delegate.out();
     }
 
     @Override
-    public boolean neverWaits() {
-        return inner.neverWaits();
+    public boolean isNonBlocking() {
+        return delegate.isNonBlocking();
     }
 
     @Override
     public void close() throws IOException {
-        inner.close();
+        delegate.close();
     }
 
     /** The response, which is either delivered or lost when its first byte is read. */
-    private final class Answer extends InputStream {
+    private final class ResponseStream extends InputStream {
 
         private final InputStream source;
-        private boolean arrived;
+        private boolean faultChecked;
 
-        Answer(InputStream source) {
+        ResponseStream(InputStream source) {
             this.source = source;
         }
 
         @Override
         public int read() throws IOException {
-            int letter = source.read();
-            arrive();
-            return letter;
+            int nextByte = source.read();
+            checkForFault();
+            return nextByte;
         }
 
         @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
-            int count = source.read(into, offset, length);
-            arrive();
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            int count = source.read(buffer, offset, length);
+            checkForFault();
             return count;
         }
 
-        private void arrive() throws IOException {
-            if (arrived) {
+        private void checkForFault() throws IOException {
+            if (faultChecked) {
                 return;
             }
-            arrived = true;
+            faultChecked = true;
             try {
                 fate.after(host, "dial");
-            } catch (RemoteException lost) {
-                throw new IOException(lost.getMessage(), lost);
-            } catch (InterruptedException stopped) {
+            } catch (RemoteException e) {
+                throw new IOException(e.getMessage(), e);
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("interrupted");
             }

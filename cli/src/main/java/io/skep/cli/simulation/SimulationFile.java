@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulationFile implements SimulationStore, AutoCloseable {
 
-    private static final int SPARE_LINES = 1000;
+    private static final int COMPACTION_SLACK_LINES = 1000;
 
     private final Path file;
-    private final TreeMap<String, String> pieces = new TreeMap<>();
-    private int lines;
+    private final TreeMap<String, String> entries = new TreeMap<>();
+    private int lineCount;
     private @Nullable FileOutputStream stream;
 
     /**
@@ -39,40 +39,40 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
         int end = text.lastIndexOf('\n') + 1;
         text.substring(0, end).lines().forEach(line -> {
             int tab = line.indexOf('\t');
-            lines++;
+            lineCount++;
             if (tab < 0) {
-                pieces.remove(line);
+                entries.remove(line);
             } else {
-                pieces.put(line.substring(0, tab), line.substring(tab + 1));
+                entries.put(line.substring(0, tab), line.substring(tab + 1));
             }
         });
     }
 
     /** Returns the entries as they were when the file was opened. */
-    SortedMap<String, String> pieces() {
-        return Collections.unmodifiableSortedMap(pieces);
+    SortedMap<String, String> entries() {
+        return Collections.unmodifiableSortedMap(entries);
     }
 
     @Override
-    public synchronized void keep(String key, Supplier<String> text) {
+    public synchronized void put(String key, Supplier<String> text) {
         append(key + "\t" + text.get() + "\n");
     }
 
     @Override
-    public synchronized void drop(String key) {
+    public synchronized void remove(String key) {
         append(key + "\n");
     }
 
     private void append(String line) {
         try {
-            FileOutputStream open = stream;
-            if (open == null) {
-                open = opened();
-                stream = open;
+            FileOutputStream output = stream;
+            if (output == null) {
+                output = openForAppend();
+                stream = output;
             }
-            open.write(line.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot write the simulation file " + file, failed);
+            output.write(line.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write the simulation file " + file, e);
         }
     }
 
@@ -80,16 +80,16 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
      * Opens the file for appending, and first compacts it if necessary. This is deferred until the first write because
      * other processes may be reading the file until then.
      */
-    private FileOutputStream opened() throws IOException {
+    private FileOutputStream openForAppend() throws IOException {
         Files.createDirectories(file.getParent());
-        boolean torn = Files.exists(file) && !read().endsWith("\n");
-        if (torn || lines > 2 * pieces.size() + SPARE_LINES) {
-            Path next = file.resolveSibling(file.getFileName() + ".new");
+        boolean lastLineIncomplete = Files.exists(file) && !read().endsWith("\n");
+        if (lastLineIncomplete || lineCount > 2 * entries.size() + COMPACTION_SLACK_LINES) {
+            Path compactedFile = file.resolveSibling(file.getFileName() + ".new");
             StringBuilder text = new StringBuilder();
-            pieces.forEach(
+            entries.forEach(
                     (key, value) -> text.append(key).append('\t').append(value).append('\n'));
-            Files.writeString(next, text);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.writeString(compactedFile, text);
+            Files.move(compactedFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
         return new FileOutputStream(file.toFile(), true);
     }
@@ -97,20 +97,20 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
     private String read() {
         try {
             return Files.readString(file);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot read the simulation file " + file, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the simulation file " + file, e);
         }
     }
 
     @Override
     public synchronized void close() {
         try {
-            FileOutputStream open = stream;
-            if (open != null) {
-                open.close();
+            FileOutputStream output = stream;
+            if (output != null) {
+                output.close();
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot close the simulation file " + file, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot close the simulation file " + file, e);
         }
     }
 }

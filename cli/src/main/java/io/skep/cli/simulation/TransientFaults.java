@@ -14,10 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class TransientFaults implements Fate {
 
     private final Pace pace;
-    private final Map<String, HostFaults> byPlace = new ConcurrentHashMap<>();
-    private volatile Optional<Passing> passing = Optional.empty();
+    private final Map<String, HostFaults> faultsByHost = new ConcurrentHashMap<>();
+    private volatile Optional<ActiveFaults> active = Optional.empty();
 
-    private record Passing(String rates, SimulatedFleet world) {}
+    private record ActiveFaults(String rates, SimulatedFleet fleet) {}
 
     public TransientFaults(Pace pace) {
         this.pace = pace;
@@ -28,34 +28,34 @@ public final class TransientFaults implements Fate {
      *
      * @param rates the fault specification in the format that a machine stores, such as {@code fail=0.1,seed=7}
      */
-    public void begin(String rates, SimulatedFleet world) {
-        byPlace.clear();
-        passing = Optional.of(new Passing(rates, world));
+    public void begin(String rates, SimulatedFleet fleet) {
+        faultsByHost.clear();
+        active = Optional.of(new ActiveFaults(rates, fleet));
     }
 
     /** Stops injecting faults. */
     public void end() {
-        passing = Optional.empty();
+        active = Optional.empty();
     }
 
     @Override
-    public void before(String place, String act) throws RemoteException, InterruptedException {
-        Optional<HostFaults> faults = at(place);
+    public void before(String host, String operation) throws RemoteException, InterruptedException {
+        Optional<HostFaults> faults = faultsFor(host);
         if (faults.isPresent()) {
-            faults.get().before(place, act);
+            faults.get().before(host, operation);
         }
     }
 
     @Override
-    public void after(String place, String act) throws RemoteException {
-        Optional<HostFaults> faults = at(place);
+    public void after(String host, String operation) throws RemoteException {
+        Optional<HostFaults> faults = faultsFor(host);
         if (faults.isPresent()) {
-            faults.get().after(place, act);
+            faults.get().after(host, operation);
         }
     }
 
-    private Optional<HostFaults> at(String place) {
-        return passing.map(
-                now -> byPlace.computeIfAbsent(place, _ -> new HostFaults(now.rates(), place, now.world(), pace)));
+    private Optional<HostFaults> faultsFor(String host) {
+        return active.map(
+                current -> faultsByHost.computeIfAbsent(host, _ -> new HostFaults(current.rates(), host, current.fleet(), pace)));
     }
 }

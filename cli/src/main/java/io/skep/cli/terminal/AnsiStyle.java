@@ -7,7 +7,7 @@ public enum AnsiStyle {
     /** Never writes an escape sequence. */
     PLAIN,
     /** Uses the 16 ANSI colors that every terminal theme defines. */
-    COLOURED;
+    COLORED;
 
     public String green(String text) {
         return wrap("32", text);
@@ -34,28 +34,28 @@ public enum AnsiStyle {
     }
 
     /** Returns the matching style for the parts of a diagnostic. */
-    public DiagnosticStyle ofDiagnostics() {
+    public DiagnosticStyle diagnosticStyle() {
         return (part, text) -> switch (part) {
             case ERROR_HEADING -> bold(red(text));
             case WARNING_HEADING -> bold(yellow(text));
-            case PLACE, LINE_NUMBER -> faint(text);
+            case LOCATION, LINE_NUMBER -> faint(text);
             case UNDERLINE -> red(text);
             case VALUE, HINT -> cyan(text);
         };
     }
 
     /** Colors a change symbol: green for create, yellow for update and red for destroy. */
-    public String sign(String sign) {
-        return switch (sign) {
-            case "+" -> green(sign);
-            case "~" -> yellow(sign);
-            case "-" -> red(sign);
+    public String symbol(String symbol) {
+        return switch (symbol) {
+            case "+" -> green(symbol);
+            case "~" -> yellow(symbol);
+            case "-" -> red(symbol);
             case "-/+" -> red("-") + "/" + green("+");
-            default -> sign;
+            default -> symbol;
         };
     }
 
     private String wrap(String code, String text) {
-        return this == COLOURED && !text.isEmpty() ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
+        return this == COLORED && !text.isEmpty() ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
     }
 }

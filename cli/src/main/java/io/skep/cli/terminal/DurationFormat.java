@@ -7,7 +7,7 @@ public final class DurationFormat {
     private DurationFormat() {}
 
     /** Formats the elapsed time of a running operation, without fractions of a second. */
-    public static String soFar(Duration duration) {
+    public static String elapsed(Duration duration) {
         long seconds = duration.toSeconds();
         if (seconds < 60) {
             return seconds + "s";
@@ -18,8 +18,8 @@ public final class DurationFormat {
     }
 
     /** Formats the total time of a finished operation, with tenths of a second if it is below ten seconds. */
-    public static String inAll(Duration duration) {
+    public static String total(Duration duration) {
         long tenths = (duration.toMillis() + 50) / 100;
-        return tenths < 100 ? tenths / 10 + "." + tenths % 10 + "s" : soFar(duration.plusMillis(500));
+        return tenths < 100 ? tenths / 10 + "." + tenths % 10 + "s" : elapsed(duration.plusMillis(500));
     }
 }

@@ -35,16 +35,16 @@ public enum ExitCode {
     BUG(70, "internal error in skep");
 
     private final int number;
-    private final String meaning;
+    private final String description;
 
-    ExitCode(int number, String meaning) {
+    ExitCode(int number, String description) {
         this.number = number;
-        this.meaning = meaning;
+        this.description = description;
     }
 
     /** Returns the exit code of an apply in which every failed step had the same kind of failure. */
-    public static ExitCode missed(String goal) {
-        return switch (goal) {
+    public static ExitCode forFailureKind(String kind) {
+        return switch (kind) {
             case "paused" -> UPDATE_PAUSED;
             case "rolled-back" -> ROLLED_BACK;
             case "no-node" -> NO_NODE;
@@ -60,7 +60,7 @@ public enum ExitCode {
     }
 
     /** Returns the short description that {@code skep --help} lists. */
-    public String meaning() {
-        return meaning;
+    public String description() {
+        return description;
     }
 }

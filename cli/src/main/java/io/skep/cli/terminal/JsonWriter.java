@@ -33,13 +33,13 @@ public final class JsonWriter {
         }
 
         /** Adds a field if the condition is true. */
-        public Fields withIf(boolean reason, String name, @Nullable Object value) {
-            return reason ? with(name, value) : this;
+        public Fields withIf(boolean condition, String name, @Nullable Object value) {
+            return condition ? with(name, value) : this;
         }
     }
 
     /** Returns the value as JSON, without a trailing newline. */
-    public static String text(@Nullable Object value) {
+    public static String toJson(@Nullable Object value) {
         StringWriter text = new StringWriter();
         try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
             write(generator, value);
@@ -53,19 +53,19 @@ public final class JsonWriter {
             case Fields(var map) -> write(generator, map);
             case Map<?, ?> map -> {
                 generator.writeStartObject();
-                map.forEach((name, inner) -> {
+                map.forEach((name, element) -> {
                     generator.writeName(String.valueOf(name));
-                    write(generator, inner);
+                    write(generator, element);
                 });
                 generator.writeEndObject();
             }
             case List<?> list -> {
                 generator.writeStartArray();
-                list.forEach(inner -> write(generator, inner));
+                list.forEach(element -> write(generator, element));
                 generator.writeEndArray();
             }
             case String text -> generator.writeString(text);
-            case Boolean truth -> generator.writeBoolean(truth);
+            case Boolean bool -> generator.writeBoolean(bool);
             case Integer number -> generator.writeNumber(number);
             case Long number -> generator.writeNumber(number);
             case BigDecimal number -> generator.writeNumber(new BigDecimal(number.toPlainString()));

@@ -6,16 +6,16 @@ import java.util.stream.Stream;
 
 /** Renders rows of text in aligned columns under a header. Control characters in the rows are escaped. */
 public final class Table {
-    private static final String BETWEEN = "  ";
+    private static final String COLUMN_GAP = "  ";
 
     private final List<List<String>> rows = new ArrayList<>();
 
-    public Table(String... head) {
-        rows.add(List.of(head));
+    public Table(String... header) {
+        rows.add(List.of(header));
     }
 
-    public Table row(String... words) {
-        rows.add(Stream.of(words).map(ControlCharacters::escape).toList());
+    public Table addRow(String... cells) {
+        rows.add(Stream.of(cells).map(ControlCharacters::escape).toList());
         return this;
     }
 
@@ -25,15 +25,15 @@ public final class Table {
     }
 
     /** Renders the table. Lines have no trailing spaces. */
-    public String text() {
+    public String render() {
         StringBuilder text = new StringBuilder();
         for (List<String> row : rows) {
             StringBuilder line = new StringBuilder();
             for (int column = 0; column < row.size(); column++) {
-                String word = row.get(column);
-                line.append(word)
-                        .append(" ".repeat(width(column) - word.length()))
-                        .append(BETWEEN);
+                String cell = row.get(column);
+                line.append(cell)
+                        .append(" ".repeat(width(column) - cell.length()))
+                        .append(COLUMN_GAP);
             }
             text.append(line.toString().stripTrailing()).append('\n');
         }

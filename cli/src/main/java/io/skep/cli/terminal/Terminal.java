@@ -13,35 +13,35 @@ import java.util.Optional;
 /**
  * Describes the terminal capabilities of standard input and output.
  *
- * @param writes whether standard output is an interactive terminal that supports cursor movement
- * @param reads whether standard input is an interactive terminal
- * @param paint whether output is colored
+ * @param interactiveOutput whether standard output is an interactive terminal that supports cursor movement
+ * @param interactiveInput whether standard input is an interactive terminal
+ * @param style whether output is colored
  */
-public record Terminal(boolean writes, boolean reads, AnsiStyle paint) {
+public record Terminal(boolean interactiveOutput, boolean interactiveInput, AnsiStyle style) {
 
     /** Input and output are both pipes, so there is no color and no redrawing. */
     public static final Terminal NONE = new Terminal(false, false, AnsiStyle.PLAIN);
 
     /** Detects the terminal of the current process. */
-    public static Terminal ours(boolean noColour) {
-        return judge(System.getenv(), isTerminal(0), isTerminal(1), noColour);
+    public static Terminal detect(boolean noColor) {
+        return fromEnvironment(System.getenv(), isTerminal(0), isTerminal(1), noColor);
     }
 
     /**
      * Derives the capabilities from the environment. NO_COLOR and -no-color disable colors. TERM=dumb and CI also
      * disable redrawing.
      */
-    static Terminal judge(Map<String, String> environment, boolean in, boolean out, boolean noColour) {
+    static Terminal fromEnvironment(Map<String, String> environment, boolean inputIsTerminal, boolean outputIsTerminal, boolean noColor) {
         boolean dumb = environment.getOrDefault("TERM", "dumb").equals("dumb");
-        boolean watched = out && !dumb && environment.getOrDefault("CI", "").isEmpty();
-        boolean plain = noColour || !environment.getOrDefault("NO_COLOR", "").isEmpty();
-        return new Terminal(watched, in, watched && !plain ? AnsiStyle.COLOURED : AnsiStyle.PLAIN);
+        boolean interactive = outputIsTerminal && !dumb && environment.getOrDefault("CI", "").isEmpty();
+        boolean plain = noColor || !environment.getOrDefault("NO_COLOR", "").isEmpty();
+        return new Terminal(interactive, inputIsTerminal, interactive && !plain ? AnsiStyle.COLORED : AnsiStyle.PLAIN);
     }
 
 
     /** Returns how often the progress display should be updated. */
-    public Duration period() {
-        return writes ? Duration.ofMillis(120) : Duration.ofSeconds(1);
+    public Duration tickInterval() {
+        return interactiveOutput ? Duration.ofMillis(120) : Duration.ofSeconds(1);
     }
 
     /**
@@ -59,7 +59,7 @@ public record Terminal(boolean writes, boolean reads, AnsiStyle paint) {
             String file = Files.readSymbolicLink(descriptors.resolve(Integer.toString(descriptor)))
                     .toString();
             return file.startsWith("/dev/pts/") || file.startsWith("/dev/tty") || file.equals("/dev/console");
-        } catch (IOException closed) {
+        } catch (IOException e) {
             return false;
         }
     }

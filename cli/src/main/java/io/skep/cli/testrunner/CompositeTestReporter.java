@@ -3,58 +3,63 @@ package io.skep.cli.testrunner;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.TestFile;
+import io.skep.plans.testing.TestRun;
+import io.skep.plans.testing.TestRunResult;
+import io.skep.plans.testing.TestStatus;
+import io.skep.plans.testing.TestTotals;
 import java.util.Collection;
 import java.util.List;
 
 /** Forwards every test event to several reporters, in order. */
-public record CompositeTestReporter(List<TestReporter> reports) implements TestReporter {
+public record CompositeTestReporter(List<TestReporter> reporters) implements TestReporter {
 
     public CompositeTestReporter {
-        reports = List.copyOf(reports);
+        reporters = List.copyOf(reporters);
     }
 
     @Override
-    public void begin(Collection<TestFile> files) {
-        reports.forEach(each -> each.begin(files));
+    public void started(Collection<TestFile> files) {
+        reporters.forEach(reporter -> reporter.started(files));
     }
 
     @Override
-    public void unreadable(Collection<Diagnostic> problems, Sources sources) {
-        reports.forEach(each -> each.unreadable(problems, sources));
+    public void invalidFiles(Collection<Diagnostic> problems, Sources sources) {
+        reporters.forEach(reporter -> reporter.invalidFiles(problems, sources));
     }
 
     @Override
-    public void begin(TestFile file) {
-        reports.forEach(each -> each.begin(file));
+    public void started(TestFile file) {
+        reporters.forEach(reporter -> reporter.started(file));
     }
 
     @Override
-    public void begin(TestFile file, TestRun run) {
-        reports.forEach(each -> each.begin(file, run));
+    public void started(TestFile file, TestRun run) {
+        reporters.forEach(reporter -> reporter.started(file, run));
     }
 
     @Override
-    public void end(TestFile file, TestRunResult played) {
-        reports.forEach(each -> each.end(file, played));
+    public void finished(TestFile file, TestRunResult result) {
+        reporters.forEach(reporter -> reporter.finished(file, result));
     }
 
     @Override
-    public void tearDown(TestFile file) {
-        reports.forEach(each -> each.tearDown(file));
+    public void teardownStarted(TestFile file) {
+        reporters.forEach(reporter -> reporter.teardownStarted(file));
     }
 
     @Override
-    public void left(TestFile file, List<Diagnostic> problems, List<Address> left) {
-        reports.forEach(each -> each.left(file, problems, left));
+    public void teardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) {
+        reporters.forEach(reporter -> reporter.teardownFailed(file, problems, remaining));
     }
 
     @Override
-    public void end(TestFile file, TestStatus verdict) {
-        reports.forEach(each -> each.end(file, verdict));
+    public void finished(TestFile file, TestStatus status) {
+        reporters.forEach(reporter -> reporter.finished(file, status));
     }
 
     @Override
-    public void end(TestTotals totals) {
-        reports.forEach(each -> each.end(totals));
+    public void finished(TestTotals totals) {
+        reporters.forEach(reporter -> reporter.finished(totals));
     }
 }

@@ -9,6 +9,11 @@ import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.TestFile;
+import io.skep.plans.testing.TestRun;
+import io.skep.plans.testing.TestRunResult;
+import io.skep.plans.testing.TestStatus;
+import io.skep.plans.testing.TestTotals;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.List;
@@ -19,87 +24,87 @@ public final class HumanTestReporter implements TestReporter {
 
     private final PrintWriter out;
     private final PrintWriter err;
-    private final AnsiStyle paint;
+    private final AnsiStyle style;
     private final boolean verbose;
 
     /** @param verbose whether to show the plan of each run, or the state after it */
-    public HumanTestReporter(PrintWriter out, PrintWriter err, AnsiStyle paint, boolean verbose) {
+    public HumanTestReporter(PrintWriter out, PrintWriter err, AnsiStyle style, boolean verbose) {
         this.out = out;
         this.err = err;
-        this.paint = paint;
+        this.style = style;
         this.verbose = verbose;
     }
 
     @Override
-    public void begin(Collection<TestFile> files) {}
+    public void started(Collection<TestFile> files) {}
 
     @Override
-    public void unreadable(Collection<Diagnostic> problems, Sources sources) {
-        problems.forEach(each -> say(each, sources));
+    public void invalidFiles(Collection<Diagnostic> problems, Sources sources) {
+        problems.forEach(each -> printDiagnostic(each, sources));
     }
 
     @Override
-    public void begin(TestFile file) {
-        line(file.name() + "... " + paint.faint("in progress"));
+    public void started(TestFile file) {
+        printLine(file.name() + "... " + style.faint("in progress"));
     }
 
     @Override
-    public void begin(TestFile file, TestRun run) {}
+    public void started(TestFile file, TestRun run) {}
 
     @Override
-    public void end(TestFile file, TestRunResult played) {
-        line("  run \"" + played.run().name() + "\"... " + word(played.verdict()));
+    public void finished(TestFile file, TestRunResult result) {
+        printLine("  run \"" + result.run().name() + "\"... " + formatStatus(result.status()));
         if (verbose) {
-            Optional<String> shown = played.state()
-                    .map(state -> StateView.of(state, paint))
-                    .or(() -> played.plan().map((Plan plan) -> PlanView.of(plan, played.known(), paint)));
-            shown.ifPresent(text -> line("\n" + text.stripTrailing() + "\n"));
+            Optional<String> details = result.state()
+                    .map(state -> StateView.render(state, style))
+                    .or(() -> result.plan().map((Plan plan) -> PlanView.render(plan, result.priorOutputs(), style)));
+            details.ifPresent(text -> printLine("\n" + text.stripTrailing() + "\n"));
         }
-        played.said().forEach(each -> say(each, played.sources()));
+        result.diagnostics().forEach(each -> printDiagnostic(each, result.sources()));
     }
 
     @Override
-    public void tearDown(TestFile file) {
-        line(file.name() + "... " + paint.faint("tearing down"));
+    public void teardownStarted(TestFile file) {
+        printLine(file.name() + "... " + style.faint("tearing down"));
     }
 
     @Override
-    public void left(TestFile file, List<Diagnostic> problems, List<Address> left) {
-        problems.forEach(each -> say(each, Sources.NONE));
-        if (!left.isEmpty()) {
+    public void teardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) {
+        problems.forEach(each -> printDiagnostic(each, Sources.NONE));
+        if (!remaining.isEmpty()) {
             err.println("These resources were not destroyed after " + file.name() + ":");
-            left.forEach(each -> err.println("  - " + each));
+            remaining.forEach(each -> err.println("  - " + each));
             err.flush();
         }
     }
 
     @Override
-    public void end(TestFile file, TestStatus verdict) {
-        line(file.name() + "... " + word(verdict == TestStatus.ERROR ? TestStatus.FAIL : verdict));
+    public void finished(TestFile file, TestStatus status) {
+        printLine(file.name() + "... " + formatStatus(status == TestStatus.ERROR ? TestStatus.FAIL : status));
     }
 
     @Override
-    public void end(TestTotals totals) {
-        line("");
-        line((totals.success() ? paint.bold(paint.green("Success!")) : paint.bold(paint.red("Failure!"))) + " "
-                + totals.text() + ".");
+    public void finished(TestTotals totals) {
+        printLine("");
+        printLine((totals.isSuccess() ? style.bold(style.green("Success!")) : style.bold(style.red("Failure!"))) + " "
+                + totals.summary() + ".");
     }
 
-    private String word(TestStatus verdict) {
-        return switch (verdict) {
-            case PASS -> paint.green(verdict.word());
-            case SKIP -> paint.faint(verdict.word());
-            case FAIL, ERROR -> paint.red("fail");
+    private String formatStatus(TestStatus status) {
+        return switch (status) {
+            case PASS -> style.green(status.label());
+            case SKIP -> style.faint(status.label());
+            case FAIL, ERROR -> style.red("fail");
         };
     }
 
-    private void say(Diagnostic diagnostic, Sources sources) {
+    private void printDiagnostic(Diagnostic diagnostic, Sources sources) {
         PrintWriter stream = diagnostic.severity() == Severity.ERROR ? err : out;
-        stream.println("\n" + new DiagnosticRenderer(sources, paint.ofDiagnostics(), 78).render(diagnostic));
+        stream.println("\n" + new DiagnosticRenderer(sources, style.diagnosticStyle(), 78).render(diagnostic));
         stream.flush();
     }
 
-    private void line(String text) {
+    private void printLine(String text) {
         out.println(text);
         out.flush();
     }

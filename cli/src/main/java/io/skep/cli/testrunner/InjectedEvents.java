@@ -26,10 +26,10 @@ final class InjectedEvents {
             new SimulatedDriver().settings().attribute("faults").orElseThrow();
 
     private static final Schema SCHEMA = Schema.of(
-            hosts("vanish", "Hosts to destroy outside of skep."),
-            hosts("reboot", "Hosts to reboot. Each is unreachable for 30 seconds."),
-            hosts("cut", "Hosts that are unreachable until the run ends."),
-            hosts("fill_disk", "Hosts whose disk is full until the run ends."),
+            hostListAttribute("vanish", "Hosts to destroy outside of skep."),
+            hostListAttribute("reboot", "Hosts to reboot. Each is unreachable for 30 seconds."),
+            hostListAttribute("cut", "Hosts that are unreachable until the run ends."),
+            hostListAttribute("fill_disk", "Hosts whose disk is full until the run ends."),
             Attribute.optional("pass", new Type.Duration(), "How far to advance the simulated clock."),
             FAULTS);
 
@@ -41,63 +41,63 @@ final class InjectedEvents {
         this.problems = problems;
     }
 
-    private static Attribute hosts(String name, String meaning) {
-        return Attribute.optional(name, new Type.ListOf(new Type.Reference("host"), true), meaning);
+    private static Attribute hostListAttribute(String name, String description) {
+        return Attribute.optional(name, new Type.ListOf(new Type.Reference("host"), true), description);
     }
 
     /** Injects the events. Injects none if the block has errors. */
-    void happen(TestSandbox world, ExpressionSession expressions) throws InterruptedException {
-        Entries asked = SchemaDecoder.decode(
+    void inject(TestSandbox sandbox, ExpressionSession expressions) throws InterruptedException {
+        Entries events = SchemaDecoder.decode(
                         block.body(),
                         SCHEMA,
                         block.title(),
                         block.header(),
                         Set.of(),
                         expression -> {
-                            ExpressionSession.Answer answer = expressions.answer(expression);
-                            answer.problems().forEach(problems::add);
-                            return answer.value();
+                            ExpressionSession.EvaluationResult result = expressions.evaluate(expression);
+                            result.diagnostics().forEach(problems::add);
+                            return result.value();
                         },
                         problems)
                 .values();
-        Entries faults = Values.entriesOf(asked, "faults");
+        Entries faults = Values.entriesOf(events, "faults");
         new SimulatedDriver()
                 .problems(Entries.NONE.with("faults", faults))
-                .forEach(each -> problems.error("Invalid faults", each, place("faults")));
-        for (String happening : Set.of("vanish", "reboot", "cut", "fill_disk")) {
-            Values.textsOf(asked, happening).stream()
-                    .filter(host -> world.hostNamed(host).isEmpty())
+                .forEach(item -> problems.error("Invalid faults", item, rangeOf("faults")));
+        for (String event : Set.of("vanish", "reboot", "cut", "fill_disk")) {
+            Values.textsOf(events, event).stream()
+                    .filter(host -> sandbox.resolveHostName(host).isEmpty())
                     .forEach(host -> problems.error(
                             "No such host",
-                            "Host " + host + " does not exist in the simulation before this run. " + (world.hosts().isEmpty() ? "No hosts exist yet." : "Existing hosts: " + String.join(", ", world.hosts()) + "."),
-                            place(happening)));
+                            "Host " + host + " does not exist in the simulation before this run. " + (sandbox.hostNames().isEmpty() ? "No hosts exist yet." : "Existing hosts: " + String.join(", ", sandbox.hostNames()) + "."),
+                            rangeOf(event)));
         }
         if (!problems.hasErrors()) {
-            happen(world, asked, faults);
+            inject(sandbox, events, faults);
         }
     }
 
-    private SourceRange place(String attribute) {
+    private SourceRange rangeOf(String attribute) {
         return block.body()
                 .attribute(attribute)
-                .map(each -> each.expression().range())
+                .map(item -> item.expression().range())
                 .orElse(block.header());
     }
 
-    private static void happen(TestSandbox world, Entries asked, Entries faults) throws InterruptedException {
-        for (String host : Values.textsOf(asked, "vanish")) {
-            world.vanish(host);
+    private static void inject(TestSandbox sandbox, Entries events, Entries faults) throws InterruptedException {
+        for (String host : Values.textsOf(events, "vanish")) {
+            sandbox.destroyHost(host);
         }
-        Values.textsOf(asked, "reboot").forEach(world::reboot);
-        Values.textsOf(asked, "cut").forEach(world::cut);
-        Values.textsOf(asked, "fill_disk").forEach(world::fillDisk);
-        Optional<Duration> passes =
-                Values.textOf(asked, "pass").flatMap(DurationSyntax::nanoseconds).map(Duration::ofNanos);
-        if (passes.isPresent()) {
-            world.pass(passes.get());
+        Values.textsOf(events, "reboot").forEach(sandbox::reboot);
+        Values.textsOf(events, "cut").forEach(sandbox::disconnect);
+        Values.textsOf(events, "fill_disk").forEach(sandbox::fillDisk);
+        Optional<Duration> timeToAdvance =
+                Values.textOf(events, "pass").flatMap(DurationSyntax::nanoseconds).map(Duration::ofNanos);
+        if (timeToAdvance.isPresent()) {
+            sandbox.advanceClock(timeToAdvance.get());
         }
         if (!faults.equals(Entries.NONE)) {
-            world.strike(SimulatedDriver.faults(faults));
+            sandbox.injectFaults(SimulatedDriver.encodeFaults(faults));
         }
     }
 }

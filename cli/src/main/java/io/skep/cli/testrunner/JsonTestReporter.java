@@ -7,6 +7,11 @@ import io.skep.cli.view.progress.JsonProgress;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.TestFile;
+import io.skep.plans.testing.TestRun;
+import io.skep.plans.testing.TestRunResult;
+import io.skep.plans.testing.TestStatus;
+import io.skep.plans.testing.TestTotals;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -16,124 +21,124 @@ public final class JsonTestReporter implements TestReporter {
 
     private static final PlanJson JSON = new PlanJson(SkepVersion.NUMBER);
 
-    private final JsonProgress lines;
+    private final JsonProgress output;
     private final boolean verbose;
 
     /** @param verbose whether to include the plan of each run, or the state after it */
-    public JsonTestReporter(JsonProgress lines, boolean verbose) {
-        this.lines = lines;
+    public JsonTestReporter(JsonProgress output, boolean verbose) {
+        this.output = output;
         this.verbose = verbose;
-        lines.version(SkepVersion.NUMBER);
+        output.printVersion(SkepVersion.NUMBER);
     }
 
     @Override
-    public void begin(Collection<TestFile> files) {
-        JsonWriter.Fields all = JsonWriter.object();
+    public void started(Collection<TestFile> files) {
+        JsonWriter.Fields runsByFile = JsonWriter.object();
         files.forEach(file ->
-                all.with(file.name(), file.runs().stream().map(TestRun::name).toList()));
+                runsByFile.with(file.name(), file.runs().stream().map(TestRun::name).toList()));
         int runs = files.stream().mapToInt(file -> file.runs().size()).sum();
-        lines.line(
+        output.printMessage(
                 "Found " + files.size() + " test files and " + runs + " runs",
                 "test_abstract",
-                JsonWriter.object().with("test_abstract", all));
+                JsonWriter.object().with("test_abstract", runsByFile));
     }
 
     @Override
-    public void unreadable(Collection<Diagnostic> problems, Sources sources) {
-        problems.forEach(each -> lines.diagnostic(each, sources));
+    public void invalidFiles(Collection<Diagnostic> problems, Sources sources) {
+        problems.forEach(each -> output.printDiagnostic(each, sources));
     }
 
     @Override
-    public void begin(TestFile file) {
-        file(file, "starting", Optional.empty());
+    public void started(TestFile file) {
+        printFileStatus(file, "starting", Optional.empty());
     }
 
     @Override
-    public void begin(TestFile file, TestRun run) {
-        run(file, run, "starting", Optional.empty());
+    public void started(TestFile file, TestRun run) {
+        printRunStatus(file, run, "starting", Optional.empty());
     }
 
     @Override
-    public void end(TestFile file, TestRunResult played) {
-        run(file, played.run(), "complete", Optional.of(played.verdict()));
-        JsonWriter.Fields where = where(file).with("@testrun", played.run().name());
-        if (verbose && played.state().isPresent()) {
-            where.with("test_state", played.state().map(JSON::stateDocument).orElseThrow());
-            lines.line("State after " + played.run().name(), "test_state", where);
-        } else if (verbose && played.plan().isPresent()) {
-            where.with(
+    public void finished(TestFile file, TestRunResult result) {
+        printRunStatus(file, result.run(), "complete", Optional.of(result.status()));
+        JsonWriter.Fields location = locationFields(file).with("@testrun", result.run().name());
+        if (verbose && result.state().isPresent()) {
+            location.with("test_state", result.state().map(JSON::stateDocument).orElseThrow());
+            output.printMessage("State after " + result.run().name(), "test_state", location);
+        } else if (verbose && result.plan().isPresent()) {
+            location.with(
                     "test_plan",
-                    played.plan()
+                    result.plan()
                             .map(plan -> JSON.planDocument(plan, Optional.empty()))
                             .orElseThrow());
-            lines.line("Plan for " + played.run().name(), "test_plan", where);
+            output.printMessage("Plan for " + result.run().name(), "test_plan", location);
         }
-        played.said()
-                .forEach(each -> lines.diagnostic(
+        result.diagnostics()
+                .forEach(each -> output.printDiagnostic(
                         each,
-                        played.sources(),
-                        where(file).with("@testrun", played.run().name())));
+                        result.sources(),
+                        locationFields(file).with("@testrun", result.run().name())));
     }
 
     @Override
-    public void tearDown(TestFile file) {
-        file(file, "teardown", Optional.empty());
+    public void teardownStarted(TestFile file) {
+        printFileStatus(file, "teardown", Optional.empty());
     }
 
     @Override
-    public void left(TestFile file, List<Diagnostic> problems, List<Address> left) {
-        problems.forEach(each -> lines.diagnostic(each, Sources.NONE, where(file)));
-        List<JsonWriter.Fields> failed = left.stream()
+    public void teardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) {
+        problems.forEach(each -> output.printDiagnostic(each, Sources.NONE, locationFields(file)));
+        List<JsonWriter.Fields> failed = remaining.stream()
                 .map(each -> JsonWriter.object().with("instance", each.toString()))
                 .toList();
-        lines.line(
-                "Resources not destroyed after " + file.name() + ": " + left.size(),
+        output.printMessage(
+                "Resources not destroyed after " + file.name() + ": " + remaining.size(),
                 "test_cleanup",
-                where(file).with("test_cleanup", JsonWriter.object().with("failed_resources", failed)));
+                locationFields(file).with("test_cleanup", JsonWriter.object().with("failed_resources", failed)));
     }
 
     @Override
-    public void end(TestFile file, TestStatus verdict) {
-        file(file, "complete", Optional.of(verdict));
+    public void finished(TestFile file, TestStatus status) {
+        printFileStatus(file, "complete", Optional.of(status));
     }
 
     @Override
-    public void end(TestTotals totals) {
-        lines.line(
-                (totals.success() ? "Success! " : "Failure! ") + totals.text() + ".",
+    public void finished(TestTotals totals) {
+        output.printMessage(
+                (totals.isSuccess() ? "Success! " : "Failure! ") + totals.summary() + ".",
                 "test_summary",
                 JsonWriter.object()
                         .with(
                                 "test_summary",
                                 JsonWriter.object()
-                                        .with("status", totals.verdict().word())
+                                        .with("status", totals.status().label())
                                         .with("passed", totals.passed())
                                         .with("failed", totals.failed())
                                         .with("errored", totals.errored())
                                         .with("skipped", totals.skipped())));
-        lines.close();
+        output.close();
     }
 
-    private void file(TestFile file, String progress, Optional<TestStatus> verdict) {
+    private void printFileStatus(TestFile file, String progress, Optional<TestStatus> status) {
         JsonWriter.Fields fields = JsonWriter.object().with("path", file.name()).with("progress", progress);
-        verdict.ifPresent(each -> fields.with("status", each.word()));
-        lines.line(
-                file.name() + "... " + verdict.map(TestStatus::word).orElse(progress),
+        status.ifPresent(each -> fields.with("status", each.label()));
+        output.printMessage(
+                file.name() + "... " + status.map(TestStatus::label).orElse(progress),
                 "test_file",
-                where(file).with("test_file", fields));
+                locationFields(file).with("test_file", fields));
     }
 
-    private void run(TestFile file, TestRun run, String progress, Optional<TestStatus> verdict) {
+    private void printRunStatus(TestFile file, TestRun run, String progress, Optional<TestStatus> status) {
         JsonWriter.Fields fields =
                 JsonWriter.object().with("path", file.name()).with("run", run.name()).with("progress", progress);
-        verdict.ifPresent(each -> fields.with("status", each.word()));
-        lines.line(
-                "  \"" + run.name() + "\"... " + verdict.map(TestStatus::word).orElse(progress),
+        status.ifPresent(each -> fields.with("status", each.label()));
+        output.printMessage(
+                "  \"" + run.name() + "\"... " + status.map(TestStatus::label).orElse(progress),
                 "test_run",
-                where(file).with("@testrun", run.name()).with("test_run", fields));
+                locationFields(file).with("@testrun", run.name()).with("test_run", fields));
     }
 
-    private static JsonWriter.Fields where(TestFile file) {
+    private static JsonWriter.Fields locationFields(TestFile file) {
         return JsonWriter.object().with("@testfile", file.name());
     }
 }

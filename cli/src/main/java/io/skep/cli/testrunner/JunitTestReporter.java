@@ -5,6 +5,11 @@ import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.TestFile;
+import io.skep.plans.testing.TestRun;
+import io.skep.plans.testing.TestRunResult;
+import io.skep.plans.testing.TestStatus;
+import io.skep.plans.testing.TestTotals;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -27,7 +32,7 @@ public final class JunitTestReporter implements TestReporter {
 
     private final Path target;
     private final Map<String, List<TestRunResult>> suites = new TreeMap<>();
-    private final Map<String, String> leftovers = new TreeMap<>();
+    private final Map<String, String> teardownErrors = new TreeMap<>();
 
     /** @param target the report file, which is overwritten if it exists */
     public JunitTestReporter(Path target) {
@@ -35,56 +40,56 @@ public final class JunitTestReporter implements TestReporter {
     }
 
     @Override
-    public void begin(Collection<TestFile> files) {}
+    public void started(Collection<TestFile> files) {}
 
     @Override
-    public void unreadable(Collection<Diagnostic> problems, Sources sources) {}
+    public void invalidFiles(Collection<Diagnostic> problems, Sources sources) {}
 
     @Override
-    public void begin(TestFile file) {
+    public void started(TestFile file) {
         suites.put(file.name(), new ArrayList<>());
     }
 
     @Override
-    public void begin(TestFile file, TestRun run) {}
+    public void started(TestFile file, TestRun run) {}
 
     @Override
-    public void end(TestFile file, TestRunResult played) {
-        suites.computeIfAbsent(file.name(), _ -> new ArrayList<>()).add(played);
+    public void finished(TestFile file, TestRunResult result) {
+        suites.computeIfAbsent(file.name(), _ -> new ArrayList<>()).add(result);
     }
 
     @Override
-    public void tearDown(TestFile file) {}
+    public void teardownStarted(TestFile file) {}
 
     @Override
-    public void left(TestFile file, List<Diagnostic> problems, List<Address> left) {
-        leftovers.put(file.name(), text(problems, Sources.NONE) + "Not destroyed: " + left);
+    public void teardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) {
+        teardownErrors.put(file.name(), renderDiagnostics(problems, Sources.NONE) + "Not destroyed: " + remaining);
     }
 
     @Override
-    public void end(TestFile file, TestStatus verdict) {}
+    public void finished(TestFile file, TestStatus status) {}
 
     @Override
-    public void end(TestTotals totals) {
+    public void finished(TestTotals totals) {
         StringWriter text = new StringWriter();
         try {
             XMLStreamWriter xml = XMLOutputFactory.newFactory().createXMLStreamWriter(text);
             xml.writeStartDocument("UTF-8", "1.0");
             xml.writeStartElement("testsuites");
             for (Map.Entry<String, List<TestRunResult>> suite : suites.entrySet()) {
-                suite(xml, suite.getKey(), suite.getValue());
+                writeSuite(xml, suite.getKey(), suite.getValue());
             }
             xml.writeEndDocument();
             xml.close();
             Files.writeString(target, text + "\n");
-        } catch (XMLStreamException failed) {
-            throw new IllegalStateException("cannot write XML", failed);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot write " + target, failed);
+        } catch (XMLStreamException e) {
+            throw new IllegalStateException("cannot write XML", e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + target, e);
         }
     }
 
-    private void suite(XMLStreamWriter xml, String name, List<TestRunResult> cases) throws XMLStreamException {
+    private void writeSuite(XMLStreamWriter xml, String name, List<TestRunResult> cases) throws XMLStreamException {
         xml.writeStartElement("testsuite");
         xml.writeAttribute("name", name);
         xml.writeAttribute("tests", Integer.toString(cases.size()));
@@ -95,50 +100,50 @@ public final class JunitTestReporter implements TestReporter {
             xml.writeStartElement("testcase");
             xml.writeAttribute("name", each.run().name());
             xml.writeAttribute("classname", name);
-            verdict(xml, each);
+            writeStatus(xml, each);
             xml.writeEndElement();
         }
-        if (leftovers.containsKey(name)) {
+        if (teardownErrors.containsKey(name)) {
             xml.writeStartElement("system-err");
-            xml.writeCharacters(clean(leftovers.getOrDefault(name, "")));
+            xml.writeCharacters(sanitize(teardownErrors.getOrDefault(name, "")));
             xml.writeEndElement();
         }
         xml.writeEndElement();
     }
 
-    private static void verdict(XMLStreamWriter xml, TestRunResult played) throws XMLStreamException {
-        switch (played.verdict()) {
+    private static void writeStatus(XMLStreamWriter xml, TestRunResult result) throws XMLStreamException {
+        switch (result.status()) {
             case PASS -> {}
             case SKIP -> xml.writeEmptyElement("skipped");
-            case FAIL -> told(xml, "failure", played);
-            case ERROR -> told(xml, "error", played);
+            case FAIL -> writeFailure(xml, "failure", result);
+            case ERROR -> writeFailure(xml, "error", result);
         }
     }
 
-    private static void told(XMLStreamWriter xml, String element, TestRunResult played) throws XMLStreamException {
+    private static void writeFailure(XMLStreamWriter xml, String element, TestRunResult result) throws XMLStreamException {
         xml.writeStartElement(element);
         xml.writeAttribute(
                 "message",
-                played.said().stream()
+                result.diagnostics().stream()
                         .filter(each -> each.severity() == Severity.ERROR)
                         .map(Diagnostic::summary)
                         .findFirst()
                         .orElse(""));
-        xml.writeCharacters(clean(text(played.said(), played.sources())));
+        xml.writeCharacters(sanitize(renderDiagnostics(result.diagnostics(), result.sources())));
         xml.writeEndElement();
     }
 
-    private static String text(List<Diagnostic> said, Sources sources) {
-        return DiagnosticRenderer.plain(sources).render(said);
+    private static String renderDiagnostics(List<Diagnostic> diagnostics, Sources sources) {
+        return DiagnosticRenderer.plain(sources).render(diagnostics);
     }
 
-    private static String count(List<TestRunResult> cases, TestStatus verdict) {
+    private static String count(List<TestRunResult> cases, TestStatus status) {
         return Long.toString(
-                cases.stream().filter(each -> each.verdict() == verdict).count());
+                cases.stream().filter(each -> each.status() == status).count());
     }
 
     /** Replaces the control characters that XML does not allow. */
-    private static String clean(String text) {
+    private static String sanitize(String text) {
         return text.replaceAll("[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f]", "\ufffd");
     }
 }

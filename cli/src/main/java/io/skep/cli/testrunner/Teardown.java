@@ -6,8 +6,8 @@ import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Lifecycle;
-import io.skep.plans.core.plan.PlanOperation;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.plan.PlanOperation;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.StopSignal;
@@ -27,66 +27,66 @@ import java.util.TreeMap;
  */
 final class Teardown {
 
-    private final TestSandbox world;
+    private final TestSandbox sandbox;
 
-    Teardown(TestSandbox world) {
-        this.world = world;
+    Teardown(TestSandbox sandbox) {
+        this.sandbox = sandbox;
     }
 
     /**
      * Destroys all resources and returns the problems that occurred.
      *
-     * @param last the most recently loaded topology
+     * @param loaded the most recently loaded topology
      */
-    List<Diagnostic> destroy(LoadedTopology last) throws InterruptedException {
-        if (last.topology().isEmpty()) {
+    List<Diagnostic> destroy(LoadedTopology loaded) throws InterruptedException {
+        if (loaded.topology().isEmpty()) {
             return List.of();
         }
         List<Diagnostic> problems = new ArrayList<>();
-        OperationContext setting = world.setting(last.resolving());
+        OperationContext context = sandbox.operationContext(loaded.resolver());
         try {
-            PlanResult planning =
-                    new PlanOperation(setting).tell(unguarded(last.topology().get()), PlanOptions.DESTROY);
-            if (planning.plan().isPresent()) {
-                ApplyResult outcome =
-                        new ApplyOperation(setting, new StopSignal()).tell(planning.plan().get());
-                outcome.failed()
+            PlanResult planResult =
+                    new PlanOperation(context).run(withoutPreventDestroy(loaded.topology().get()), PlanOptions.DESTROY);
+            if (planResult.plan().isPresent()) {
+                ApplyResult applyResult =
+                        new ApplyOperation(context, new StopSignal()).run(planResult.plan().get());
+                applyResult.failed()
                         .forEach(each -> problems.add(Diagnostic.error(
                                 "Destroy failed", each.address() + ": " + each.title() + ": " + each.error())));
             } else {
-                planning.diagnostics().forEach(problems::add);
+                planResult.diagnostics().forEach(problems::add);
             }
-        } catch (UserError | StalePlanException failed) {
-            problems.add(Diagnostic.error("Destroy failed", String.valueOf(failed.getMessage())));
+        } catch (UserError | StalePlanException e) {
+            problems.add(Diagnostic.error("Destroy failed", String.valueOf(e.getMessage())));
         }
         return problems;
     }
 
     /** Returns the addresses that are still in the state. */
-    List<Address> left() {
-        return world.state().map(State::resources).map(TreeMap::new).orElseGet(TreeMap::new).keySet().stream()
+    List<Address> remainingResources() {
+        return sandbox.state().map(State::resources).map(TreeMap::new).orElseGet(TreeMap::new).keySet().stream()
                 .toList();
     }
 
     /** Disables {@code prevent_destroy}, which is meant to protect real resources and not simulated ones. */
-    private static Topology unguarded(Topology topology) {
-        Directives directions = topology.directions();
-        TreeMap<Address, Lifecycle> lifecycles = new TreeMap<>(directions.lifecycles());
+    private static Topology withoutPreventDestroy(Topology topology) {
+        Directives directives = topology.directives();
+        TreeMap<Address, Lifecycle> lifecycles = new TreeMap<>(directives.lifecycles());
         lifecycles.replaceAll((_, each) -> new Lifecycle(
                 Values.bool(false),
                 each.ignoresAll(),
-                each.ignored(),
-                each.createFirst(),
+                each.ignoredPaths(),
+                each.createBeforeDestroy(),
                 each.triggers(),
                 each.preconditions(),
                 each.postconditions(),
-                each.place()));
+                each.location()));
         return topology.with(new Directives(
                 lifecycles,
-                directions.moves(),
-                directions.removals(),
-                directions.imports(),
-                directions.checks(),
-                directions.outputs()));
+                directives.moves(),
+                directives.removals(),
+                directives.imports(),
+                directives.checks(),
+                directives.outputs()));
     }
 }

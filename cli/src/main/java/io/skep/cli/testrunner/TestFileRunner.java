@@ -5,6 +5,11 @@ import io.skep.cli.context.SkepCommand;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.TestFile;
+import io.skep.plans.testing.TestRun;
+import io.skep.plans.testing.TestRunResult;
+import io.skep.plans.testing.TestStatus;
+import io.skep.plans.testing.TestTotals;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
@@ -15,56 +20,56 @@ import java.util.TreeMap;
 final class TestFileRunner {
 
     private final SkepCommand skep;
-    private final List<VariableInput> typed;
-    private final TestReporter report;
+    private final List<VariableInput> cliVariables;
+    private final TestReporter reporter;
     private final TestFile file;
-    private final TestSandbox world;
-    private final TreeMap<String, Value> earlier = new TreeMap<>();
-    private Optional<LoadedTopology> last = Optional.empty();
+    private final TestSandbox sandbox;
+    private final TreeMap<String, Value> runOutputs = new TreeMap<>();
+    private Optional<LoadedTopology> lastTopology = Optional.empty();
     private TestTotals totals = TestTotals.NONE;
 
-    TestFileRunner(SkepCommand skep, List<VariableInput> typed, TestReporter report, TestFile file, TestSandbox world) {
+    TestFileRunner(SkepCommand skep, List<VariableInput> cliVariables, TestReporter reporter, TestFile file, TestSandbox sandbox) {
         this.skep = skep;
-        this.typed = typed;
-        this.report = report;
+        this.cliVariables = cliVariables;
+        this.reporter = reporter;
         this.file = file;
-        this.world = world;
+        this.sandbox = sandbox;
     }
 
     TestTotals totals() {
         return totals;
     }
 
-    void play() throws InterruptedException {
+    void run() throws InterruptedException {
         for (TestRun run : file.runs()) {
             // Skip the runs after an error, because they would fail as a consequence of it.
-            TestRunResult played = totals.verdict() == TestStatus.ERROR ? TestRunResult.skipped(run) : played(run);
-            totals = totals.with(played.verdict());
-            report.end(file, played);
+            TestRunResult result = totals.status() == TestStatus.ERROR ? TestRunResult.skipped(run) : execute(run);
+            totals = totals.with(result.status());
+            reporter.finished(file, result);
         }
         tearDown();
     }
 
-    private TestRunResult played(TestRun run) throws InterruptedException {
-        report.begin(file, run);
-        TestRunExecutor play = new TestRunExecutor(skep, world, run, new Entries(earlier));
-        TestRunResult played = play.play(file, typed);
-        world.mend();
-        earlier.put(run.name(), new Entries(played.outputs()));
-        if (play.project().filter(each -> each.topology().isPresent()).isPresent()) {
-            last = play.project();
+    private TestRunResult execute(TestRun run) throws InterruptedException {
+        reporter.started(file, run);
+        TestRunExecutor executor = new TestRunExecutor(skep, sandbox, run, new Entries(runOutputs));
+        TestRunResult result = executor.execute(file, cliVariables);
+        sandbox.clearFaults();
+        runOutputs.put(run.name(), new Entries(result.outputs()));
+        if (executor.loadedTopology().filter(each -> each.topology().isPresent()).isPresent()) {
+            lastTopology = executor.loadedTopology();
         }
-        return played;
+        return result;
     }
 
     private void tearDown() throws InterruptedException {
-        report.tearDown(file);
-        Teardown teardown = new Teardown(world);
-        List<Diagnostic> problems = last.isPresent() ? teardown.destroy(last.get()) : List.of();
-        List<Address> left = teardown.left();
-        if (!problems.isEmpty() || !left.isEmpty()) {
-            report.left(file, problems, left);
-            totals = totals.undestroyed();
+        reporter.teardownStarted(file);
+        Teardown teardown = new Teardown(sandbox);
+        List<Diagnostic> problems = lastTopology.isPresent() ? teardown.destroy(lastTopology.get()) : List.of();
+        List<Address> remaining = teardown.remainingResources();
+        if (!problems.isEmpty() || !remaining.isEmpty()) {
+            reporter.teardownFailed(file, problems, remaining);
+            totals = totals.withFailedTeardown();
         }
     }
 }

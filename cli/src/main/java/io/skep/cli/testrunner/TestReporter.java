@@ -3,6 +3,11 @@ package io.skep.cli.testrunner;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.TestFile;
+import io.skep.plans.testing.TestRun;
+import io.skep.plans.testing.TestRunResult;
+import io.skep.plans.testing.TestStatus;
+import io.skep.plans.testing.TestTotals;
 import java.util.Collection;
 import java.util.List;
 
@@ -10,29 +15,29 @@ import java.util.List;
 public interface TestReporter {
 
     /** Reports the files that are about to run. */
-    void begin(Collection<TestFile> files);
+    void started(Collection<TestFile> files);
 
     /** Reports errors in the test files themselves. No tests run in that case. */
-    void unreadable(Collection<Diagnostic> problems, Sources sources);
+    void invalidFiles(Collection<Diagnostic> problems, Sources sources);
 
     /** Reports that a file has started. */
-    void begin(TestFile file);
+    void started(TestFile file);
 
     /** Reports that a run has started. */
-    void begin(TestFile file, TestRun run);
+    void started(TestFile file, TestRun run);
 
     /** Reports that a run has finished or was skipped. */
-    void end(TestFile file, TestRunResult played);
+    void finished(TestFile file, TestRunResult result);
 
     /** Reports that teardown of a file's resources has started. */
-    void tearDown(TestFile file);
+    void teardownStarted(TestFile file);
 
     /** Reports that teardown failed or left resources behind. */
-    void left(TestFile file, List<Diagnostic> problems, List<Address> left);
+    void teardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining);
 
     /** Reports that a file has finished. */
-    void end(TestFile file, TestStatus verdict);
+    void finished(TestFile file, TestStatus status);
 
     /** Reports that all files have finished. */
-    void end(TestTotals totals);
+    void finished(TestTotals totals);
 }

@@ -11,10 +11,10 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.eval.ExpressionSession;
 import io.skep.plans.core.config.eval.Policy;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.CheckResults;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
-import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.StopSignal;
@@ -27,6 +27,13 @@ import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.hcl.syntax.Documents;
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.AssertionCheck;
+import io.skep.plans.testing.RunEvaluation;
+import io.skep.plans.testing.RunVariables;
+import io.skep.plans.testing.TestFile;
+import io.skep.plans.testing.TestReferenceValidator;
+import io.skep.plans.testing.TestRun;
+import io.skep.plans.testing.TestRunResult;
 import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -44,194 +51,194 @@ import java.util.TreeMap;
 final class TestRunExecutor {
 
     private final SkepCommand skep;
-    private final TestSandbox world;
+    private final TestSandbox sandbox;
     private final TestRun run;
-    private final RunEvaluation judgement;
-    private final Entries earlier;
-    private Optional<LoadedTopology> project = Optional.empty();
+    private final RunEvaluation evaluation;
+    private final Entries runOutputs;
+    private Optional<LoadedTopology> loadedTopology = Optional.empty();
     private Optional<Topology> topology = Optional.empty();
     private Optional<Plan> plan = Optional.empty();
 
-    /** @param earlier the outputs of earlier runs, by run name */
-    TestRunExecutor(SkepCommand skep, TestSandbox world, TestRun run, Entries earlier) {
+    /** @param runOutputs the outputs of earlier runs, by run name */
+    TestRunExecutor(SkepCommand skep, TestSandbox sandbox, TestRun run, Entries runOutputs) {
         this.skep = skep;
-        this.world = world;
+        this.sandbox = sandbox;
         this.run = run;
-        this.earlier = earlier;
-        this.judgement = new RunEvaluation(run.expectations(), world.rooms().blocks());
+        this.runOutputs = runOutputs;
+        this.evaluation = new RunEvaluation(run.expectedFailures(), sandbox.components().blocks());
     }
 
     /** Returns the topology to use for teardown, or empty if the run ended before loading it. */
-    Optional<LoadedTopology> project() {
-        return project;
+    Optional<LoadedTopology> loadedTopology() {
+        return loadedTopology;
     }
 
     /**
      * Executes the run.
      *
-     * @param typed variable values from the command line, in order of increasing precedence
+     * @param cliVariables variable values from the command line, in order of increasing precedence
      */
-    TestRunResult play(TestFile file, List<VariableInput> typed) throws InterruptedException {
+    TestRunResult execute(TestFile file, List<VariableInput> cliVariables) throws InterruptedException {
         Diagnostics problems = new Diagnostics();
-        List<VariableInput> given = new ArrayList<>(typed);
-        given.addAll(new RunVariables(skep.directory(), problems).of(file, run, earlier));
-        problems.forEach(judgement::say);
-        Optional<State> before = world.state();
-        Optional<TestSnapshot> moment = Optional.empty();
-        if (judgement.goesOn()) {
+        List<VariableInput> inputs = new ArrayList<>(cliVariables);
+        inputs.addAll(new RunVariables(skep.directory(), problems).resolve(file, run, runOutputs));
+        problems.forEach(evaluation::report);
+        Optional<State> priorState = sandbox.state();
+        Optional<TestSnapshot> snapshot = Optional.empty();
+        if (evaluation.canContinue()) {
             try {
-                moment = moment(given);
-            } catch (UserError | StalePlanException failed) {
-                judgement.say(Diagnostic.error("Run aborted", String.valueOf(failed.getMessage()), run.place()));
+                snapshot = runPhases(inputs);
+            } catch (UserError | StalePlanException e) {
+                evaluation.report(Diagnostic.error("Run aborted", String.valueOf(e.getMessage()), run.range()));
             }
         }
-        if (judgement.goesOn()) {
-            judgement.close();
+        if (evaluation.canContinue()) {
+            evaluation.failUnmetExpectations();
         }
-        boolean changed = run.applies() && plan.isPresent();
+        boolean applied = run.applies() && plan.isPresent();
         return new TestRunResult(
                 run,
-                judgement.verdict(),
-                judgement.said(),
+                evaluation.status(),
+                evaluation.diagnostics(),
                 new Documents(List.of(file.document()))
-                        .or(project.map(LoadedTopology::sources).orElse(Sources.NONE)),
+                        .or(loadedTopology.map(LoadedTopology::sources).orElse(Sources.NONE)),
                 plan,
-                before.map(State::outputs).orElseGet(TreeMap::new),
-                changed ? world.state() : Optional.empty(),
-                moment.map(TestSnapshot::outputs).orElseGet(TreeMap::new));
+                priorState.map(State::outputs).orElseGet(TreeMap::new),
+                applied ? sandbox.state() : Optional.empty(),
+                snapshot.map(TestSnapshot::outputs).orElseGet(TreeMap::new));
     }
 
     /** Performs the phases of the run and returns the values known at its end, or empty if it ended early. */
-    private Optional<TestSnapshot> moment(List<VariableInput> given) throws InterruptedException {
-        LoadedTopology read = LoadedTopology.read(skep, world.rooms(), given);
-        project = Optional.of(read);
-        variables(read);
-        topology = read.topology().map(new TestTopology(world.folder())::ready);
-        Optional<ExpressionSession> expressions = read.reader().expressions();
-        if (topology.isEmpty() || expressions.isEmpty() || !judgement.goesOn()) {
-            stopped("variable validation");
+    private Optional<TestSnapshot> runPhases(List<VariableInput> inputs) throws InterruptedException {
+        LoadedTopology loaded = LoadedTopology.read(skep, sandbox.components(), inputs);
+        loadedTopology = Optional.of(loaded);
+        reportVariableErrors(loaded);
+        topology = loaded.topology().map(new TestTopology(sandbox.directory())::prepare);
+        Optional<ExpressionSession> expressions = loaded.reader().expressionSession();
+        if (topology.isEmpty() || expressions.isEmpty() || !evaluation.canContinue()) {
+            failIfApplyWasSkipped("variable validation");
             return Optional.empty();
         }
-        new TestReferenceValidator(topology.get(), read.reader(), read.policies()).check(run.expectations(), judgement);
-        happen(topology.get(), read, expressions.get());
-        if (!judgement.goesOn()) {
+        new TestReferenceValidator(topology.get(), loaded.reader(), loaded.policies()).validateExpectations(run.expectedFailures(), evaluation);
+        injectEvents(topology.get(), loaded, expressions.get());
+        if (!evaluation.canContinue()) {
             return Optional.empty();
         }
-        OperationContext setting = world.setting(read.resolving());
-        plan = plan(setting, topology.get(), read);
+        OperationContext context = sandbox.operationContext(loaded.resolver());
+        plan = createPlan(context, topology.get(), loaded);
         if (plan.isEmpty()) {
-            stopped("planning");
+            failIfApplyWasSkipped("planning");
             return Optional.empty();
         }
         if (run.applies()) {
-            apply(setting, plan.get());
+            apply(context, plan.get());
         }
-        return Optional.of(judged(topology.get(), read, expressions.get(), plan.get()));
+        return Optional.of(evaluateAssertions(topology.get(), loaded, expressions.get(), plan.get()));
     }
 
-    private void variables(LoadedTopology read) {
-        List<Diagnostic> others = new ArrayList<>(read.problems());
-        boolean met = false;
-        for (Map.Entry<String, List<Diagnostic>> refused :
-                read.reader().refusals().entrySet()) {
-            others.removeAll(refused.getValue());
-            boolean expected = judgement.expected("var." + refused.getKey());
-            met |= expected;
+    private void reportVariableErrors(LoadedTopology loaded) {
+        List<Diagnostic> otherProblems = new ArrayList<>(loaded.problems());
+        boolean anyExpected = false;
+        for (Map.Entry<String, List<Diagnostic>> rejected :
+                loaded.reader().validationErrors().entrySet()) {
+            otherProblems.removeAll(rejected.getValue());
+            boolean expected = evaluation.acceptIfExpected("var." + rejected.getKey());
+            anyExpected |= expected;
             if (!expected) {
-                refused.getValue().forEach(judgement::say);
+                rejected.getValue().forEach(evaluation::report);
             }
         }
-        if (!met) {
+        if (!anyExpected) {
             // After an expected validation failure, the other problems are probably caused by the rejected value.
-            others.forEach(judgement::say);
+            otherProblems.forEach(evaluation::report);
         }
     }
 
     /** Fails an apply run if an expected failure stopped it before it could apply. */
-    private void stopped(String where) {
-        if (run.applies() && judgement.goesOn()) {
-            judgement.fail(Diagnostic.error(
+    private void failIfApplyWasSkipped(String phase) {
+        if (run.applies() && evaluation.canContinue()) {
+            evaluation.fail(Diagnostic.error(
                             "Expected failure before apply",
-                            judgement.met() + " failed as expected during " + where + ", so nothing was applied.",
-                            run.place())
+                            evaluation.describeMetExpectations() + " failed as expected during " + phase + ", so nothing was applied.",
+                            run.range())
                     .withHint("Set command = plan in this run."));
         }
     }
 
-    private void happen(Topology read, LoadedTopology from, ExpressionSession expressions) throws InterruptedException {
-        if (run.world().isPresent()) {
+    private void injectEvents(Topology desired, LoadedTopology loaded, ExpressionSession expressions) throws InterruptedException {
+        if (run.worldBlock().isPresent()) {
             Diagnostics problems = new Diagnostics();
-            ExpressionSession now = TestSnapshot.recorded(read, from.resolving(), world.state())
-                    .expressions(expressions, earlier, world.hosts(), Optional.empty());
-            new InjectedEvents(run.world().get(), problems).happen(world, now);
-            problems.forEach(judgement::say);
+            ExpressionSession session = TestSnapshot.fromState(desired, loaded.resolver(), sandbox.state())
+                    .expressions(expressions, runOutputs, sandbox.hostNames(), Optional.empty());
+            new InjectedEvents(run.worldBlock().get(), problems).inject(sandbox, session);
+            problems.forEach(evaluation::report);
         }
     }
 
-    private Optional<Plan> plan(OperationContext setting, Topology wanted, LoadedTopology read) throws InterruptedException {
-        PlanResult planning = new PlanOperation(setting).tell(wanted, run.options());
-        List<Diagnostic> checks = planning.plan().stream()
-                .flatMap(made -> made.terms().checks().stream())
+    private Optional<Plan> createPlan(OperationContext context, Topology desired, LoadedTopology loaded) throws InterruptedException {
+        PlanResult planResult = new PlanOperation(context).run(desired, run.options());
+        List<Diagnostic> checkFailures = planResult.plan().stream()
+                .flatMap(createdPlan -> createdPlan.metadata().checks().stream())
                 .flatMap(check -> CheckResults.failures(check).stream())
                 .toList();
-        for (Diagnostic problem : planning.diagnostics()) {
-            Optional<Address> refused = planning.refusals().entrySet().stream()
+        for (Diagnostic problem : planResult.diagnostics()) {
+            Optional<Address> rejected = planResult.failedConditions().entrySet().stream()
                     .filter(each -> each.getValue().contains(problem))
                     .map(Map.Entry::getKey)
                     .findFirst();
             // Checks are evaluated again at the end of the run, when more values are known.
-            if (refused.filter(judgement::expected).isEmpty() && !checks.contains(problem)) {
-                judgement.say(problem);
+            if (rejected.filter(evaluation::acceptIfExpected).isEmpty() && !checkFailures.contains(problem)) {
+                evaluation.report(problem);
             }
         }
-        boolean kept =
-                planning.plan().isEmpty() || keepsPolicies(planning.plan().get(), read.policies());
-        return planning.plan().filter(_ -> kept);
+        boolean passed =
+                planResult.plan().isEmpty() || satisfiesPolicies(planResult.plan().get(), loaded.policies());
+        return planResult.plan().filter(_ -> passed);
     }
 
-    private boolean keepsPolicies(Plan made, Collection<Policy> policies) {
+    private boolean satisfiesPolicies(Plan createdPlan, Collection<Policy> policies) {
         if (policies.isEmpty()) {
             return true;
         }
-        Value seen = JsonDecoder.value(new PlanJson(SkepVersion.NUMBER).plan(made, Optional.empty()));
-        boolean kept = true;
+        Value planValue = JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(createdPlan, Optional.empty()));
+        boolean passed = true;
         for (Policy policy : policies) {
-            List<Diagnostic> said = policy.judge(seen);
-            kept &= said.stream().noneMatch(each -> each.severity() == Severity.ERROR);
-            if (!said.isEmpty() && !judgement.expected("policy." + policy.name())) {
-                said.forEach(judgement::say);
+            List<Diagnostic> violations = policy.check(planValue);
+            passed &= violations.stream().noneMatch(each -> each.severity() == Severity.ERROR);
+            if (!violations.isEmpty() && !evaluation.acceptIfExpected("policy." + policy.name())) {
+                violations.forEach(evaluation::report);
             }
         }
-        return kept;
+        return passed;
     }
 
-    private void apply(OperationContext setting, Plan made) throws InterruptedException {
-        ApplyResult outcome = new ApplyOperation(setting, new StopSignal()).tell(made);
-        for (ApplyResult.Failure failure : outcome.failed()) {
-            if (!judgement.expected(failure.address())) {
-                judgement.say(Diagnostic.error(
+    private void apply(OperationContext context, Plan createdPlan) throws InterruptedException {
+        ApplyResult applyResult = new ApplyOperation(context, new StopSignal()).run(createdPlan);
+        for (ApplyResult.Failure failure : applyResult.failed()) {
+            if (!evaluation.acceptIfExpected(failure.address())) {
+                evaluation.report(Diagnostic.error(
                         "Apply failed", failure.address() + ": " + failure.title() + ": " + failure.error()));
             }
         }
     }
 
-    private TestSnapshot judged(Topology read, LoadedTopology from, ExpressionSession expressions, Plan made) {
-        TestSnapshot moment = run.applies()
-                ? TestSnapshot.recorded(read, from.resolving(), world.state())
-                : TestSnapshot.planned(read, from.resolving(), world.state(), made);
+    private TestSnapshot evaluateAssertions(Topology desired, LoadedTopology loaded, ExpressionSession expressions, Plan createdPlan) {
+        TestSnapshot snapshot = run.applies()
+                ? TestSnapshot.fromState(desired, loaded.resolver(), sandbox.state())
+                : TestSnapshot.fromPlan(desired, loaded.resolver(), sandbox.state(), createdPlan);
         if (run.options().mode() != PlanOptions.Mode.DESTROY) {
-            for (Check check : moment.checks()) {
+            for (Check check : snapshot.checks()) {
                 List<Diagnostic> failures = CheckResults.failures(check);
-                if (!failures.isEmpty() && !judgement.expected("check." + check.name())) {
-                    failures.forEach(judgement::fail);
+                if (!failures.isEmpty() && !evaluation.acceptIfExpected("check." + check.name())) {
+                    failures.forEach(evaluation::fail);
                 }
             }
         }
-        if (judgement.goesOn()) {
+        if (evaluation.canContinue()) {
             AssertionCheck assertions = new AssertionCheck(
-                    moment.expressions(expressions, earlier, world.hosts(), plan), judgement, run.applies());
-            run.asserts().forEach(assertions::check);
+                    snapshot.expressions(expressions, runOutputs, sandbox.hostNames(), plan), evaluation, run.applies());
+            run.assertions().forEach(assertions::check);
         }
-        return moment;
+        return snapshot;
     }
 }

@@ -30,56 +30,56 @@ import java.util.UUID;
  */
 final class TestSandbox implements AutoCloseable {
 
-    private static final Duration REBOOT = Duration.ofSeconds(30);
-    private static final Duration VERY_LONG = Duration.ofDays(36_500);
+    private static final Duration REBOOT_DURATION = Duration.ofSeconds(30);
+    private static final Duration INDEFINITELY = Duration.ofDays(36_500);
 
     private final String name;
-    private final Path folder;
+    private final Path directory;
     private final FakePace pace = new FakePace();
     private final TransientFaults faults = new TransientFaults(pace);
-    private final SimulatedFleet world;
-    private final Components rooms;
+    private final SimulatedFleet fleet;
+    private final Components components;
     private final StateStore store;
 
     /** @param name the name of the test file; the same name always produces the same simulation */
-    TestSandbox(String name, Components real) {
+    TestSandbox(String name, Components realComponents) {
         this.name = name;
         try {
-            this.folder = Files.createTempDirectory("skep-test");
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot create a temporary directory for the simulation", failed);
+            this.directory = Files.createTempDirectory("skep-test");
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot create a temporary directory for the simulation", e);
         }
-        this.world = SimulatedFleet.inMemory(ownFolder(), pace, faults);
-        this.rooms = real.simulating(world);
-        this.store = new LocalStateStore(ownFolder(), rooms.types(), pace);
+        this.fleet = SimulatedFleet.inMemory(dataDirectory(), pace, faults);
+        this.components = realComponents.simulateAllHosts(fleet);
+        this.store = new LocalStateStore(dataDirectory(), components.types(), pace);
     }
 
     /** Returns components that create all hosts in this sandbox. */
-    Components rooms() {
-        return rooms;
+    Components components() {
+        return components;
     }
 
     /** Returns the directory that replaces the topology directory for files such as image archives. */
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
-    private Path ownFolder() {
-        return folder.resolve(".skep");
+    private Path dataDirectory() {
+        return directory.resolve(".skep");
     }
 
-    OperationContext setting(ValueResolver resolving) {
+    OperationContext operationContext(ValueResolver resolver) {
         UUID lineage = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
         return new OperationContext(
-                folder,
-                ownFolder(),
-                rooms.types(),
-                rooms.rules(),
+                directory,
+                dataDirectory(),
+                components.types(),
+                components.rules(),
                 store,
-                new SimulatedConnections(world),
+                new SimulatedConnections(fleet),
                 CredentialStore.NONE,
                 _ -> Optional.empty(),
-                resolving,
+                resolver,
                 _ -> {},
                 pace,
                 lineage::toString,
@@ -93,58 +93,58 @@ final class TestSandbox implements AutoCloseable {
     }
 
     /** Returns the names of the existing hosts, in creation order. */
-    List<String> hosts() {
-        return world.names();
+    List<String> hostNames() {
+        return fleet.names();
     }
 
     /** Returns the name of a host, given either its name or its address without the kind, such as {@code worker[0]}. */
-    Optional<String> hostNamed(String host) {
-        if (world.has(host)) {
+    Optional<String> resolveHostName(String host) {
+        if (fleet.has(host)) {
             return Optional.of(host);
         }
-        return world.nameOf(host.startsWith("module.") ? host : "host." + host);
+        return fleet.nameOf(host.startsWith("module.") ? host : "host." + host);
     }
 
-    void vanish(String host) throws InterruptedException {
-        world.vanish(hostNamed(host).orElseThrow());
+    void destroyHost(String host) throws InterruptedException {
+        fleet.vanish(resolveHostName(host).orElseThrow());
     }
 
     void reboot(String host) {
-        world.reboot(hostNamed(host).orElseThrow(), REBOOT);
+        fleet.reboot(resolveHostName(host).orElseThrow(), REBOOT_DURATION);
     }
 
-    /** Makes a host unreachable until {@link #mend} is called. */
-    void cut(String host) {
-        world.cut(hostNamed(host).orElseThrow(), VERY_LONG);
+    /** Makes a host unreachable until {@link #clearFaults} is called. */
+    void disconnect(String host) {
+        fleet.cut(resolveHostName(host).orElseThrow(), INDEFINITELY);
     }
 
-    /** Fills a host's disk until {@link #mend} is called. */
+    /** Fills a host's disk until {@link #clearFaults} is called. */
     void fillDisk(String host) {
-        world.fillDisk(hostNamed(host).orElseThrow(), true);
+        fleet.fillDisk(resolveHostName(host).orElseThrow(), true);
     }
 
-    void pass(Duration time) throws InterruptedException {
+    void advanceClock(Duration time) throws InterruptedException {
         pace.pause(time);
     }
 
-    /** Injects faults at the given rates until {@link #mend} is called. */
-    void strike(String rates) {
-        faults.begin(rates, world);
+    /** Injects faults at the given rates until {@link #clearFaults} is called. */
+    void injectFaults(String rates) {
+        faults.begin(rates, fleet);
     }
 
     /** Stops fault injection and undoes the remaining effects of injected events. */
-    void mend() {
+    void clearFaults() {
         faults.end();
-        world.mend();
+        fleet.mend();
     }
 
     @Override
     public void close() {
-        world.close();
+        fleet.close();
         try {
-            LocalDirectory.remove(folder);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot remove directory " + folder, failed);
+            LocalDirectory.deleteRecursively(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot remove directory " + directory, e);
         }
     }
 }

@@ -30,35 +30,35 @@ import java.util.function.Function;
 final class TestSnapshot {
 
     private final Topology topology;
-    private final DeferredValues resolution;
+    private final DeferredValues deferred;
 
-    private TestSnapshot(Topology topology, DeferredValues resolution) {
+    private TestSnapshot(Topology topology, DeferredValues deferred) {
         this.topology = topology;
-        this.resolution = resolution;
+        this.deferred = deferred;
     }
 
     /** Returns a snapshot in which all resource outputs come from the state. */
-    static TestSnapshot recorded(Topology topology, ValueResolver resolving, Optional<State> state) {
-        return new TestSnapshot(topology, new DeferredValues(resolving, outputs(state)));
+    static TestSnapshot fromState(Topology topology, ValueResolver resolver, Optional<State> state) {
+        return new TestSnapshot(topology, new DeferredValues(resolver, outputs(state)));
     }
 
     /**
      * Returns a snapshot after planning, in which the outputs of resources that will be created or replaced are
      * unknown.
      */
-    static TestSnapshot planned(Topology topology, ValueResolver resolving, Optional<State> state, Plan plan) {
+    static TestSnapshot fromPlan(Topology topology, ValueResolver resolver, Optional<State> state, Plan plan) {
         TreeMap<Address, Change> changes = new TreeMap<>();
         plan.changes().forEach(change -> changes.put(change.address(), change));
-        Function<Address, Entries> recorded = outputs(state);
-        return new TestSnapshot(topology, new DeferredValues(resolving, address -> switch (changes.get(address)) {
-            case null -> recorded.apply(address);
-            case Change.NoOp _, Change.Update _ -> recorded.apply(address);
+        Function<Address, Entries> priorOutputs = outputs(state);
+        return new TestSnapshot(topology, new DeferredValues(resolver, address -> switch (changes.get(address)) {
+            case null -> priorOutputs.apply(address);
+            case Change.NoOp _, Change.Update _ -> priorOutputs.apply(address);
             case Change.Create _, Change.Replace _, Change.Delete _, Change.Forget _ -> Entries.NONE;
         }));
     }
 
     private static Function<Address, Entries> outputs(Optional<State> state) {
-        return address -> state.flatMap(known -> known.recorded(address))
+        return address -> state.flatMap(current -> current.resource(address))
                 .map(ResourceState::outputs)
                 .orElse(Entries.NONE);
     }
@@ -66,35 +66,35 @@ final class TestSnapshot {
     /** Returns the topology's outputs, resolved as far as possible. */
     SortedMap<String, Value> outputs() {
         TreeMap<String, Value> outputs = new TreeMap<>(topology.outputs());
-        outputs.replaceAll((_, value) -> resolution.known(value));
+        outputs.replaceAll((_, value) -> deferred.resolveKnown(value));
         return outputs;
     }
 
     /** Returns the topology's checks, resolved as far as possible. */
     List<Check> checks() {
-        return topology.directions().checks().stream()
+        return topology.directives().checks().stream()
                 .map(check -> new Check(
-                        check.name(), check.asserts().stream().map(this::known).toList()))
+                        check.name(), check.asserts().stream().map(this::resolve).toList()))
                 .toList();
     }
 
-    private Condition known(Condition condition) {
+    private Condition resolve(Condition condition) {
         return new Condition(
-                resolution.known(condition.holds()), resolution.known(condition.message()), condition.place());
+                deferred.resolveKnown(condition.value()), deferred.resolveKnown(condition.message()), condition.location());
     }
 
     /**
      * Returns the session in which {@code assert} expressions are evaluated.
      *
-     * @param earlier the outputs of earlier runs, by run name
+     * @param runOutputs the outputs of earlier runs, by run name
      */
-    ExpressionSession expressions(ExpressionSession topologys, Entries earlier, List<String> hosts, Optional<Plan> plan) {
-        TreeMap<String, Value> more = new TreeMap<>();
-        more.put("output", new Entries(outputs()));
-        more.put("run", earlier);
-        more.put("world", Entries.NONE.with("hosts", Values.texts(hosts)));
-        plan.ifPresent(made ->
-                more.put("plan", JsonDecoder.value(new PlanJson(SkepVersion.NUMBER).plan(made, Optional.empty()))));
-        return topologys.seeing(resolution::known, more);
+    ExpressionSession expressions(ExpressionSession topologySession, Entries runOutputs, List<String> hosts, Optional<Plan> plan) {
+        TreeMap<String, Value> extraScope = new TreeMap<>();
+        extraScope.put("output", new Entries(outputs()));
+        extraScope.put("run", runOutputs);
+        extraScope.put("world", Entries.NONE.with("hosts", Values.texts(hosts)));
+        plan.ifPresent(createdPlan ->
+                extraScope.put("plan", JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(createdPlan, Optional.empty()))));
+        return topologySession.withKnownValues(deferred::resolveKnown, extraScope);
     }
 }

@@ -2,6 +2,8 @@ package io.skep.cli.testrunner;
 
 import io.skep.cli.context.SkepCommand;
 import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.testing.TestFile;
+import io.skep.plans.testing.TestTotals;
 import java.util.Collection;
 import java.util.List;
 
@@ -9,31 +11,31 @@ import java.util.List;
 public final class TestSuiteRunner {
 
     private final SkepCommand skep;
-    private final List<VariableInput> typed;
-    private final TestReporter report;
+    private final List<VariableInput> cliVariables;
+    private final TestReporter reporter;
 
-    /** @param typed variable values from the command line, which values in a test file override */
-    public TestSuiteRunner(SkepCommand skep, List<VariableInput> typed, TestReporter report) {
+    /** @param cliVariables variable values from the command line, which values in a test file override */
+    public TestSuiteRunner(SkepCommand skep, List<VariableInput> cliVariables, TestReporter reporter) {
         this.skep = skep;
-        this.typed = List.copyOf(typed);
-        this.report = report;
+        this.cliVariables = List.copyOf(cliVariables);
+        this.reporter = reporter;
     }
 
     /** Runs all files and returns the totals. */
-    public TestTotals play(Collection<TestFile> files) throws InterruptedException {
-        report.begin(files);
+    public TestTotals run(Collection<TestFile> files) throws InterruptedException {
+        reporter.started(files);
         TestTotals totals = TestTotals.NONE;
         for (TestFile file : files) {
-            report.begin(file);
-            try (TestSandbox world =
-                    new TestSandbox(file.name(), skep.around().rooms().get())) {
-                TestFileRunner play = new TestFileRunner(skep, typed, report, file, world);
-                play.play();
-                totals = totals.and(play.totals());
-                report.end(file, play.totals().verdict());
+            reporter.started(file);
+            try (TestSandbox sandbox =
+                    new TestSandbox(file.name(), skep.context().components().get())) {
+                TestFileRunner runner = new TestFileRunner(skep, cliVariables, reporter, file, sandbox);
+                runner.run();
+                totals = totals.plus(runner.totals());
+                reporter.finished(file, runner.totals().status());
             }
         }
-        report.end(totals);
+        reporter.finished(totals);
         return totals;
     }
 }

@@ -22,41 +22,41 @@ import java.util.TreeMap;
  */
 final class TestTopology {
 
-    private final Path folder;
+    private final Path directory;
 
-    /** @param folder the sandbox directory, against which paths are resolved */
-    TestTopology(Path folder) {
-        this.folder = folder;
+    /** @param directory the sandbox directory, against which paths are resolved */
+    TestTopology(Path directory) {
+        this.directory = directory;
     }
 
     /** Creates the empty archives and returns the topology without its imports. */
-    Topology ready(Topology topology) {
-        Directives directions = topology.directions();
+    Topology prepare(Topology topology) {
+        Directives directives = topology.directives();
         TreeMap<Address, Resource> resources = new TreeMap<>(topology.resources());
-        resources.replaceAll((_, each) -> ready(each));
+        resources.replaceAll((_, resource) -> prepare(resource));
         return topology.with(resources)
                 .with(new Directives(
-                        directions.lifecycles(),
-                        directions.moves(),
-                        directions.removals(),
+                        directives.lifecycles(),
+                        directives.moves(),
+                        directives.removals(),
                         new TreeMap<>(),
-                        directions.checks(),
-                        directions.outputs()));
+                        directives.checks(),
+                        directives.outputs()));
     }
 
-    private Resource ready(Resource resource) {
+    private Resource prepare(Resource resource) {
         return switch (resource.address().kind()) {
             case "archive" -> {
-                Values.textOf(resource.spec(), "file").ifPresent(this::make);
+                Values.textOf(resource.spec(), "file").ifPresent(this::createEmptyArchive);
                 yield new Resource(
                         resource.address(),
                         resource.spec().with("build", Value.NOTHING),
-                        resource.needs(),
-                        resource.place());
+                        resource.dependencies(),
+                        resource.location());
             }
             case "engine" -> {
-                Values.textsOf(resource.spec(), "preload").forEach(this::make);
-                yield resource.with(unbundled(resource.spec()));
+                Values.textsOf(resource.spec(), "preload").forEach(this::createEmptyArchive);
+                yield resource.withSpec(withoutBundle(resource.spec()));
             }
             default -> resource;
         };
@@ -66,23 +66,23 @@ final class TestTopology {
      * Returns the engine spec changed to install from packages, because a bundle exists only on the machine that
      * deploys it.
      */
-    private static Entries unbundled(Entries spec) {
-        Entries without = spec.with("bundle", Value.NOTHING);
+    private static Entries withoutBundle(Entries spec) {
+        Entries stripped = spec.with("bundle", Value.NOTHING);
         return Values.textOf(spec, "source").filter("bundle"::equals).isPresent()
-                ? without.with("source", Value.NOTHING)
-                : without;
+                ? stripped.with("source", Value.NOTHING)
+                : stripped;
     }
 
-    private void make(String path) {
-        Path file = folder.resolve(path).normalize();
-        if (!file.startsWith(folder) || Files.exists(file)) {
+    private void createEmptyArchive(String path) {
+        Path file = directory.resolve(path).normalize();
+        if (!file.startsWith(directory) || Files.exists(file)) {
             return;
         }
         try {
             Files.createDirectories(file.getParent());
             ImageArchive.writeEmpty(file);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot write " + file, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
         }
     }
 }

@@ -15,28 +15,28 @@ import java.util.stream.Collectors;
  * Renders the results of {@code skep audit} as tables or as JSON. Has no side effects.
  *
  * @param hosts the results, in display order
- * @param failed whether to list only the failed controls
+ * @param failedOnly whether to list only the failed controls
  */
-public record AuditView(List<Audited> hosts, boolean failed) {
+public record AuditView(List<HostResult> hosts, boolean failedOnly) {
 
-    private static final String FORMAT = "1.0";
+    private static final String FORMAT_VERSION = "1.0";
 
     /**
      * The audit result of one host.
      *
      * @param audit the result, or empty if the host was unreachable
-     * @param why the reason that the host was unreachable
+     * @param reason the reason that the host was unreachable
      */
-    public record Audited(String host, Optional<HostAudit> audit, String why) {
+    public record HostResult(String host, Optional<HostAudit> audit, String reason) {
 
         boolean passes() {
-            return audit.filter(told -> told.count(ControlStatus.FAIL) == 0).isPresent();
+            return audit.filter(result -> result.count(ControlStatus.FAIL) == 0).isPresent();
         }
     }
 
     /** Returns whether every host was reachable and no control failed. */
     public boolean passes() {
-        return hosts.stream().allMatch(Audited::passes);
+        return hosts.stream().allMatch(HostResult::passes);
     }
 
     /** Returns a table for each host, each followed by its totals. */
@@ -46,66 +46,66 @@ public record AuditView(List<Audited> hosts, boolean failed) {
         }
         return hosts.stream()
                 .map(each -> each.audit()
-                        .map(audit -> table(audit) + each.host() + ": " + sum(audit) + "\n")
-                        .orElse("Error: " + each.host() + " is unreachable: " + each.why() + ".\n"))
+                        .map(audit -> table(audit) + each.host() + ": " + totals(audit) + "\n")
+                        .orElse("Error: " + each.host() + " is unreachable: " + each.reason() + ".\n"))
                 .collect(Collectors.joining("\n"))
                 .stripTrailing();
     }
 
     private String table(HostAudit audit) {
-        Table columns = new Table("CONTROL", "RESULT", "TITLE", "REASON");
-        shown(audit)
-                .forEach(line -> columns.row(
-                        line.item().number(),
-                        line.judgement().verdict().words(),
-                        line.item().title(),
-                        line.judgement().why()));
-        return columns.isEmpty() ? "" : columns.text();
+        Table table = new Table("CONTROL", "RESULT", "TITLE", "REASON");
+        visibleLines(audit)
+                .forEach(line -> table.addRow(
+                        line.control().number(),
+                        line.result().status().label(),
+                        line.control().title(),
+                        line.result().reason()));
+        return table.isEmpty() ? "" : table.render();
     }
 
-    private static String sum(HostAudit audit) {
+    private static String totals(HostAudit audit) {
         return Arrays.stream(ControlStatus.values())
-                .map(verdict -> audit.count(verdict) + " " + verdict.words())
+                .map(status -> audit.count(status) + " " + status.label())
                 .collect(Collectors.joining(", "));
     }
 
-    private List<HostAudit.Line> shown(HostAudit audit) {
-        return audit.lines().stream()
-                .filter(line -> !failed || line.judgement().verdict() == ControlStatus.FAIL)
+    private List<HostAudit.Entry> visibleLines(HostAudit audit) {
+        return audit.entries().stream()
+                .filter(line -> !failedOnly || line.result().status() == ControlStatus.FAIL)
                 .toList();
     }
 
     /** Returns the results as one JSON document. */
     public String json() {
-        return JsonWriter.text(JsonWriter.object()
-                .with("format_version", FORMAT)
+        return JsonWriter.toJson(JsonWriter.object()
+                .with("format_version", FORMAT_VERSION)
                 .with("benchmark", "CIS Docker Benchmark " + CisBenchmark.VERSION)
                 .with("hosts", hosts.stream().map(this::host).toList())
                 .map());
     }
 
-    private JsonWriter.Fields host(Audited each) {
+    private JsonWriter.Fields host(HostResult result) {
         JsonWriter.Fields host = JsonWriter.object()
-                .with("name", each.host())
-                .with("reached", each.audit().isPresent());
-        each.audit().ifPresent(audit -> {
-            for (ControlStatus verdict : ControlStatus.values()) {
-                host.with(word(verdict), audit.count(verdict));
+                .with("name", result.host())
+                .with("reached", result.audit().isPresent());
+        result.audit().ifPresent(audit -> {
+            for (ControlStatus status : ControlStatus.values()) {
+                host.with(jsonName(status), audit.count(status));
             }
-            host.with("items", shown(audit).stream().map(AuditView::line).toList());
+            host.with("items", visibleLines(audit).stream().map(AuditView::lineJson).toList());
         });
-        return host.withIf(each.audit().isEmpty(), "why", each.why());
+        return host.withIf(result.audit().isEmpty(), "why", result.reason());
     }
 
-    private static JsonWriter.Fields line(HostAudit.Line line) {
+    private static JsonWriter.Fields lineJson(HostAudit.Entry line) {
         return JsonWriter.object()
-                .with("number", line.item().number())
-                .with("title", line.item().title())
-                .with("verdict", word(line.judgement().verdict()))
-                .with("why", line.judgement().why());
+                .with("number", line.control().number())
+                .with("title", line.control().title())
+                .with("verdict", jsonName(line.result().status()))
+                .with("why", line.result().reason());
     }
 
-    private static String word(ControlStatus verdict) {
-        return verdict.name().toLowerCase(Locale.ROOT);
+    private static String jsonName(ControlStatus status) {
+        return status.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -10,20 +10,20 @@ public final class BackupsView {
     private BackupsView() {}
 
     /** Returns the table for the given backups, which are keyed by file name. */
-    public static String of(Map<String, BackupMetadata> backups) {
+    public static String render(Map<String, BackupMetadata> backups) {
         if (backups.isEmpty()) {
             return "No complete backups found.";
         }
-        Table columns = new Table("FILE", "CREATED", "SWARM", "MANAGER", "ENGINE", "AUTOLOCKED", "NODES", "SIZE");
-        backups.forEach((file, facts) -> columns.row(
+        Table table = new Table("FILE", "CREATED", "SWARM", "MANAGER", "ENGINE", "AUTOLOCKED", "NODES", "SIZE");
+        backups.forEach((file, metadata) -> table.addRow(
                 file,
-                facts.at().toString().replaceFirst("\\.\\d+", ""),
-                facts.cluster(),
-                facts.host() + " " + facts.address(),
-                facts.engine(),
-                facts.autolocked() ? "yes" : "no",
-                String.valueOf(facts.nodes().size()),
-                facts.bytes() / 1024 + " kB"));
-        return columns.text().stripTrailing();
+                metadata.createdAt().toString().replaceFirst("\\.\\d+", ""),
+                metadata.clusterId(),
+                metadata.host() + " " + metadata.address(),
+                metadata.engineVersion(),
+                metadata.autolocked() ? "yes" : "no",
+                String.valueOf(metadata.nodes().size()),
+                metadata.bytes() / 1024 + " kB"));
+        return table.render().stripTrailing();
     }
 }

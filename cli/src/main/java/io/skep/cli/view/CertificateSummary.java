@@ -12,82 +12,82 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Summarizes the certificates in a refresh result: when they expire and which ones need attention. */
-record CertificateSummary(RefreshResult survey) {
+record CertificateSummary(RefreshResult refresh) {
 
     private static final String VALID = "valid";
     private static final String CERTIFICATE = "certificate";
-    private static final Set<String> STANDINGS = Set.of(CERTIFICATE, "tls." + CERTIFICATE);
+    private static final Set<String> STATUS_PATHS = Set.of(CERTIFICATE, "tls." + CERTIFICATE);
     private static final Set<String> KINDS = Set.of("tls", "client", "engine");
-    private static final int DAY = 10;
+    private static final int DATE_LENGTH = 10;
 
     /** Returns whether any engine has a certificate. */
-    boolean engines() {
-        return survey.seen().keySet().stream()
+    boolean hasEngineCertificates() {
+        return refresh.observed().keySet().stream()
                 .anyMatch(address ->
-                        address.kind().equals("engine") && !until(address).isEmpty());
+                        address.kind().equals("engine") && !expiryDate(address).isEmpty());
     }
 
     /** Returns the date on which an engine's certificate expires, or an empty string if it has none. */
-    String until(Address engine) {
-        return ends(survey.window().outputs(engine)).map(CertificateSummary::day).orElse("");
+    String expiryDate(Address engine) {
+        return expiry(refresh.context().outputs(engine)).map(CertificateSummary::toDate).orElse("");
     }
 
     /** Returns the line that describes the certificate authority, or an empty string if there is none. */
-    String text() {
-        return survey.seen().keySet().stream()
+    String authorityLine() {
+        return refresh.observed().keySet().stream()
                 .filter(address -> address.kind().equals("tls"))
                 .findFirst()
-                .flatMap(authority -> ends(survey.window().outputs(authority)))
-                .map(end -> "Certificate authority: valid until " + day(end) + "\n")
+                .flatMap(authority -> expiry(refresh.context().outputs(authority)))
+                .map(expiry -> "Certificate authority: valid until " + toDate(expiry) + "\n")
                 .orElse("");
     }
 
     /** Returns one message for each certificate that needs attention. */
-    List<String> cares() {
-        List<String> cares = new ArrayList<>();
-        survey.seen()
-                .forEach((address, seen) -> standing(address, seen)
-                        .filter(standing -> !standing.equals(VALID))
-                        .ifPresent(standing -> cares.add(sentence(address, standing))));
-        return cares;
+    List<String> problems() {
+        List<String> problems = new ArrayList<>();
+        refresh.observed()
+                .forEach((address, observed) -> statusOf(address, observed)
+                        .filter(status -> !status.equals(VALID))
+                        .ifPresent(status -> problems.add(describe(address, status))));
+        return problems;
     }
 
     /** Returns the certificate expiry time from a resource's outputs. */
-    static Optional<String> ends(Entries outputs) {
+    static Optional<String> expiry(Entries outputs) {
         return Values.textOf(outputs, "certificate_expires").or(() -> Values.textOf(outputs, "expires"));
     }
 
     /** Returns the status of a resource's certificate, or empty if it has none. */
-    static Optional<String> standing(Address address, Observed seen) {
-        if (!KINDS.contains(address.kind()) || !(seen instanceof Observed.Present(Entries values, Entries _))) {
+    static Optional<String> statusOf(Address address, Observed observed) {
+        if (!KINDS.contains(address.kind()) || !(observed instanceof Observed.Present(Entries values, Entries _))) {
             return Optional.empty();
         }
         return Values.textOf(address.kind().equals("engine") ? Values.entriesOf(values, "tls") : values, CERTIFICATE);
     }
 
-    /** Returns the message for a status. The status also appears in JSON output, so it is reworded only here. */ private static String sentence(Address address, String standing) {
-        String whose = switch (address.kind()) {
+    /** Returns the message for a status. The status also appears in JSON output, so it is reworded only here. */ private static String describe(Address address, String status) {
+        String subject = switch (address.kind()) {
             case "engine" -> "The certificate of the engine on " + address.label();
             case "client" -> "The certificate of client " + address.name();
             default -> "The certificate authority";
         };
-        boolean verb = standing.matches("(ends|expired|lacks|trusts) .*");
-        String said =
-                address.kind().equals("tls") && !verb ? ": " + standing : verb ? " " + standing.replaceFirst("^ends ", "expires ").replaceFirst("^lacks ", "is missing ") : " is " + standing;
-        return whose + said + ". Run `skep apply` to fix it.";
+        boolean startsWithVerb = status.matches("(ends|expired|lacks|trusts) .*");
+        String predicate =
+                address.kind().equals("tls") && !startsWithVerb ? ": " + status : startsWithVerb ? " " + status.replaceFirst("^ends ", "expires ").replaceFirst("^lacks ", "is missing ") : " is " + status;
+        return subject + predicate + ". Run `skep apply` to fix it.";
     }
 
     /**
      * Returns whether a change affects only the certificate status. No user made such a change, so it is reported
      * separately from drift.
      */
-    static boolean onlyAge(Change change) {
+    static boolean isStatusOnlyChange(Change change) {
         return change instanceof Change.Update update
                 && KINDS.contains(update.address().kind())
-                && update.differences().stream().allMatch(each -> STANDINGS.contains(each.path()));
+                && update.differences().stream().allMatch(each -> STATUS_PATHS.contains(each.path()));
     }
 
-    private static String day(String moment) {
-        return moment.length() > DAY ? moment.substring(0, DAY) : moment;
+    private static String toDate(String timestamp) {
+        return timestamp.length() > DATE_LENGTH ? timestamp.substring(0, DATE_LENGTH) : timestamp;
     }
 }

@@ -4,8 +4,8 @@ import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.provision.doctor.Finding;
 import io.skep.provision.doctor.HostInspection;
+import io.skep.provision.doctor.PortProbeResult;
 import io.skep.provision.doctor.SwarmPort;
-import io.skep.provision.doctor.Wire;
 import io.skep.swarm.legacy.LegacyStatus;
 import java.util.List;
 import java.util.Locale;
@@ -22,72 +22,72 @@ import java.util.SortedMap;
 public record DoctorView(
         SortedMap<String, HostInspection> hosts,
         List<SwarmPort> ports,
-        List<Wire> wires,
+        List<PortProbeResult> probes,
         List<Finding> findings,
         List<LegacyStatus> legacy) {
 
-    private static final String FORMAT = "1.0";
-    private static final int ROUND = 1024;
+    private static final String FORMAT_VERSION = "1.0";
+    private static final int KILOBYTES_PER_MEGABYTE = 1024;
 
     /** Returns the tables, followed by each finding and its remedy. */
     public String text() {
         StringBuilder text = new StringBuilder();
-        Table columns = new Table("HOST", "ENGINE", "SWARM", "KERNEL", "FREE", "CLOCK", "MTU");
-        hosts.forEach((name, sight) -> columns.row(
+        Table table = new Table("HOST", "ENGINE", "SWARM", "KERNEL", "FREE", "CLOCK", "MTU");
+        hosts.forEach((name, inspection) -> table.addRow(
                 name,
-                or(sight.engine(), "none"),
-                or(sight.swarm(), "-"),
-                or(sight.kernel(), "-"),
-                sight.freeKilobytes() < 0 ? "-" : sight.freeKilobytes() / ROUND + " MB",
-                sight.skew().isZero() ? "ok" : sight.skew().toSeconds() + " s",
-                sight.mtu() < 0 ? "-" : Integer.toString(sight.mtu())));
-        text.append(columns.text());
+                orDefault(inspection.engineVersion(), "none"),
+                orDefault(inspection.swarmState(), "-"),
+                orDefault(inspection.kernel(), "-"),
+                inspection.freeKilobytes() < 0 ? "-" : inspection.freeKilobytes() / KILOBYTES_PER_MEGABYTE + " MB",
+                inspection.clockSkew().isZero() ? "ok" : inspection.clockSkew().toSeconds() + " s",
+                inspection.mtu() < 0 ? "-" : Integer.toString(inspection.mtu())));
+        text.append(table.render());
         text.append(new LegacySwarmView(legacy).text());
         ports.forEach(port -> matrix(port).ifPresent(matrix -> text.append('\n').append(matrix)));
         if (findings.isEmpty()) {
             return text.append("\nNo problems found.").toString();
         }
-        findings.forEach(each -> text.append('\n')
-                .append(each.fatal() ? "Error: " : "Warning: ")
-                .append(each.host().isEmpty() ? "" : each.host() + ": ")
-                .append(each.what())
+        findings.forEach(finding -> text.append('\n')
+                .append(finding.fatal() ? "Error: " : "Warning: ")
+                .append(finding.host().isEmpty() ? "" : finding.host() + ": ")
+                .append(finding.message())
                 .append(".\n  ")
-                .append(each.remedy())
+                .append(finding.remedy())
                 .append(".\n"));
         return text.toString().stripTrailing();
     }
 
     /** Returns the connectivity matrix of a port, with a row for each source and a column for each destination. */
     private Optional<String> matrix(SwarmPort port) {
-        List<Wire> own = wires.stream().filter(wire -> wire.port().equals(port)).toList();
-        if (own.isEmpty()) {
+        List<PortProbeResult> portProbes = probes.stream().filter(probe -> probe.port().equals(port)).toList();
+        if (portProbes.isEmpty()) {
             return Optional.empty();
         }
-        List<String> to = own.stream().map(Wire::to).distinct().sorted().toList();
-        List<String> from = own.stream().map(Wire::from).distinct().sorted().toList();
-        String[] head = new String[to.size() + 1];
-        head[0] = port.toString();
-        for (int column = 0; column < to.size(); column++) {
-            head[column + 1] = "to " + to.get(column);
+        List<String> destinations = portProbes.stream().map(PortProbeResult::to).distinct().sorted().toList();
+        List<String> sources = portProbes.stream().map(PortProbeResult::from).distinct().sorted().toList();
+        String[] header = new String[destinations.size() + 1];
+        header[0] = port.toString();
+        for (int column = 0; column < destinations.size(); column++) {
+            header[column + 1] = "to " + destinations.get(column);
         }
-        Table columns = new Table(head);
-        for (String each : from) {
-            String[] row = new String[head.length];
-            row[0] = "from " + each;
-            for (int column = 0; column < to.size(); column++) {
-                String target = to.get(column);
-                row[column + 1] = own.stream()
-                        .filter(wire -> wire.from().equals(each) && wire.to().equals(target))
+        Table table = new Table(header);
+        for (String source : sources) {
+            String[] row = new String[header.length];
+            row[0] = "from " + source;
+            for (int column = 0; column < destinations.size(); column++) {
+                String target = destinations.get(column);
+                row[column + 1] = portProbes.stream()
+                        .filter(probe -> probe.from().equals(source) && probe.to().equals(target))
                         .findFirst()
-                        .map(wire -> word(wire.state()))
+                        .map(probe -> label(probe.state()))
                         .orElse("");
             }
-            columns.row(row);
+            table.addRow(row);
         }
-        return Optional.of(columns.text());
+        return Optional.of(table.render());
     }
 
-    private static String word(Wire.State state) {
+    private static String label(PortProbeResult.State state) {
         return switch (state) {
             case OPEN -> "open";
             case BLOCKED -> "BLOCKED";
@@ -95,51 +95,51 @@ public record DoctorView(
         };
     }
 
-    private static String or(String text, String otherwise) {
-        return text.isBlank() ? otherwise : text;
+    private static String orDefault(String text, String fallback) {
+        return text.isBlank() ? fallback : text;
     }
 
     /** Returns the results as one JSON document. */
     public String json() {
-        return JsonWriter.text(JsonWriter.object()
-                .with("format_version", FORMAT)
-                .with("hosts", hosts.entrySet().stream().map(DoctorView::host).toList())
+        return JsonWriter.toJson(JsonWriter.object()
+                .with("format_version", FORMAT_VERSION)
+                .with("hosts", hosts.entrySet().stream().map(DoctorView::hostJson).toList())
                 .with("legacy_swarm", legacy.stream().map(LegacySwarmJson::of).toList())
                 .with(
                         "ports",
-                        wires.stream()
-                                .map(wire -> JsonWriter.object()
-                                        .with("from", wire.from())
-                                        .with("to", wire.to())
-                                        .with("port", wire.port().number())
-                                        .with("protocol", wire.port().protocol())
-                                        .with("state", wire.state().name().toLowerCase(Locale.ROOT)))
+                        probes.stream()
+                                .map(probe -> JsonWriter.object()
+                                        .with("from", probe.from())
+                                        .with("to", probe.to())
+                                        .with("port", probe.port().number())
+                                        .with("protocol", probe.port().protocol())
+                                        .with("state", probe.state().name().toLowerCase(Locale.ROOT)))
                                 .toList())
                 .with(
                         "findings",
                         findings.stream()
-                                .map(each -> JsonWriter.object()
-                                        .with("severity", each.fatal() ? "error" : "warning")
-                                        .with("check", each.check())
-                                        .with("host", each.host())
-                                        .with("what", each.what())
-                                        .with("remedy", each.remedy()))
+                                .map(finding -> JsonWriter.object()
+                                        .with("severity", finding.fatal() ? "error" : "warning")
+                                        .with("check", finding.check())
+                                        .with("host", finding.host())
+                                        .with("what", finding.message())
+                                        .with("remedy", finding.remedy()))
                                 .toList())
                 .map());
     }
 
-    private static JsonWriter.Fields host(Map.Entry<String, HostInspection> host) {
-        HostInspection sight = host.getValue();
+    private static JsonWriter.Fields hostJson(Map.Entry<String, HostInspection> host) {
+        HostInspection inspection = host.getValue();
         return JsonWriter.object()
                 .with("name", host.getKey())
-                .with("engine", sight.engine())
-                .with("swarm", sight.swarm())
-                .with("kernel", sight.kernel())
-                .with("free_kilobytes", sight.freeKilobytes())
-                .with("clock_skew_milliseconds", sight.skew().toMillis())
-                .with("mtu", sight.mtu())
-                .with("resolves", sight.resolves())
-                .with("missing_modules", sight.missing())
-                .with("routes", sight.routes());
+                .with("engine", inspection.engineVersion())
+                .with("swarm", inspection.swarmState())
+                .with("kernel", inspection.kernel())
+                .with("free_kilobytes", inspection.freeKilobytes())
+                .with("clock_skew_milliseconds", inspection.clockSkew().toMillis())
+                .with("mtu", inspection.mtu())
+                .with("resolves", inspection.resolvesRegistry())
+                .with("missing_modules", inspection.missingModules())
+                .with("routes", inspection.routes());
     }
 }

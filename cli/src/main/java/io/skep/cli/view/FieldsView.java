@@ -10,35 +10,35 @@ import io.skep.plans.schema.Schema;
  * Renders the schema of a block or attribute for {@code skep explain}.
  *
  * @param path the requested path, such as {@code service.update}
- * @param typed the command that started skep, for use in suggested commands
+ * @param programName the command that started skep, for use in suggested commands
  */
-public record FieldsView(String path, String typed) {
+public record FieldsView(String path, String programName) {
 
     /** Returns a table with one row for each attribute and nested block, without a trailing newline. */
-    public String of(Schema schema) {
-        Table columns = new Table("FIELD", "TYPE", "DEFAULT", "DESCRIPTION");
+    public String render(Schema schema) {
+        Table table = new Table("FIELD", "TYPE", "DEFAULT", "DESCRIPTION");
         for (Attribute each : schema.attributes()) {
             FieldDescription field = FieldDescription.of(each.name(), each);
-            columns.row(field.path(), field.holds(), field.otherwise(), meaning(field));
+            table.addRow(field.path(), field.typeName(), field.defaultValue(), description(field));
         }
         for (Nested each : schema.blocks()) {
-            columns.row(
+            table.addRow(
                     each.name() + (each.labelled().isEmpty() ? " { }" : " \"LABEL\" { }"),
                     each.repeated() ? "blocks" : "block",
                     each.required() ? "required" : "",
-                    typed + " explain " + path + "." + each.name());
+                    programName + " explain " + path + "." + each.name());
         }
-        return columns.isEmpty() ? path + " has no fields." : columns.text().stripTrailing();
+        return table.isEmpty() ? path + " has no fields." : table.render().stripTrailing();
     }
 
     /** Returns the full description of one attribute. */
-    public String of(Attribute attribute) {
+    public String render(Attribute attribute) {
         FieldDescription field = FieldDescription.of(path, attribute);
         StringBuilder text =
-                new StringBuilder(path).append(": ").append(field.holds()).append('\n');
-        text.append(meaning(field)).append('\n');
-        if (!field.otherwise().isEmpty()) {
-            text.append(attribute.required() ? "Required." : "Default: " + field.otherwise())
+                new StringBuilder(path).append(": ").append(field.typeName()).append('\n');
+        text.append(description(field)).append('\n');
+        if (!field.defaultValue().isEmpty()) {
+            text.append(attribute.required() ? "Required." : "Default: " + field.defaultValue())
                     .append('\n');
         }
         return text.append(
@@ -49,12 +49,12 @@ public record FieldsView(String path, String typed) {
     }
 
     /** Returns the list of labels that a block accepts. */
-    public String labels(Nested block) {
-        return "The label is one of: " + String.join(", ", block.labelled().names()) + "\nFor details, run: " + typed
+    public String renderLabels(Nested block) {
+        return "The label is one of: " + String.join(", ", block.labelled().names()) + "\nFor details, run: " + programName
                 + " explain " + path + "." + block.labelled().names().getFirst();
     }
 
-    private static String meaning(FieldDescription field) {
+    private static String description(FieldDescription field) {
         return field.meaning()
                 + field.since().map(version -> " (API " + version + ")").orElse("");
     }

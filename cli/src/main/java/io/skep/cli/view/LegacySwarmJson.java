@@ -14,35 +14,35 @@ final class LegacySwarmJson {
 
     private LegacySwarmJson() {}
 
-    static Map<String, @Nullable Object> of(LegacyStatus sight) {
+    static Map<String, @Nullable Object> of(LegacyStatus status) {
         return JsonWriter.object()
-                .with("host", sight.host().toString())
-                .with("container", sight.container())
-                .with("role", sight.part().word())
-                .with("image", sight.image())
-                .with("running", sight.running())
-                .with("ours", sight.ours())
-                .with("discovery", sight.discovery())
-                .with("strategy", sight.strategy().isEmpty() ? null : sight.strategy())
-                .with("advertise", sight.advertise())
-                .with("pool", sight.info().map(LegacySwarmJson::pool).orElse(null))
+                .with("host", status.host().toString())
+                .with("container", status.container())
+                .with("role", status.role().keyword())
+                .with("image", status.image())
+                .with("running", status.running())
+                .with("ours", status.managed())
+                .with("discovery", status.discovery())
+                .with("strategy", status.strategy().isEmpty() ? null : status.strategy())
+                .with("advertise", status.advertise())
+                .with("pool", status.info().map(LegacySwarmJson::pool).orElse(null))
                 .map();
     }
 
     private static Map<String, @Nullable Object> pool(LegacyInfo info) {
-        JsonWriter.Fields fields = JsonWriter.object().with("answers", info.trouble().isEmpty());
-        if (!info.trouble().isEmpty()) {
-            return fields.with("why", info.trouble()).map();
+        JsonWriter.Fields fields = JsonWriter.object().with("answers", info.error().isEmpty());
+        if (!info.error().isEmpty()) {
+            return fields.with("why", info.error()).map();
         }
         return fields.with("role", info.role())
                 .with("strategy", info.strategy())
                 .with(
                         "engines",
                         info.engines().stream()
-                                .map(each -> JsonWriter.object()
-                                        .with("name", each.name())
-                                        .with("address", each.address())
-                                        .with("status", each.status())
+                                .map(engine -> JsonWriter.object()
+                                        .with("name", engine.name())
+                                        .with("address", engine.address())
+                                        .with("status", engine.status())
                                         .map())
                                 .toList())
                 .map();

@@ -12,32 +12,32 @@ import org.jspecify.annotations.Nullable;
  * Renders orphaned hosts as a table or as JSON. An orphan is tagged with the topology's name but is not in any state
  * available here.
  *
- * @param marked the search result, which includes the drivers that could not be queried
- * @param unread the reason that a workspace's state could not be read, by workspace name; its hosts may be listed as
+ * @param tagged the search result, which includes the drivers that could not be queried
+ * @param unreadableWorkspaces the reason that a workspace's state could not be read, by workspace name; its hosts may be listed as
  *     orphans
  */
 public record OrphansView(
-        String topology, List<TaggedHosts.Host> orphans, TaggedHosts marked, SortedMap<String, String> unread) {
-    private static final String FORMAT = "1.0";
+        String topology, List<TaggedHosts.Host> orphans, TaggedHosts tagged, SortedMap<String, String> unreadableWorkspaces) {
+    private static final String FORMAT_VERSION = "1.0";
 
     /** Returns one line for each driver or workspace that could not be checked, or an empty string if there is none. */
-    public String unasked() {
+    public String warnings() {
         StringBuilder text = new StringBuilder();
-        if (!marked.closed().isEmpty()) {
+        if (!tagged.unavailableDrivers().isEmpty()) {
             text.append("Skipped drivers that this machine has no access to: ")
-                    .append(String.join(", ", marked.closed()))
+                    .append(String.join(", ", tagged.unavailableDrivers()))
                     .append(".\n");
         }
-        marked.silent()
-                .forEach((driver, why) -> text.append("The list may be incomplete. Cannot query driver ")
+        tagged.failures()
+                .forEach((driver, reason) -> text.append("The list may be incomplete. Cannot query driver ")
                         .append(driver)
                         .append(": ")
-                        .append(why)
+                        .append(reason)
                         .append(".\n"));
-        unread.forEach((workspace, why) -> text.append("Hosts of workspace \"")
+        unreadableWorkspaces.forEach((workspace, reason) -> text.append("Hosts of workspace \"")
                 .append(workspace)
                 .append("\" may be listed as orphans because its state cannot be read: ")
-                .append(why)
+                .append(reason)
                 .append("\n"));
         return text.toString();
     }
@@ -47,31 +47,31 @@ public record OrphansView(
         if (orphans.isEmpty()) {
             return "No orphans. Every host found with the topology tag \"" + topology + "\" is in the state.";
         }
-        Table columns = new Table("HOST", "NAME", "DRIVER", "ID", "LINEAGE");
-        for (TaggedHosts.Host each : orphans) {
-            columns.row(
-                    each.tagged().tag().address().toString(),
-                    each.tagged().tag().name(),
-                    each.driver(),
-                    each.tagged().host().id(),
-                    each.lineage());
+        Table table = new Table("HOST", "NAME", "DRIVER", "ID", "LINEAGE");
+        for (TaggedHosts.Host orphan : orphans) {
+            table.addRow(
+                    orphan.tagged().tag().address().toString(),
+                    orphan.tagged().tag().name(),
+                    orphan.driver(),
+                    orphan.tagged().host().id(),
+                    orphan.lineage());
         }
-        return columns.text().stripTrailing();
+        return table.render().stripTrailing();
     }
 
     /** Returns the orphans as one JSON document. */
     public Map<String, @Nullable Object> json() {
         return JsonWriter.object()
-                .with("format_version", FORMAT)
+                .with("format_version", FORMAT_VERSION)
                 .with("topology", topology)
-                .with("orphans", orphans.stream().map(OrphansView::host).toList())
-                .with("silent", marked.silent())
-                .with("closed", List.copyOf(marked.closed()))
-                .with("unread", unread)
+                .with("orphans", orphans.stream().map(OrphansView::hostJson).toList())
+                .with("silent", tagged.failures())
+                .with("closed", List.copyOf(tagged.unavailableDrivers()))
+                .with("unread", unreadableWorkspaces)
                 .map();
     }
 
-    private static Map<String, @Nullable Object> host(TaggedHosts.Host host) {
+    private static Map<String, @Nullable Object> hostJson(TaggedHosts.Host host) {
         return JsonWriter.object()
                 .with("address", host.tagged().tag().address().toString())
                 .with("name", host.tagged().tag().name())

@@ -7,26 +7,26 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Renders the changes that a rebalance would make, as text or as JSON. */
-public record RebalanceView(RebalanceOperation rebalancing) {
+public record RebalanceView(RebalanceOperation operation) {
 
     /** Returns the text, without a trailing newline. */
     public String text() {
         StringBuilder text = new StringBuilder();
-        rebalancing
-                .remarks()
-                .forEach(remark -> text.append("Note: ").append(remark).append(".\n"));
-        if (rebalancing.uneven().isEmpty()) {
+        operation
+                .notes()
+                .forEach(note -> text.append("Note: ").append(note).append(".\n"));
+        if (operation.uneven().isEmpty()) {
             return text.append("No changes. Tasks are evenly distributed across the eligible nodes.")
                     .toString();
         }
         text.append("Services with unevenly distributed tasks:\n\n");
-        for (RebalanceOperation.Uneven each : rebalancing.uneven()) {
+        for (RebalanceOperation.UnevenService service : operation.uneven()) {
             text.append("  ~ ")
-                    .append(each.address())
+                    .append(service.address())
                     .append(" (")
-                    .append(each.how())
+                    .append(service.updatePolicy())
                     .append("): ");
-            text.append(each.tasks().entrySet().stream()
+            text.append(service.taskCounts().entrySet().stream()
                             .map(node -> node.getKey() + " has " + node.getValue())
                             .collect(Collectors.joining(", ")))
                     .append('\n');
@@ -41,14 +41,14 @@ public record RebalanceView(RebalanceOperation rebalancing) {
                 .with("type", "rebalance")
                 .with(
                         "services",
-                        rebalancing.uneven().stream()
-                                .map(each -> JsonWriter.object()
-                                        .with("address", each.address().toString())
-                                        .with("update", each.how())
-                                        .with("tasks", each.tasks())
+                        operation.uneven().stream()
+                                .map(service -> JsonWriter.object()
+                                        .with("address", service.address().toString())
+                                        .with("update", service.updatePolicy())
+                                        .with("tasks", service.taskCounts())
                                         .map())
                                 .toList())
-                .with("remarks", rebalancing.remarks())
+                .with("remarks", operation.notes())
                 .map();
     }
 }

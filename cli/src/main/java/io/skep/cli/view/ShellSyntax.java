@@ -23,38 +23,38 @@ public enum ShellSyntax {
     /** Emacs Lisp. */
     EMACS;
 
-    private static final Map<String, ShellSyntax> OTHER_NAMES =
+    private static final Map<String, ShellSyntax> ALIASES =
             Map.of("bash", SH, "zsh", SH, "dash", SH, "ksh", SH, "csh", TCSH, "pwsh", POWERSHELL);
 
     /** Returns the names that select a shell on the command line. */
-    public static List<String> words() {
+    public static List<String> names() {
         return Arrays.stream(values())
-                .map(each -> each.name().toLowerCase(Locale.ROOT))
+                .map(shell -> shell.name().toLowerCase(Locale.ROOT))
                 .toList();
     }
 
     /** Returns the shell with the given name, or empty if the name is unknown. */
-    public static Optional<ShellSyntax> of(String word) {
+    public static Optional<ShellSyntax> fromName(String name) {
         return Arrays.stream(values())
-                .filter(each -> each.name().equalsIgnoreCase(word))
+                .filter(shell -> shell.name().equalsIgnoreCase(name))
                 .findFirst()
-                .or(() -> Optional.ofNullable(OTHER_NAMES.get(word.toLowerCase(Locale.ROOT))));
+                .or(() -> Optional.ofNullable(ALIASES.get(name.toLowerCase(Locale.ROOT))));
     }
 
     /** Detects the user's shell from the environment. Defaults to a POSIX shell. */
-    public static ShellSyntax around(Map<String, String> environment) {
+    public static ShellSyntax detect(Map<String, String> environment) {
         Path program = Path.of(environment.getOrDefault("SHELL", "sh")).getFileName();
-        return program == null ? SH : of(program.toString()).orElse(SH);
+        return program == null ? SH : fromName(program.toString()).orElse(SH);
     }
 
     /** Returns the statement that sets a variable. */
     public String set(String name, String value) {
         return switch (this) {
-            case SH -> "export " + name + "=" + Command.quoted(List.of(value));
+            case SH -> "export " + name + "=" + Command.quoteAll(List.of(value));
             case FISH -> "set -gx " + name + " '" + value.replace("\\", "\\\\").replace("'", "\\'") + "';";
             case POWERSHELL -> "$Env:" + name + " = '" + value.replace("'", "''") + "'";
             case CMD -> "SET " + name + "=" + value;
-            case TCSH -> "setenv " + name + " " + Command.quoted(List.of(value)) + ";";
+            case TCSH -> "setenv " + name + " " + Command.quoteAll(List.of(value)) + ";";
             case EMACS ->
                 "(setenv \"" + name + "\" \"" + value.replace("\\", "\\\\").replace("\"", "\\\"") + "\")";
         };
@@ -73,14 +73,14 @@ public enum ShellSyntax {
     }
 
     /** Returns a comment that explains how to evaluate the output of the given command. */
-    public String usage(String typed) {
+    public String usageHint(String command) {
         return switch (this) {
-            case SH -> "# To configure your shell, run:\n# eval \"$(" + typed + ")\"";
-            case FISH -> "# To configure your shell, run:\n# " + typed + " | source";
-            case POWERSHELL -> "# To configure your shell, run:\n# & " + typed + " | Invoke-Expression";
+            case SH -> "# To configure your shell, run:\n# eval \"$(" + command + ")\"";
+            case FISH -> "# To configure your shell, run:\n# " + command + " | source";
+            case POWERSHELL -> "# To configure your shell, run:\n# & " + command + " | Invoke-Expression";
             case CMD ->
-                "REM To configure your shell, run:\nREM     @FOR /f \"tokens=*\" %i IN ('" + typed + "') DO @%i";
-            case TCSH -> "# To configure your shell, run:\n# eval `" + typed + "`";
+                "REM To configure your shell, run:\nREM     @FOR /f \"tokens=*\" %i IN ('" + command + "') DO @%i";
+            case TCSH -> "# To configure your shell, run:\n# eval `" + command + "`";
             case EMACS -> ";; To configure Emacs, evaluate these lines.";
         };
     }

@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  * change.
  */
 public final class StatusJson {
-    private static final String FORMAT = "1.0";
+    private static final String FORMAT_VERSION = "1.0";
 
     private StatusJson() {}
 
     /** Returns the document for an empty state. */
-    public static Map<String, @Nullable Object> nothing() {
+    public static Map<String, @Nullable Object> empty() {
         return JsonWriter.object()
-                .with("format_version", FORMAT)
+                .with("format_version", FORMAT_VERSION)
                 .with("resources", List.of())
                 .map();
     }
@@ -39,52 +39,52 @@ public final class StatusJson {
     /**
      * Returns the document.
      *
-     * @param silent the reason that no manager responded, if none did
+     * @param managerError the reason that no manager responded, if none did
      * @param legacy the legacy swarm containers
      * @param problems the problems that need attention, as the text output lists them
      */
     public static Map<String, @Nullable Object> of(
             State state,
-            RefreshResult survey,
+            RefreshResult refresh,
             Optional<SwarmStatus> swarm,
-            Optional<String> silent,
+            Optional<String> managerError,
             List<LegacyStatus> legacy,
             List<String> problems) {
         List<Object> resources = new ArrayList<>();
         for (Address address : state.resources().keySet()) {
-            resources.add(resource(address, survey.seen().getOrDefault(address, new Observed.Absent())));
+            resources.add(resource(address, refresh.observed().getOrDefault(address, new Observed.Absent())));
         }
         return JsonWriter.object()
-                .with("format_version", FORMAT)
+                .with("format_version", FORMAT_VERSION)
                 .with("topology", state.topology())
                 .with("resources", resources)
                 .with(
                         "unfinished",
                         state.resources().values().stream()
-                                .filter(each -> each.progress() != ResourceStatus.SETTLED)
+                                .filter(each -> each.status() != ResourceStatus.SETTLED)
                                 .map(each -> each.address().toString())
                                 .toList())
-                .with("drift", survey.drift().stream().map(StatusJson::drift).toList())
+                .with("drift", refresh.drift().stream().map(StatusJson::drift).toList())
                 .with("swarm", swarm.map(StatusJson::swarm).orElse(null))
                 .with("legacy_swarm", legacy.stream().map(LegacySwarmJson::of).toList())
                 .with("problems", problems)
-                .withIf(silent.isPresent(), "error", silent.orElse(""))
+                .withIf(managerError.isPresent(), "error", managerError.orElse(""))
                 .map();
     }
 
-    private static Map<String, @Nullable Object> resource(Address address, Observed seen) {
+    private static Map<String, @Nullable Object> resource(Address address, Observed observed) {
         JsonWriter.Fields fields = JsonWriter.object().with("address", address.toString());
-        switch (seen) {
+        switch (observed) {
             case Observed.Present(var _, Entries outputs) -> {
-                Optional<String> standing = CertificateSummary.standing(address, seen);
-                Optional<String> ends = CertificateSummary.ends(outputs);
-                fields.with("state", seen.stopped() ? "stopped" : "there")
-                        .withIf(standing.isPresent(), "certificate", standing.orElse(""))
-                        .withIf(ends.isPresent(), "certificate_ends", ends.orElse(""));
+                Optional<String> certificateStatus = CertificateSummary.statusOf(address, observed);
+                Optional<String> certificateExpiry = CertificateSummary.expiry(outputs);
+                fields.with("state", observed.isStopped() ? "stopped" : "there")
+                        .withIf(certificateStatus.isPresent(), "certificate", certificateStatus.orElse(""))
+                        .withIf(certificateExpiry.isPresent(), "certificate_ends", certificateExpiry.orElse(""));
             }
             case Observed.Absent _ -> fields.with("state", "gone");
-            case Observed.Foreign(String why) -> fields.with("state", "foreign").with("why", why);
-            case Observed.Unreachable(String why) -> fields.with("state", "silent").with("why", why);
+            case Observed.Foreign(String reason) -> fields.with("state", "foreign").with("why", reason);
+            case Observed.Unreachable(String reason) -> fields.with("state", "silent").with("why", reason);
         }
         return fields.map();
     }
@@ -103,21 +103,21 @@ public final class StatusJson {
     private static Map<String, @Nullable Object> swarm(SwarmStatus swarm) {
         return JsonWriter.object()
                 .with("id", swarm.id())
-                .with("managers", swarm.managers())
-                .with("reachable_managers", swarm.reachable())
-                .with("managers_that_may_fail", swarm.margin())
-                .with("authority_ends", text(swarm.authorityEnds()))
+                .with("managers", swarm.managerCount())
+                .with("reachable_managers", swarm.reachableManagerCount())
+                .with("managers_that_may_fail", swarm.quorumMargin())
+                .with("authority_ends", formatTime(swarm.caExpiry()))
                 .with("nodes", swarm.nodes().stream().map(StatusJson::node).toList())
                 .with(
                         "services",
                         swarm.services().stream()
                                 .map(each -> JsonWriter.object()
                                         .with("name", each.name())
-                                        .with("ours", each.ours())
+                                        .with("ours", each.managed())
                                         .with("mode", each.mode())
                                         .with("running", each.running())
-                                        .with("wanted", each.wanted())
-                                        .with("update", each.update())
+                                        .with("wanted", each.desired())
+                                        .with("update", each.updateState())
                                         .with("image", each.image())
                                         .with("recent_failures", each.failures().count())
                                         .map())
@@ -145,14 +145,14 @@ public final class StatusJson {
                 .with("reachable", node.reachable())
                 .with("state", node.state())
                 .with("availability", node.availability())
-                .with("engine", node.engine())
+                .with("engine", node.engineVersion())
                 .with("address", node.address())
-                .with("trouble", node.trouble())
-                .with("certificate_ends", text(node.certificateEnds()))
+                .with("trouble", node.error())
+                .with("certificate_ends", formatTime(node.certificateExpiry()))
                 .map();
     }
 
-    private static @Nullable String text(Optional<Instant> moment) {
-        return moment.map(Instant::toString).orElse(null);
+    private static @Nullable String formatTime(Optional<Instant> time) {
+        return time.map(Instant::toString).orElse(null);
     }
 }

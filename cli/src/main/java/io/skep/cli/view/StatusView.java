@@ -29,221 +29,221 @@ import java.util.stream.Collectors;
  * that need attention.
  */
 public final class StatusView {
-    private static final Duration SOON = Duration.ofDays(30);
-    private static final int FULL = 75;
+    private static final Duration CA_EXPIRY_WARNING = Duration.ofDays(30);
+    private static final int SUBNET_WARNING_PERCENT = 75;
 
     private final State state;
-    private final RefreshResult survey;
+    private final RefreshResult refresh;
     private final Instant now;
-    private final List<String> cares = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
 
-    public StatusView(State state, RefreshResult survey, Instant now, List<Finding> networking) {
+    public StatusView(State state, RefreshResult refresh, Instant now, List<Finding> networkFindings) {
         this.state = state;
-        this.survey = survey;
+        this.refresh = refresh;
         this.now = now;
-        networking.forEach(
-                finding -> cares.add(finding.host() + ": " + finding.what() + ". " + finding.remedy() + "."));
+        networkFindings.forEach(
+                finding -> problems.add(finding.host() + ": " + finding.message() + ". " + finding.remedy() + "."));
     }
 
     /**
-     * Returns one message for each problem that needs attention. The list is complete only after {@link #text} has been
+     * Returns one message for each problem that needs attention. The list is complete only after {@link #render} has been
      * called.
      */
     public List<String> problems() {
-        return List.copyOf(cares);
+        return List.copyOf(problems);
     }
 
     /**
      * Renders the status.
      *
      * @param swarm the status that a manager reported, or empty if there is no swarm
-     * @param silent the reason that no manager responded, if none did
+     * @param managerError the reason that no manager responded, if none did
      * @param legacy the legacy swarm containers
      */
-    public String text(Optional<SwarmStatus> swarm, Optional<String> silent, LegacySwarmView legacy) {
+    public String render(Optional<SwarmStatus> swarm, Optional<String> managerError, LegacySwarmView legacy) {
         StringBuilder text = new StringBuilder();
-        text.append(hosts());
-        swarm.ifPresent(sight -> text.append('\n').append(swarm(sight)));
+        text.append(renderHosts());
+        swarm.ifPresent(status -> text.append('\n').append(renderSwarm(status)));
         text.append(legacy.text());
-        cares.addAll(legacy.cares());
-        silent.ifPresent(cares::add);
+        problems.addAll(legacy.problems());
+        managerError.ifPresent(problems::add);
         state.resources().values().stream()
-                .filter(each -> each.progress() != ResourceStatus.SETTLED)
-                .forEach(each -> cares.add(
+                .filter(each -> each.status() != ResourceStatus.SETTLED)
+                .forEach(each -> problems.add(
                         each.address() + " has an unfinished change. Run `skep plan` to see what remains."));
-        survey.drift().stream()
-                .filter(change -> !CertificateSummary.onlyAge(change) && !stopped(change.address()))
-                .forEach(change -> cares.add(drifted(change)));
-        text.append(cares.isEmpty() ? "\nNo drift.\n" : "\nNeeds attention:\n");
-        cares.forEach(care -> text.append("- ").append(care).append('\n'));
+        refresh.drift().stream()
+                .filter(change -> !CertificateSummary.isStatusOnlyChange(change) && !isStopped(change.address()))
+                .forEach(change -> problems.add(describeDrift(change)));
+        text.append(problems.isEmpty() ? "\nNo drift.\n" : "\nNeeds attention:\n");
+        problems.forEach(problem -> text.append("- ").append(problem).append('\n'));
         return text.toString().stripTrailing();
     }
 
-    private String hosts() {
-        CertificateSummary certificates = new CertificateSummary(survey);
-        Table hosts = certificates.engines()
+    private String renderHosts() {
+        CertificateSummary certificates = new CertificateSummary(refresh);
+        Table hosts = certificates.hasEngineCertificates()
                 ? new Table("HOST", "ADDRESS", "STATE", "ENGINE", "CERTIFICATE EXPIRES")
                 : new Table("HOST", "ADDRESS", "STATE", "ENGINE");
         for (Address host : state.resources().keySet()) {
             if (host.kind().equals("host")) {
                 Address engine = host.as("engine");
                 List<String> row = new ArrayList<>(List.of(
-                        shown(host),
-                        Values.textOf(survey.window().outputs(host), "address").orElse(""),
-                        state(host),
-                        engine(engine)));
-                if (certificates.engines()) {
-                    row.add(certificates.until(engine));
+                        displayName(host),
+                        Values.textOf(refresh.context().outputs(host), "address").orElse(""),
+                        describeState(host),
+                        describeEngine(engine)));
+                if (certificates.hasEngineCertificates()) {
+                    row.add(certificates.expiryDate(engine));
                 }
-                hosts.row(row.toArray(String[]::new));
+                hosts.addRow(row.toArray(String[]::new));
             }
         }
-        cares.addAll(certificates.cares());
-        return (hosts.isEmpty() ? "" : hosts.text()) + certificates.text();
+        problems.addAll(certificates.problems());
+        return (hosts.isEmpty() ? "" : hosts.render()) + certificates.authorityLine();
     }
 
-    private String engine(Address engine) {
+    private String describeEngine(Address engine) {
         String version =
-                Values.textOf(survey.window().outputs(engine), "version").orElse("");
-        if (state.recorded(engine).isEmpty() || stopped(engine)) {
+                Values.textOf(refresh.context().outputs(engine), "version").orElse("");
+        if (state.resource(engine).isEmpty() || isStopped(engine)) {
             return version;
         }
-        if (survey.window().seen(engine) instanceof Observed.Present present
+        if (refresh.context().observed(engine) instanceof Observed.Present present
                 && !Values.boolOf(present.values(), "running").orElse(true)) {
-            cares.add("The engine on " + engine.label() + " is not running. Run `skep apply` to start it.");
+            problems.add("The engine on " + engine.label() + " is not running. Run `skep apply` to start it.");
             return (version + " stopped").strip();
         }
-        String word = state(engine);
-        return word.equals("running") ? version : (version + " " + word).strip();
+        String label = describeState(engine);
+        return label.equals("running") ? version : (version + " " + label).strip();
     }
 
     /** Returns whether the address is a stopped host, or the engine or node of a stopped host. */
-    private boolean stopped(Address address) {
+    private boolean isStopped(Address address) {
         return Set.of("host", "engine", "node").contains(address.kind())
-                && survey.window().seen(address.as("host")).stopped();
+                && refresh.context().observed(address.as("host")).isStopped();
     }
 
-    private String state(Address address) {
-        return switch (survey.seen().getOrDefault(address, new Observed.Absent())) {
+    private String describeState(Address address) {
+        return switch (refresh.observed().getOrDefault(address, new Observed.Absent())) {
             case Observed.Present _
-            when stopped(address) -> {
-                cares.add(address + " is stopped. Run `skep start '" + address + "'` to start it. " + "If it is running and has only lost its address, run `skep apply`.");
+            when isStopped(address) -> {
+                problems.add(address + " is stopped. Run `skep start '" + address + "'` to start it. " + "If it is running and has only lost its address, run `skep apply`.");
                 yield "stopped";
             }
             case Observed.Absent _
-            when state.recorded(address)
-                    .filter(each -> each.progress() == ResourceStatus.MAKING)
+            when state.resource(address)
+                    .filter(each -> each.status() == ResourceStatus.MAKING)
                     .isPresent() -> "not created";
             case Observed.Present _ -> "running";
             case Observed.Absent _ -> "missing";
-            case Observed.Foreign(String why) -> {
-                cares.add(address + ": " + why);
+            case Observed.Foreign(String reason) -> {
+                problems.add(address + ": " + reason);
                 yield "foreign";
             }
-            case Observed.Unreachable(String why) -> {
-                cares.add(address + ": " + why);
+            case Observed.Unreachable(String reason) -> {
+                problems.add(address + ": " + reason);
                 yield "unreachable";
             }
         };
     }
 
-    private String swarm(SwarmStatus sight) {
-        StringBuilder text = new StringBuilder("Swarm " + sight.id() + " (queried through " + sight.through() + ")\n");
-        text.append("Managers: ").append(sight.reachable()).append(" of ").append(sight.managers());
-        text.append(" reachable; ").append(margin(sight.margin())).append('\n');
-        sight.authorityEnds()
-                .ifPresent(end ->
-                        text.append("Swarm CA: valid until ").append(day(end)).append('\n'));
-        text.append('\n').append(nodes(sight));
-        text.append(services(sight)).append(networks(sight));
+    private String renderSwarm(SwarmStatus status) {
+        StringBuilder text = new StringBuilder("Swarm " + status.id() + " (queried through " + status.queriedHost() + ")\n");
+        text.append("Managers: ").append(status.reachableManagerCount()).append(" of ").append(status.managerCount());
+        text.append(" reachable; ").append(describeFaultTolerance(status.quorumMargin())).append('\n');
+        status.caExpiry()
+                .ifPresent(expiry ->
+                        text.append("Swarm CA: valid until ").append(toDate(expiry)).append('\n'));
+        text.append('\n').append(renderNodes(status));
+        text.append(renderServices(status)).append(renderNetworks(status));
         return text.toString();
     }
 
-    private String margin(long margin) {
-        if (margin == 0) {
-            cares.add("The swarm will lose quorum if another manager fails.");
+    private String describeFaultTolerance(long tolerance) {
+        if (tolerance == 0) {
+            problems.add("The swarm will lose quorum if another manager fails.");
             return "cannot tolerate a manager failure";
         }
-        if (margin < 0) {
-            cares.add("The swarm has lost quorum. Too few managers are reachable.");
+        if (tolerance < 0) {
+            problems.add("The swarm has lost quorum. Too few managers are reachable.");
             return "no quorum";
         }
-        return "can tolerate " + margin + (margin == 1 ? " manager failure" : " manager failures");
+        return "can tolerate " + tolerance + (tolerance == 1 ? " manager failure" : " manager failures");
     }
 
-    private String nodes(SwarmStatus sight) {
+    private String renderNodes(SwarmStatus status) {
         Table nodes = new Table("NODE", "ROLE", "STATE", "AVAILABILITY", "ENGINE", "CERTIFICATE EXPIRES");
-        for (NodeStatus node : sight.nodes()) {
+        for (NodeStatus node : status.nodes()) {
             String role = node.leader() ? "leader" : node.manager() ? "manager" : "worker";
-            nodes.row(
+            nodes.addRow(
                     node.name().equals(node.hostname()) ? node.name() : node.name() + " (" + node.hostname() + ")",
                     node.reachable() ? role : role + " (unreachable)",
                     node.state(),
                     node.availability(),
-                    node.engine(),
-                    node.certificateEnds().map(StatusView::day).orElse(""));
+                    node.engineVersion(),
+                    node.certificateExpiry().map(StatusView::toDate).orElse(""));
             if (node.host().isEmpty()) {
-                cares.add("Node " + node.hostname() + " (" + node.id() + ", " + node.state() + ") is in the swarm but is not managed by skep.");
+                problems.add("Node " + node.hostname() + " (" + node.id() + ", " + node.state() + ") is in the swarm but is not managed by skep.");
             } else if (!node.state().equals("ready")) {
-                cares.add("Node " + node.name() + " is " + node.state() + (node.trouble().isEmpty() ? "." : ". Its engine reports: " + node.trouble()));
+                problems.add("Node " + node.name() + " is " + node.state() + (node.error().isEmpty() ? "." : ". Its engine reports: " + node.error()));
             } else if (!node.reachable()) {
-                cares.add("Manager " + node.name() + " is unreachable.");
+                problems.add("Manager " + node.name() + " is unreachable.");
             }
-            node.certificateEnds()
-                    .filter(end -> end.isBefore(now.plus(Duration.ofDays(1))))
-                    .ifPresent(end -> cares.add("The certificate of node " + node.name() + " expires at " + end + ". The engine renews it automatically as long as it can reach a manager."));
+            node.certificateExpiry()
+                    .filter(expiry -> expiry.isBefore(now.plus(Duration.ofDays(1))))
+                    .ifPresent(expiry -> problems.add("The certificate of node " + node.name() + " expires at " + expiry + ". The engine renews it automatically as long as it can reach a manager."));
         }
-        sight.authorityEnds()
-                .filter(end -> end.isBefore(now.plus(SOON)))
-                .ifPresent(end -> cares.add("The swarm CA certificate expires on " + day(end) + "."));
-        return nodes.text();
+        status.caExpiry()
+                .filter(expiry -> expiry.isBefore(now.plus(CA_EXPIRY_WARNING)))
+                .ifPresent(expiry -> problems.add("The swarm CA certificate expires on " + toDate(expiry) + "."));
+        return nodes.render();
     }
 
-    private String services(SwarmStatus sight) {
+    private String renderServices(SwarmStatus status) {
         Table services = new Table("SERVICE", "MODE", "TASKS", "UPDATE", "IMAGE");
-        for (ServiceStatus service : sight.services()) {
-            String tasks = service.running() + "/" + service.wanted();
-            services.row(
-                    service.name() + (service.ours() ? "" : " (unmanaged)"),
+        for (ServiceStatus service : status.services()) {
+            String tasks = service.running() + "/" + service.desired();
+            services.addRow(
+                    service.name() + (service.managed() ? "" : " (unmanaged)"),
                     service.mode(),
                     tasks,
-                    service.update(),
+                    service.updateState(),
                     service.image());
-            service.problems().forEach(problem -> cares.add(problem + ". Run `skep ps " + service.name() + "` for details."));
+            service.problems().forEach(problem -> problems.add(problem + ". Run `skep ps " + service.name() + "` for details."));
         }
-        return services.isEmpty() ? "" : "\n" + services.text();
+        return services.isEmpty() ? "" : "\n" + services.render();
     }
 
-    private String networks(SwarmStatus sight) {
+    private String renderNetworks(SwarmStatus status) {
         Table networks = new Table("NETWORK", "SUBNET", "ADDRESSES USED");
-        for (SubnetUsage subnet : sight.subnets()) {
-            long share = subnet.capacity() == 0 ? 100 : subnet.used() * 100 / subnet.capacity();
-            networks.row(
+        for (SubnetUsage subnet : status.subnets()) {
+            long percentUsed = subnet.capacity() == 0 ? 100 : subnet.used() * 100 / subnet.capacity();
+            networks.addRow(
                     subnet.network(),
                     subnet.subnet(),
-                    subnet.used() + " of " + subnet.capacity() + " (" + share + "%)");
-            if (share >= FULL) {
-                cares.add("Subnet " + subnet.subnet() + " of network " + subnet.network() + " is " + share + "% full.");
+                    subnet.used() + " of " + subnet.capacity() + " (" + percentUsed + "%)");
+            if (percentUsed >= SUBNET_WARNING_PERCENT) {
+                problems.add("Subnet " + subnet.subnet() + " of network " + subnet.network() + " is " + percentUsed + "% full.");
             }
         }
-        return networks.isEmpty() ? "" : "\n" + networks.text();
+        return networks.isEmpty() ? "" : "\n" + networks.render();
     }
 
-    private String drifted(Change change) {
-        Optional<String> drained = ManualDrain.since(survey.window().outputs(change.address()));
-        if (drained.isPresent()) {
-            return change.address() + " was drained by `skep drain` at " + drained.get() + ". Run `skep activate '" + change.address().as("host") + "'` to schedule tasks on it again.";
+    private String describeDrift(Change change) {
+        Optional<String> drainedAt = ManualDrain.drainedAt(refresh.context().outputs(change.address()));
+        if (drainedAt.isPresent()) {
+            return change.address() + " was drained by `skep drain` at " + drainedAt.get() + ". Run `skep activate '" + change.address().as("host") + "'` to schedule tasks on it again.";
         }
         return change instanceof Change.Update(Address address, var _, var _, List<Difference> differences)
                 ? address + " was changed outside of skep: " + differences.stream().map(Difference::path).collect(Collectors.joining(", "))
                 : change.address() + " no longer exists.";
     }
 
-    private static String day(Instant moment) {
-        return moment.atOffset(ZoneOffset.UTC).toLocalDate().toString();
+    private static String toDate(Instant time) {
+        return time.atOffset(ZoneOffset.UTC).toLocalDate().toString();
     }
 
-    private static String shown(Address address) {
+    private static String displayName(Address address) {
         return address.name() + address.key().map(key -> "[" + key + "]").orElse("");
     }
 }

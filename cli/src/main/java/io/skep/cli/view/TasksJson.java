@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * Builds the JSON document of {@code skep ps -json}. {@code format_version} increases with every incompatible change.
  */
 public final class TasksJson {
-    private static final String FORMAT = "1.0";
+    private static final String FORMAT_VERSION = "1.0";
 
     private TasksJson() {}
 
     /** Returns the document for the given tasks. */
     public static Map<String, @Nullable Object> of(List<TaskInfo> tasks) {
         return JsonWriter.object()
-                .with("format_version", FORMAT)
+                .with("format_version", FORMAT_VERSION)
                 .with("tasks", tasks.stream().map(TasksJson::task).toList())
                 .map();
     }
@@ -33,11 +33,11 @@ public final class TasksJson {
                 .with("node", task.node())
                 .with("host", task.host().map(Address::toString).orElse(null))
                 .with("state", task.state())
-                .with("desired_state", task.desired())
+                .with("desired_state", task.desiredState())
                 .with("since", task.since().map(Instant::toString).orElse(null))
                 .with("error", task.error())
                 .with("image", task.image())
-                .with("container", task.container())
+                .with("container", task.containerId())
                 .map();
     }
 }

@@ -16,27 +16,27 @@ import java.util.List;
 public record TasksView(Instant now) {
 
     /** Returns the table, without a trailing newline. */
-    public String text(List<TaskInfo> tasks) {
+    public String render(List<TaskInfo> tasks) {
         if (tasks.isEmpty()) {
             return "No matching tasks found.";
         }
-        Table columns = new Table("TASK", "HOST", "STATE", "SINCE", "DESIRED", "IMAGE", "ERROR");
+        Table table = new Table("TASK", "HOST", "STATE", "SINCE", "DESIRED", "IMAGE", "ERROR");
         for (TaskInfo task : tasks) {
-            columns.row(
+            table.addRow(
                     task.name(),
-                    task.where(),
+                    task.hostName(),
                     task.state(),
-                    task.since().map(this::ago).orElse(""),
-                    task.desired(),
+                    task.since().map(this::formatAge).orElse(""),
+                    task.desiredState(),
                     withoutDigest(task.image()),
-                    TextSanitizer.line(task.error()));
+                    TextSanitizer.lastLine(task.error()));
         }
-        return columns.text().stripTrailing();
+        return table.render().stripTrailing();
     }
 
-    private String ago(Instant moment) {
-        Duration length = Duration.between(moment, now);
-        return DurationFormat.soFar(length.isNegative() ? Duration.ZERO : length);
+    private String formatAge(Instant time) {
+        Duration age = Duration.between(time, now);
+        return DurationFormat.elapsed(age.isNegative() ? Duration.ZERO : age);
     }
 
     private static String withoutDigest(String image) {

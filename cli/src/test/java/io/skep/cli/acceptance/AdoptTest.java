@@ -62,13 +62,13 @@ class AdoptTest {
     private static Path root;
 
     private Example machines = new Example(Path.of("."), "adopt");
-    private Path folder = Path.of(".");
+    private Path directory = Path.of(".");
 
     @BeforeAll
     void a_swarm_is_made_by_hand() throws Exception {
         machines = Example.written(MACHINES, "adopt", root);
         machines.skep().must("apply", "-auto-approve");
-        folder = Files.createDirectories(root.resolve("taken"));
+        directory = Files.createDirectories(root.resolve("taken"));
         Lab lab = machines.lab();
         String address = lab.address("alpha");
         docker("alpha", "swarm init --advertise-addr " + address + " --task-history-limit 3 --cert-expiry 720h");
@@ -115,8 +115,8 @@ class AdoptTest {
         String said = taken().must(
                         "adopt",
                         "-address=" + machines.lab().address("alpha"),
-                        "-key=" + machines.folder().resolve(".skep/keys/lab_ed25519"),
-                        "-known-hosts=" + machines.folder().resolve(".skep/known_hosts"));
+                        "-key=" + machines.directory().resolve(".skep/keys/lab_ed25519"),
+                        "-known-hosts=" + machines.directory().resolve(".skep/known_hosts"));
 
         assertThat(said)
                 .contains("swarm (1): cert_expiry, task_history_limit")
@@ -144,7 +144,7 @@ class AdoptTest {
         assertThat(machines.lab().objectVersions("alpha")).isEqualTo(before);
         assertThat(on("alpha", "docker stack ls --format '{{.Name}} {{.Services}}'"))
                 .containsExactly("shop 2");
-        assertThat(new Secrets(List.of("hunter2")).filesBelow(folder)).isEmpty();
+        assertThat(new Secrets(List.of("hunter2")).filesBelow(directory)).isEmpty();
     }
 
     @Test
@@ -152,7 +152,7 @@ class AdoptTest {
     void from_then_on_it_is_changed_by_its_topology() throws Exception {
         String text = read("adopted.hcl");
         Files.writeString(
-                folder.resolve("adopted.hcl"), text.replace("task_history_limit = 3", "task_history_limit = 4"));
+                directory.resolve("adopted.hcl"), text.replace("task_history_limit = 3", "task_history_limit = 4"));
 
         taken().must("apply", "-auto-approve");
 
@@ -184,7 +184,7 @@ class AdoptTest {
     }
 
     private Skep taken() {
-        return new Skep(folder);
+        return new Skep(directory);
     }
 
     private void nothingIsLeftToDo() throws InterruptedException {
@@ -193,7 +193,7 @@ class AdoptTest {
     }
 
     private String read(String file) throws IOException {
-        return Files.readString(folder.resolve(file));
+        return Files.readString(directory.resolve(file));
     }
 
     private void docker(String host, String words) throws InterruptedException {

@@ -70,7 +70,7 @@ class AutolockedSwarmTest {
 
         assertThat(info("one", "{{.LoggingDriver}} {{.Swarm.LocalNodeState}}")).isEqualTo("local active");
         assertThat(said).doesNotContain("SWMKEY");
-        assertThat(new Secrets(List.of(key)).filesBelow(example.folder())).isEmpty();
+        assertThat(new Secrets(List.of(key)).filesBelow(example.directory())).isEmpty();
         example.skep().must("plan", "-detailed-exitcode");
     }
 

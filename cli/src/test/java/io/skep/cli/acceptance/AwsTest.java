@@ -183,8 +183,8 @@ class AwsTest {
     @Test
     @Order(4)
     void a_lost_state_is_found_again_by_the_marks() throws Exception {
-        Files.move(example.folder().resolve(".skep/state"), root.resolve("lost"));
-        Files.deleteIfExists(example.folder().resolve(".skep/state.json"));
+        Files.move(example.directory().resolve(".skep/state"), root.resolve("lost"));
+        Files.deleteIfExists(example.directory().resolve(".skep/state.json"));
 
         assertThat(skep.must("recover", "-auto-approve")).contains("Found and adopted: host.worker[1]");
         skep.must("apply", "-auto-approve");

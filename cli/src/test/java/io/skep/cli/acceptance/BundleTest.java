@@ -97,20 +97,20 @@ class BundleTest {
         site.skep().must("apply", "-auto-approve");
         Lab lab = site.lab();
         lab.on("alpha", "sh", "-c", ARCHIVE);
-        lab.docker("cp", "bundle-alpha:/root/docker.tgz", site.folder().toString());
+        lab.docker("cp", "bundle-alpha:/root/docker.tgz", site.directory().toString());
         lab.docker(
                 "cp",
                 "bundle-beta:/var/cache/apt/archives",
-                site.folder().resolve("packages").toString());
+                site.directory().resolve("packages").toString());
         for (String host : List.of("alpha", "beta")) {
             lab.on(host, "sh", "-c", CLOSED);
         }
         Finished image = new LocalCommand(
-                        site.folder(), "sh", "../images/make-image.sh", "image.tar", IMAGE, "busybox-static")
+                        site.directory(), "sh", "../images/make-image.sh", "image.tar", IMAGE, "busybox-static")
                 .run();
         assertThat(image.exit()).as(image.text()).isZero();
-        lab.docker("load", "-i", site.folder().resolve("image.tar").toString());
-        Files.writeString(site.folder().resolve("main.hcl"), SITE);
+        lab.docker("load", "-i", site.directory().resolve("image.tar").toString());
+        Files.writeString(site.directory().resolve("main.hcl"), SITE);
     }
 
     @AfterAll
@@ -131,7 +131,7 @@ class BundleTest {
     @Test
     @Order(2)
     void one_that_was_cut_off_is_refused_before_any_host_is_changed() throws Exception {
-        Path whole = site.folder().resolve("packages.skepbundle");
+        Path whole = site.directory().resolve("packages.skepbundle");
         byte[] bytes = Files.readAllBytes(whole);
         Files.write(whole, Arrays.copyOf(bytes, bytes.length / 2));
 

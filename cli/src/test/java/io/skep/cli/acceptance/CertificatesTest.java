@@ -66,7 +66,7 @@ class CertificatesTest {
 
     @AfterAll
     void nothing_is_left_even_when_a_test_failed() throws IOException, InterruptedException {
-        Files.writeString(example.folder().resolve("stop"), "");
+        Files.writeString(example.directory().resolve("stop"), "");
         example.lab().removeAll();
     }
 
@@ -104,7 +104,7 @@ class CertificatesTest {
         Finished plain = sh("unset DOCKER_TLS_VERIFY DOCKER_CERT_PATH; docker version");
         assertThat(plain.text()).contains("HTTP request to an HTTPS server");
         Finished config = new LocalCommand(
-                        example.folder(),
+                        example.directory(),
                         "sh",
                         "-c",
                         "unset DOCKER_HOST; docker $(" + skep() + " config one) version --format '{{.Server.Os}}'")
@@ -116,9 +116,9 @@ class CertificatesTest {
     @Order(3)
     void the_authority_is_made_anew_under_a_client_that_asks_on_and_on_and_none_of_its_requests_is_refused()
             throws Exception {
-        Path stop = example.folder().resolve("stop");
+        Path stop = example.directory().resolve("stop");
         Running asking = new LocalCommand(
-                        example.folder(),
+                        example.directory(),
                         "sh",
                         "-c",
                         "eval \"$(" + skep() + " env -shell=sh one)\"; while [ ! -e stop ]; do"
@@ -167,7 +167,7 @@ class CertificatesTest {
         example.skep().must("destroy", "-auto-approve");
 
         assertThat(example.lab().hosts()).isEmpty();
-        assertThat(example.folder().resolve(".skep/tls")).doesNotExist();
+        assertThat(example.directory().resolve(".skep/tls")).doesNotExist();
     }
 
     private void nothingIsLeftToDo() throws InterruptedException {
@@ -198,7 +198,7 @@ class CertificatesTest {
 
     /** A line typed in a shell that was told of the engine. */
     private Finished sh(String line) throws InterruptedException {
-        return new LocalCommand(example.folder(), "sh", "-c", "eval \"$(" + skep() + " env -shell=sh one)\"; " + line)
+        return new LocalCommand(example.directory(), "sh", "-c", "eval \"$(" + skep() + " env -shell=sh one)\"; " + line)
                 .run();
     }
 
@@ -207,6 +207,6 @@ class CertificatesTest {
     }
 
     private Path files() {
-        return example.folder().resolve(".skep/tls/alice");
+        return example.directory().resolve(".skep/tls/alice");
     }
 }

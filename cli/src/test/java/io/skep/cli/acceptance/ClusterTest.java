@@ -147,7 +147,7 @@ class ClusterTest {
         assertThat(root()).isEqualTo(read("ca.pem"));
         nothingIsLeftToDo();
         String key = read("ca.key").lines().skip(1).findFirst().orElseThrow();
-        assertThat(new Secrets(List.of(key)).filesBelow(example.folder().resolve(".skep")))
+        assertThat(new Secrets(List.of(key)).filesBelow(example.directory().resolve(".skep")))
                 .isEmpty();
     }
 
@@ -169,7 +169,7 @@ class ClusterTest {
                 .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active"));
         nothingIsLeftToDo();
         assertThat(said).doesNotContain("SWMKEY");
-        assertThat(new Secrets(List.of(key)).filesBelow(example.folder())).isEmpty();
+        assertThat(new Secrets(List.of(key)).filesBelow(example.directory())).isEmpty();
     }
 
     @Test
@@ -217,14 +217,14 @@ class ClusterTest {
                 "/CN=own",
                 "-addext",
                 "basicConstraints=critical,CA:TRUE");
-        assertThat(new LocalCommand(example.folder(), java.util.Map.of(), words)
+        assertThat(new LocalCommand(example.directory(), java.util.Map.of(), words)
                         .run()
                         .exit())
                 .isZero();
     }
 
     private String read(String file) throws IOException {
-        return java.nio.file.Files.readString(example.folder().resolve(file)).strip();
+        return java.nio.file.Files.readString(example.directory().resolve(file)).strip();
     }
 
     /** What the engine of the first manager says of the swarm; no token is in it. */

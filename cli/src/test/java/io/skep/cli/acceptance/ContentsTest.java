@@ -95,7 +95,7 @@ class ContentsTest {
         assertThat(inEveryTask("cat /run/secrets/db /www/index.html; stat -c %a /run/secrets/db"))
                 .containsOnly("canary-onehello400");
         assertThat(with("canary-one").run("plan", "-detailed-exitcode").exit()).isZero();
-        assertThat(new Secrets(List.of("canary-one")).filesBelow(example.folder()))
+        assertThat(new Secrets(List.of("canary-one")).filesBelow(example.directory()))
                 .isEmpty();
     }
 
@@ -112,7 +112,7 @@ class ContentsTest {
         assertThat(example.lab().on("one", "docker", "service", "ps", "--format", "{{.CurrentState}}", "web"))
                 .noneMatch(state -> state.startsWith("Failed") || state.startsWith("Rejected"));
         assertThat(with("canary-two").run("plan", "-detailed-exitcode").exit()).isZero();
-        assertThat(new Secrets(List.of("canary-two")).filesBelow(example.folder()))
+        assertThat(new Secrets(List.of("canary-two")).filesBelow(example.directory()))
                 .isEmpty();
     }
 

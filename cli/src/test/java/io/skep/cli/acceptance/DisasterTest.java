@@ -96,7 +96,7 @@ class DisasterTest {
                 .hasSize(3)
                 .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active"));
         assertThat(skep().must("swarm", "backups")).containsPattern("(two|three) \\d+\\.");
-        assertThat(new Secrets(List.of("canary")).filesBelow(example.folder())).isEmpty();
+        assertThat(new Secrets(List.of("canary")).filesBelow(example.directory())).isEmpty();
         assertThat(example.lab().on("two", "ls", "/var/lib/docker")).doesNotContain("skep-backup.tar.gz");
         nothingIsLeftToDo();
     }
@@ -237,7 +237,7 @@ class DisasterTest {
     }
 
     private String backup() throws IOException {
-        try (Stream<Path> files = Files.list(example.folder().resolve(".skep/backups"))) {
+        try (Stream<Path> files = Files.list(example.directory().resolve(".skep/backups"))) {
             return files.findFirst().orElseThrow().toString();
         }
     }

@@ -39,12 +39,12 @@ class EveryComposeFileTest {
             """;
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     @BeforeAll
     static void a_host_that_is_to_get_the_newest_engine() throws IOException, InterruptedException {
         LAB.removeAll();
-        Files.writeString(folder.resolve("main.hcl"), HOST);
+        Files.writeString(directory.resolve("main.hcl"), HOST);
         must("apply", "-auto-approve", "-target=host.m");
         LAB.offerNewerEngine("m");
     }
@@ -57,9 +57,9 @@ class EveryComposeFileTest {
     @ParameterizedTest
     @MethodSource("io.skep.cli.simulated.ComposeKinds#kinds")
     void a_compose_file_is_applied_and_the_second_plan_is_empty(String kind) throws Exception {
-        new LocalCommand(folder, "sh", "-c", "find . -mindepth 1 -maxdepth 1 ! -name .skep -exec rm -r {} +").run();
-        Files.writeString(folder.resolve("main.hcl"), HOST);
-        ComposeKinds.lay(kind, folder);
+        new LocalCommand(directory, "sh", "-c", "find . -mindepth 1 -maxdepth 1 ! -name .skep -exec rm -r {} +").run();
+        Files.writeString(directory.resolve("main.hcl"), HOST);
+        ComposeKinds.lay(kind, directory);
         List<String> services = SERVICE.matcher(must("plan", "-refresh=false"))
                 .results()
                 .map(found -> found.group(1))
@@ -74,11 +74,11 @@ class EveryComposeFileTest {
 
     private static void withoutTasks(List<String> services) throws IOException {
         Files.writeString(
-                folder.resolve("idle.yaml"),
+                directory.resolve("idle.yaml"),
                 services.stream()
                         .map(name -> "  \"" + name + "\": {deploy: {mode: replicated, replicas: 0}}\n")
                         .collect(Collectors.joining("", "services:\n", "")));
-        Path block = folder.resolve("stack.hcl");
+        Path block = directory.resolve("stack.hcl");
         Files.writeString(
                 block,
                 Files.readString(block)
@@ -87,7 +87,7 @@ class EveryComposeFileTest {
 
     /** In this process: three hundred starts of another would take longer than the engine does. */
     private static String must(String... words) {
-        Left left = new SimulatedSkep(folder, Pace.real()).type(words);
+        Left left = new SimulatedSkep(directory, Pace.real()).type(words);
         assertThat(left.exit()).as(left.out() + left.err()).isZero();
         return left.out();
     }

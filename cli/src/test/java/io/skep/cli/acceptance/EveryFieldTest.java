@@ -62,7 +62,7 @@ class EveryFieldTest extends FieldScenarios {
 
     @AfterEach
     void the_swarm_ends_and_its_hosts_stay() throws IOException, InterruptedException {
-        Files.writeString(folder().resolve("main.hcl"), FLEET.replaceAll("swarm .*", ""));
+        Files.writeString(directory().resolve("main.hcl"), FLEET.replaceAll("swarm .*", ""));
         example.skep().must("apply", "-auto-approve");
     }
 
@@ -84,8 +84,8 @@ class EveryFieldTest extends FieldScenarios {
     }
 
     @Override
-    protected Path folder() {
-        return example.folder();
+    protected Path directory() {
+        return example.directory();
     }
 
     @Override

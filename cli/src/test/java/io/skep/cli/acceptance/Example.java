@@ -13,14 +13,14 @@ import java.util.stream.Stream;
  * An example's topology copied into a folder of the test's own, under a name of the test's own, so that nobody else's
  * hosts are touched. Hosts of that name that a broken-off run of the tests has left are removed first. Its text can be changed as a user would with an editor.
  */
-record Example(Path folder, String name) {
+record Example(Path directory, String name) {
 
     private static final Path HOME = Path.of(System.getProperty("skep.home"));
 
     /** Copies an example, and the scripts that make its images, under {@code root}. */
     static Example copied(String example, String name, Path root) throws IOException, InterruptedException {
         Example copy = empty(name, root);
-        copy(HOME.resolve("examples").resolve(example), copy.folder());
+        copy(HOME.resolve("examples").resolve(example), copy.directory());
         copy.edit("name = \"" + nameIn(copy.text()) + "\"", "name = \"" + name + "\"");
         return copy;
     }
@@ -41,7 +41,7 @@ record Example(Path folder, String name) {
     /** The topology's text. */
     String text() {
         try {
-            return Files.readString(folder.resolve("main.hcl"));
+            return Files.readString(directory.resolve("main.hcl"));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
@@ -62,11 +62,11 @@ record Example(Path folder, String name) {
     }
 
     Skep skep() {
-        return new Skep(folder);
+        return new Skep(directory);
     }
 
     Skep skep(Map<String, String> environment) {
-        return new Skep(folder, environment);
+        return new Skep(directory, environment);
     }
 
     Lab lab() {
@@ -75,7 +75,7 @@ record Example(Path folder, String name) {
 
     private void write(String text) {
         try {
-            Files.writeString(folder.resolve("main.hcl"), text);
+            Files.writeString(directory.resolve("main.hcl"), text);
         } catch (IOException unwritable) {
             throw new UncheckedIOException(unwritable);
         }

@@ -185,7 +185,7 @@ class FaultsTest {
                 """.formatted(
                                 example.lab().address("good"),
                                 root.resolve("wrong"),
-                                example.folder().resolve(".skep/known_hosts")),
+                                example.directory().resolve(".skep/known_hosts")),
                 "wrong-key",
                 root);
 

@@ -37,17 +37,17 @@ record FirstStart(Entries config) {
         words.addAll(List.of("--label", "io.skep.topology=" + lab.topology()));
         words.addAll(List.of(options));
         words.addAll(List.of("--stop-signal", "SIGRTMIN+3", "--cgroupns", "private"));
-        for (String folder : List.of("/sys/fs/cgroup:rw,exec,mode=755", "/run:exec", "/run/lock", "/tmp:exec")) {
-            words.addAll(List.of("--tmpfs", folder));
+        for (String directory : List.of("/sys/fs/cgroup:rw,exec,mode=755", "/run:exec", "/run/lock", "/tmp:exec")) {
+            words.addAll(List.of("--tmpfs", directory));
         }
-        for (String folder : List.of("/var/lib/docker", "/var/lib/containerd", "/opt")) {
-            words.addAll(List.of("--volume", folder));
+        for (String directory : List.of("/var/lib/docker", "/var/lib/containerd", "/opt")) {
+            words.addAll(List.of("--volume", directory));
         }
         for (String kind : List.of("seccomp", "apparmor", "systempaths")) {
             words.addAll(List.of("--security-opt", kind + "=unconfined"));
         }
         words.addAll(List.of("--device-cgroup-rule", "a *:* rwm"));
-        LinuxCapabilities.ofThisMachine().forEach(capability -> words.addAll(List.of("--cap-add", capability)));
+        LinuxCapabilities.boundingSet().forEach(capability -> words.addAll(List.of("--cap-add", capability)));
         words.addAll(List.of(System.getProperty("skep.host.image"), "sh", "-c"));
         words.add("if [ ! -e /etc/started ]; then\n" + script()
                 + ": > /etc/started\nfi\nexec /usr/local/sbin/skep-host-init");

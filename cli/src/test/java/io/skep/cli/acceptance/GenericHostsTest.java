@@ -61,9 +61,9 @@ class GenericHostsTest {
                 "SKEP_VAR_user",
                 "root",
                 "SKEP_VAR_key",
-                machines.folder().resolve(".skep/keys/lab_ed25519").toString(),
+                machines.directory().resolve(".skep/keys/lab_ed25519").toString(),
                 "SKEP_VAR_known_hosts",
-                machines.folder().resolve(".skep/known_hosts").toString(),
+                machines.directory().resolve(".skep/known_hosts").toString(),
                 "SKEP_VAR_addresses",
                 "{ " + String.join(", ", addresses) + " }"));
 
@@ -90,9 +90,9 @@ class GenericHostsTest {
                         "SKEP_VAR_manager", machines.lab().address("delta"),
                         "SKEP_VAR_workers", "{}",
                         "SKEP_VAR_known_hosts",
-                                machines.folder().resolve(".skep/known_hosts").toString()));
+                                machines.directory().resolve(".skep/known_hosts").toString()));
 
-        assertThat(skep.must("plan", "-var", "key=" + machines.folder().resolve(".skep/keys/lab_ed25519")))
+        assertThat(skep.must("plan", "-var", "key=" + machines.directory().resolve(".skep/keys/lab_ed25519")))
                 .contains("node.alpha will be created");
         assertThat(skep.run("apply", "-auto-approve", "-var", "key=lost").text())
                 .contains("there is no readable key file");

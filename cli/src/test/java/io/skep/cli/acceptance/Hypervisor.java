@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  * Stands in for VirtualBox's kernel driver, behind the VBoxManage of {@code bin/virtualbox.sh}: a machine that is turned on gets a lab host, with the
  * keys and the address that its seed tells and the port that VirtualBox would forward.
  *
- * @param folder of that VBoxManage
+ * @param directory of that VBoxManage
  * @param lab knows the hosts, and removes them in the end
  */
-record Hypervisor(Path folder, Lab lab) {
+record Hypervisor(Path directory, Lab lab) {
     private static final String MACHINE = "io.skep.test.machine=";
 
     private void makeNetwork(String subnet) throws InterruptedException {
@@ -39,7 +39,7 @@ record Hypervisor(Path folder, Lab lab) {
     /** Has a host run for each machine that runs, and none hold the port of one that is off; gives how many run. */
     synchronized int follow() throws IOException, InterruptedException {
         int running = 0;
-        try (Stream<Path> states = Files.list(folder.resolve("states"))) {
+        try (Stream<Path> states = Files.list(directory.resolve("states"))) {
             for (Path state : states.toList()) {
                 String id = state.getFileName().toString();
                 List<String> hosts = lab.docker("ps", "-aq", "--filter", "label=" + MACHINE + id);
@@ -61,9 +61,9 @@ record Hypervisor(Path folder, Lab lab) {
     /** What the real VBoxManage says. */
     String ask(String... words) throws InterruptedException {
         List<String> all =
-                new ArrayList<>(List.of(folder.resolve("real/VBoxManage").toString()));
+                new ArrayList<>(List.of(directory.resolve("real/VBoxManage").toString()));
         all.addAll(List.of(words));
-        Finished said = new LocalCommand(folder, Map.of(), all).run();
+        Finished said = new LocalCommand(directory, Map.of(), all).run();
         assertThat(said.exit()).as(said.text()).isZero();
         return said.text();
     }

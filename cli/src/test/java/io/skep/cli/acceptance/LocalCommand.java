@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A program run on this machine: to its end, or started and left running. Output goes through a file, never a full pipe. */
-record LocalCommand(Path folder, Map<String, String> environment, List<String> words) {
+record LocalCommand(Path directory, Map<String, String> environment, List<String> words) {
 
     /** What a finished program left; {@code text} is standard output and error as they came. */
     record Finished(int exit, String text) {}
@@ -37,8 +37,8 @@ record LocalCommand(Path folder, Map<String, String> environment, List<String> w
         }
     }
 
-    LocalCommand(Path folder, String... words) {
-        this(folder, Map.of(), List.of(words));
+    LocalCommand(Path directory, String... words) {
+        this(directory, Map.of(), List.of(words));
     }
 
     Running started() {
@@ -46,7 +46,7 @@ record LocalCommand(Path folder, Map<String, String> environment, List<String> w
             Path output = Files.createTempFile("skep-acceptance", ".out");
             output.toFile().deleteOnExit();
             ProcessBuilder builder = new ProcessBuilder(words)
-                    .directory(folder.toFile())
+                    .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectInput(
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))

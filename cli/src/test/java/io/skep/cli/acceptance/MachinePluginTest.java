@@ -80,7 +80,7 @@ class MachinePluginTest {
                                 "--shell-program=" + program,
                                 "--shell-address=" + address,
                                 "--shell-url=tcp://" + address + ":2376",
-                                "--shell-key=" + host.folder().resolve(".skep/keys/lab_ed25519"),
+                                "--shell-key=" + host.directory().resolve(".skep/keys/lab_ed25519"),
                                 "box")
                         .text())
                 .contains("--engine-install-url ended with 1", "provision box");

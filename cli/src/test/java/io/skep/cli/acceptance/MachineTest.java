@@ -111,7 +111,7 @@ class MachineTest {
                 --engine-label size=small \
                 --engine-label role=manager \
                 bravo""";
-        Path key = host.folder().resolve(".skep/keys/lab_ed25519");
+        Path key = host.directory().resolve(".skep/keys/lab_ed25519");
         String typed = line.replace("ADDRESS", host.lab().address("old")).replace("KEY", key.toString());
         String said = must(typed.split(" ", -1));
 

@@ -24,12 +24,12 @@ record OwnHost(Example example, String name) {
     /** The same, whatever it ends with. */
     Finished attempt(String line) throws InterruptedException {
         return new LocalCommand(
-                        example.folder(),
+                        example.directory(),
                         "timeout",
                         "180",
                         "ssh",
                         "-F",
-                        example.folder().resolve(Path.of(".skep", "ssh_config")).toString(),
+                        example.directory().resolve(Path.of(".skep", "ssh_config")).toString(),
                         "-o",
                         "LogLevel=ERROR",
                         name,

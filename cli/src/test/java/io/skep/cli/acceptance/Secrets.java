@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 record Secrets(List<String> words) {
 
     /** Files below a folder that hold one of the words. */
-    List<Path> filesBelow(Path folder) throws IOException {
+    List<Path> filesBelow(Path directory) throws IOException {
         List<Path> found = new ArrayList<>();
-        try (Stream<Path> paths = Files.walk(folder)) {
+        try (Stream<Path> paths = Files.walk(directory)) {
             for (Path path : paths.filter(Files::isRegularFile).toList()) {
                 if (in(new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1))) {
                     found.add(path);

@@ -196,7 +196,7 @@ class SeedScenesTest {
     @BeforeAll
     void four_machines_are_declared() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "scenes", root);
-        Files.writeString(example.folder().resolve("psql_pass.txt"), "mypass");
+        Files.writeString(example.directory().resolve("psql_pass.txt"), "mypass");
         lab = example.lab();
         tasks = new Tasks(lab, "bravo");
     }

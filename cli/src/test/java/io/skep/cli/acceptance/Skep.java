@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 
 /** An installed skep, run in the directory of a topology. */
-record Skep(Path folder, Map<String, String> environment) {
+record Skep(Path directory, Map<String, String> environment) {
 
     /** The launcher of the installation that ./dev staged for the tests. */
     static final Path LAUNCHER = Path.of(System.getProperty("skep.installation"), "bin", "skep");
 
-    Skep(Path folder) {
-        this(folder, Map.of());
+    Skep(Path directory) {
+        this(directory, Map.of());
     }
 
     /** Runs to the end. */
@@ -42,6 +42,6 @@ record Skep(Path folder, Map<String, String> environment) {
         List<String> all = new ArrayList<>();
         all.add(LAUNCHER.toString());
         all.addAll(List.of(words));
-        return new LocalCommand(folder, environment, all);
+        return new LocalCommand(directory, environment, all);
     }
 }

@@ -105,8 +105,8 @@ class StackTest {
     @BeforeAll
     void one_host_and_a_compose_file() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "stacked", root);
-        Files.writeString(example.folder().resolve("compose.yaml"), COMPOSE);
-        Files.writeString(example.folder().resolve("db.txt"), "canary-file");
+        Files.writeString(example.directory().resolve("compose.yaml"), COMPOSE);
+        Files.writeString(example.directory().resolve("db.txt"), "canary-file");
     }
 
     @AfterAll
@@ -143,10 +143,10 @@ class StackTest {
     @Test
     @Order(2)
     void what_leaves_the_file_goes_with_its_network() throws Exception {
-        String compose = Files.readString(example.folder().resolve("compose.yaml"));
+        String compose = Files.readString(example.directory().resolve("compose.yaml"));
         int worker = compose.indexOf("  worker:");
         Files.writeString(
-                example.folder().resolve("compose.yaml"),
+                example.directory().resolve("compose.yaml"),
                 compose.substring(0, worker) + compose.substring(compose.indexOf("networks: { front: }")));
 
         example.skep().must("apply", "-auto-approve");
@@ -169,15 +169,15 @@ class StackTest {
     @Order(3)
     void files_of_many_kinds_are_applied_together_and_the_second_plan_is_empty() throws Exception {
         for (String kind : KINDS) {
-            Path folder = Files.createDirectories(example.folder().resolve(kind));
+            Path directory = Files.createDirectories(example.directory().resolve(kind));
             String block = "stack \"" + kind + "\" { compose = \"compose.yaml\" }";
             try (Stream<Path> files = Files.list(COMPOSE_FILES.resolve(kind))) {
                 for (Path file : files.toList()) {
-                    Files.copy(file, folder.resolve(file.getFileName()));
+                    Files.copy(file, directory.resolve(file.getFileName()));
                 }
             }
-            if (Files.exists(folder.resolve("stack.hcl"))) {
-                block = Files.readString(folder.resolve("stack.hcl"));
+            if (Files.exists(directory.resolve("stack.hcl"))) {
+                block = Files.readString(directory.resolve("stack.hcl"));
             }
             example.add(block.replaceAll("\"([a-z]+[.]yaml)\"", "\"" + kind + "/$1\""));
         }

@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
  */
 final class Watch<T> implements AutoCloseable {
 
-    private final List<T> seen = new ArrayList<>();
+    private final List<T> observed = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
     private volatile boolean over;
 
@@ -36,13 +36,13 @@ final class Watch<T> implements AutoCloseable {
     private void lookOnce(Callable<T> look) {
         try {
             T now = look.call();
-            synchronized (seen) {
-                if (seen.isEmpty() || !seen.getLast().equals(now)) {
-                    seen.add(now);
+            synchronized (observed) {
+                if (observed.isEmpty() || !observed.getLast().equals(now)) {
+                    observed.add(now);
                 }
             }
         } catch (Exception | AssertionError failure) {
-            synchronized (seen) {
+            synchronized (observed) {
                 failures.add(failure);
             }
         }
@@ -50,14 +50,14 @@ final class Watch<T> implements AutoCloseable {
 
     /** Every answer so far that differed from the one before it. */
     List<T> seen() {
-        synchronized (seen) {
-            return List.copyOf(seen);
+        synchronized (observed) {
+            return List.copyOf(observed);
         }
     }
 
     /** Looks that failed. */
     List<Throwable> failures() {
-        synchronized (seen) {
+        synchronized (observed) {
             return List.copyOf(failures);
         }
     }

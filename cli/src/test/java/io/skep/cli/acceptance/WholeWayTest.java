@@ -108,7 +108,7 @@ class WholeWayTest {
     @Test
     @Order(2)
     void planning_again_finds_nothing_to_do_and_writes_nothing() throws InterruptedException, IOException {
-        byte[] state = Files.readAllBytes(example.folder().resolve(".skep/state.json"));
+        byte[] state = Files.readAllBytes(example.directory().resolve(".skep/state.json"));
         List<String> versions = lab.objectVersions("bravo");
         long begun = System.currentTimeMillis() / 1000;
 
@@ -117,7 +117,7 @@ class WholeWayTest {
         assertThat(plan.exit()).as(plan.text()).isZero();
         assertThat(plan.text()).contains("No changes");
         assertThat(lab.objectVersions("bravo")).isEqualTo(versions);
-        assertThat(Files.readAllBytes(example.folder().resolve(".skep/state.json")))
+        assertThat(Files.readAllBytes(example.directory().resolve(".skep/state.json")))
                 .isEqualTo(state);
         long ended = System.currentTimeMillis() / 1000;
         for (String host : HOSTS) {
@@ -173,7 +173,7 @@ class WholeWayTest {
             assertThat(nodes.seen())
                     .as("the swarm while two managers come")
                     .isNotEmpty()
-                    .allSatisfy(seen -> Quorum.kept(withoutNewcomer(seen)));
+                    .allSatisfy(observed -> Quorum.kept(withoutNewcomer(observed)));
         }
         assertThat(lab.nodes("bravo"))
                 .containsEntry("golf", "Ready Active Reachable")
@@ -209,9 +209,9 @@ class WholeWayTest {
             throws InterruptedException, IOException {
         example.edit("  replicas    = 3\n", "  replicas    = 2\n");
         must("plan", "-out=scale.plan");
-        Files.copy(example.folder().resolve("scale.plan"), example.folder().resolve("late.plan"));
+        Files.copy(example.directory().resolve("scale.plan"), example.directory().resolve("late.plan"));
         String text = example.text();
-        Files.delete(example.folder().resolve("main.hcl"));
+        Files.delete(example.directory().resolve("main.hcl"));
 
         must("apply", "scale.plan");
         // A task that ends still counts for a while.
@@ -221,7 +221,7 @@ class WholeWayTest {
         Finished late = run("apply", "late.plan");
         assertThat(late.exit()).as(late.text()).isEqualTo(5);
         assertThat(late.text()).containsIgnoringCase("stale");
-        Files.writeString(example.folder().resolve("main.hcl"), text);
+        Files.writeString(example.directory().resolve("main.hcl"), text);
         nothingToDo();
     }
 
@@ -235,7 +235,7 @@ class WholeWayTest {
         assertThat(lab.on("bravo", "sh", "-c", "docker service inspect hello-replicated | grep -c " + CANARY))
                 .as("the canary has arrived where it belongs")
                 .isNotEqualTo(List.of("0"));
-        assertThat(secrets.filesBelow(example.folder())).isEmpty();
+        assertThat(secrets.filesBelow(example.directory())).isEmpty();
         assertThat(printed).noneMatch(secrets::in);
         assertThat(commandLines.seen().stream().flatMap(List::stream).filter(line -> !line.contains("grep")))
                 .isEmpty();
@@ -268,7 +268,7 @@ class WholeWayTest {
         assertThat(lab.everyVolume()).doesNotContainAnyElementsOf(volumes);
         assertThat(lab.docker("inspect", "--format", "{{.State.Running}}", FOREIGN))
                 .containsExactly("true");
-        try (var paths = Files.walk(example.folder())) {
+        try (var paths = Files.walk(example.directory())) {
             assertThat(paths.filter(Files::isRegularFile).map(Path::getFileName).map(Path::toString))
                     .noneMatch(
                             file -> file.contains("ed25519") || file.contains("known_hosts") || file.endsWith(".tar"));

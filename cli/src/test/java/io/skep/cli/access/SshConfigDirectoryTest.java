@@ -11,7 +11,7 @@ class SshConfigDirectoryTest {
     void createsTheDirectoryInAFreshCheckout(@TempDir Path checkout) {
         Path file = checkout.resolve(".skep/ssh_config");
 
-        SshConfig.put(file, "Host web");
+        SshConfig.writeOrDelete(file, "Host web");
 
         assertThat(file).hasContent("Host web");
     }

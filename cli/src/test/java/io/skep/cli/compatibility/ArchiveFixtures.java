@@ -107,12 +107,12 @@ final class ArchiveFixtures {
                 _ -> {});
         TreeSet<String> images = new TreeSet<>(List.of("shop:1"));
         new BundleBuilder(project.file("archive.skepbundle"), new BundleBuilder.Engine.Archive(engine), images)
-                .make(docker);
+                .build(docker);
         new BundleBuilder(
                         project.file("packages.skepbundle"),
                         new BundleBuilder.Engine.Packages(parts.file("debs")),
                         images)
-                .make(docker);
+                .build(docker);
     }
 
     /** Writes an image without layers in the layout of {@code docker save}. */

@@ -28,7 +28,7 @@ final class CommandList {
     static SortedSet<String> current(Path scratch) {
         SortedSet<String> lines = new TreeSet<>();
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        add(lines, "", CommandLines.whole(CommandContext.ours(discarded, discarded)));
+        add(lines, "", CommandLines.withAllSubcommands(CommandContext.system(discarded, discarded)));
         addMachine(lines, scratch);
         return lines;
     }

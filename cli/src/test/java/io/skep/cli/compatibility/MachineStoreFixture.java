@@ -44,9 +44,9 @@ final class MachineStoreFixture {
     }
 
     private static void writeCertificates(Project project) throws IOException {
-        StoreAuthority authority = StoreAuthority.made("fixture", VALIDITY, ISSUED);
-        StoreAuthority.Pair client = authority.client("fixture", VALIDITY, ISSUED);
-        StoreAuthority.Pair server = authority.server("127.0.0.1", VALIDITY, ISSUED);
+        StoreAuthority authority = StoreAuthority.create("fixture", VALIDITY, ISSUED);
+        StoreAuthority.CertificateAndKey client = authority.issueClient("fixture", VALIDITY, ISSUED);
+        StoreAuthority.CertificateAndKey server = authority.issueServer("127.0.0.1", VALIDITY, ISSUED);
         project.write("store/certs/ca.pem", authority.certificate());
         project.write("store/certs/ca-key.pem", authority.key());
         project.write("store/certs/cert.pem", client.certificate());
@@ -70,7 +70,7 @@ final class MachineStoreFixture {
         };
         PrintWriter writer = new PrintWriter(output);
         FakePace clock = new FakePace();
-        try (SimulatedWorld world = SimulatedWorld.inMemory(machine.resolve("skep/.skep"), clock, Fate.KIND)) {
+        try (SimulatedWorld context = SimulatedWorld.inMemory(machine.resolve("skep/.skep"), clock, Fate.KIND)) {
             CommandContext surroundings = new CommandContext(
                     InputStream.nullInputStream(),
                     writer,
@@ -80,7 +80,7 @@ final class MachineStoreFixture {
                             "HOME", project.directory().toString()),
                     _ -> Terminal.NONE,
                     clock,
-                    () -> Components.real().simulating(world));
+                    () -> Components.real().simulateAllHosts(context));
             List<String> command = List.of(
                     "machine",
                     "create",

@@ -88,7 +88,7 @@ final class ProjectFixtures {
                 Components::real);
         Path state = project.file(".skep/state");
         List<Path> held;
-        try (StateLock _ = SkepCommand.in(project.directory(), surroundings).store().lock("apply", Duration.ZERO)) {
+        try (StateLock _ = SkepCommand.inDirectory(project.directory(), surroundings).store().lock("apply", Duration.ZERO)) {
             held = files(state);
         }
         // Releasing the lock only adds a marker file.

@@ -73,7 +73,7 @@ class StoredNamesTest {
 
     private static SortedMap<String, Class<?>> namedTypes() {
         SortedMap<String, Class<?>> types = new TreeMap<>(StoredTypeNames.BUILT_IN);
-        types.putAll(Components.real().types().acts());
+        types.putAll(Components.real().types().stepClasses());
         return types;
     }
 

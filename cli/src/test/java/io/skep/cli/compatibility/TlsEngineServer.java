@@ -22,7 +22,7 @@ final class TlsEngineServer implements AutoCloseable {
 
     /** Starts the server with {@code ca.pem}, {@code server.pem} and {@code server-key.pem} from a directory. */
     TlsEngineServer(Path certificates) throws IOException, GeneralSecurityException {
-        SSLContext context = TlsEngineClient.context(
+        SSLContext context = TlsEngineClient.sslContext(
                 certificates.resolve("ca.pem"),
                 certificates.resolve("server.pem"),
                 certificates.resolve("server-key.pem"));

@@ -17,8 +17,8 @@ record IdleRule(OrderRule rule) implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        return rule.order(new Within(graph), planned);
+    public List<Diagnostic> apply(StepGraph graph, PlanContext planned) {
+        return rule.apply(new Within(graph), planned);
     }
 
     private record Within(StepGraph graph) implements StepGraph {
@@ -33,13 +33,13 @@ record IdleRule(OrderRule rule) implements OrderRule {
         }
 
         @Override
-        public void after(Node later, Node earlier) {
-            graph.after(idle(later), idle(earlier));
+        public void orderAfter(Node later, Node earlier) {
+            graph.orderAfter(idle(later), idle(earlier));
         }
 
         @Override
-        public void allAfter(Collection<Node> later, Node earlier) {
-            graph.allAfter(later.stream().map(Within::idle).toList(), idle(earlier));
+        public void orderAllAfter(Collection<Node> later, Node earlier) {
+            graph.orderAllAfter(later.stream().map(Within::idle).toList(), idle(earlier));
         }
 
         @Override

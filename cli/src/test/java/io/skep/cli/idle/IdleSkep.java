@@ -30,16 +30,16 @@ public final class IdleSkep {
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         System.exit(Main.run(
                 List.of(typed),
-                new CommandContext(System.in, out, err, System.getenv(), Terminal::ours, Pace.real(), IdleSkep::rooms)));
+                new CommandContext(System.in, out, err, System.getenv(), Terminal::detect, Pace.real(), IdleSkep::components)));
     }
 
-    static Components rooms() {
+    static Components components() {
         Components real = Components.real();
         return new Components(
-                real.list().stream().map(IdleSkep::idle).toList(),
+                real.resourceTypes().stream().map(IdleSkep::idle).toList(),
                 real.blocks(),
                 real.rules().stream().<OrderRule>map(IdleRule::new).toList(),
-                real.connecting());
+                real.connectionFactory());
     }
 
     private static ResourceType idle(ResourceType type) {
@@ -55,7 +55,7 @@ public final class IdleSkep {
     }
 
     private static Map<String, Class<? extends Step>> acts(ResourceType type) {
-        Map<String, Class<? extends Step>> acts = new HashMap<>(type.acts());
+        Map<String, Class<? extends Step>> acts = new HashMap<>(type.stepClasses());
         // Part of each step's id in the journal: as long as the longest name in a fleet.
         acts.put("AnActThatDoesNone", IdleStep.class);
         return acts;

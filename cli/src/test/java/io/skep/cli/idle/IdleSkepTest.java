@@ -44,7 +44,7 @@ class IdleSkepTest {
     void idle_steps_leave_the_same_entries_in_the_same_order_and_no_fewer_bytes(@TempDir Path real, @TempDir Path idle)
             throws IOException {
         String ofReal = journal(real, Components.real());
-        String ofIdle = journal(idle, IdleSkep.rooms());
+        String ofIdle = journal(idle, IdleSkep.components());
 
         assertThat(outline(ofIdle)).hasSizeGreaterThan(60).isEqualTo(outline(ofReal));
         assertThat(ofIdle.length()).isGreaterThanOrEqualTo(ofReal.length());
@@ -57,30 +57,30 @@ class IdleSkepTest {
         assertThat(ofReal)
                 .as("a rule has managers join in turn")
                 .anyMatch(step -> step.startsWith("node.manager[2]/1") && step.contains("node.manager[1]/2"));
-        assertThat(order(idle, IdleSkep.rooms())).isEqualTo(ofReal);
+        assertThat(order(idle, IdleSkep.components())).isEqualTo(ofReal);
     }
 
-    private static String journal(Path folder, Components rooms) throws IOException {
-        type(folder, rooms, "apply", "-auto-approve", "-parallelism=1");
-        return Files.readString(folder.resolve(".skep/state/journal-1.jsonl"));
+    private static String journal(Path directory, Components components) throws IOException {
+        type(directory, components, "apply", "-auto-approve", "-parallelism=1");
+        return Files.readString(directory.resolve(".skep/state/journal-1.jsonl"));
     }
 
     /** Each step and what it comes after, by resource and number. */
-    private static List<String> order(Path folder, Components rooms) throws IOException {
-        type(folder, rooms, "plan", "-out=saved");
-        return PlanFile.read(folder.resolve("saved"), rooms.types()).steps().stream()
-                .map(step -> (step.id() + " after " + step.after()).replaceAll("-[A-Za-z]+", ""))
+    private static List<String> order(Path directory, Components components) throws IOException {
+        type(directory, components, "plan", "-out=saved");
+        return PlanFile.read(directory.resolve("saved"), components.types()).steps().stream()
+                .map(step -> (step.id() + " after " + step.predecessors()).replaceAll("-[A-Za-z]+", ""))
                 .toList();
     }
 
-    private static void type(Path folder, Components rooms, String... words) throws IOException {
-        Files.writeString(folder.resolve("topology.hcl"), FLEET);
+    private static void type(Path directory, Components components, String... words) throws IOException {
+        Files.writeString(directory.resolve("topology.hcl"), FLEET);
         StringWriter said = new StringWriter();
         PrintWriter out = new PrintWriter(said);
-        CommandContext around = new CommandContext(
-                InputStream.nullInputStream(), out, out, Map.of(), _ -> Terminal.NONE, Pace.real(), () -> rooms);
+        CommandContext context = new CommandContext(
+                InputStream.nullInputStream(), out, out, Map.of(), _ -> Terminal.NONE, Pace.real(), () -> components);
         int exit = Main.run(
-                Stream.concat(Stream.of("-chdir=" + folder), Stream.of(words)).toList(), around);
+                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(words)).toList(), context);
         assertThat(exit).as(said.toString()).isZero();
     }
 

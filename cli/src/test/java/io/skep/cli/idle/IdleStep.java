@@ -51,7 +51,7 @@ record IdleStep(Step step) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) {
+    public Entries run(ApplyContext context) {
         return LEARNED.getOrDefault(address().kind(), Entries.NONE);
     }
 
@@ -60,7 +60,7 @@ record IdleStep(Step step) implements Step {
         Endpoint.OUTPUTS.forEach(name -> outputs.put(name, new Value.Nothing()));
         outputs.put("address", Values.text("10.0.13.100"));
         outputs.put("private_address", Values.text("10.0.13.100"));
-        outputs.put("host_key", Values.text(SimulatedDriver.HOST_KEY + 3333));
+        outputs.put("host_key", Values.text(SimulatedDriver.HOST_KEY_PREFIX + 3333));
         outputs.put("id", Values.text("simulated-3333"));
         outputs.put("key", Values.text(".skep/keys/simulated_ed25519"));
         outputs.put("name", Values.text("worker-3329"));

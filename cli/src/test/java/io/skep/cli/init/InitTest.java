@@ -16,19 +16,19 @@ import org.junit.jupiter.api.io.TempDir;
 class InitTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private SimulatedSkep skep = new SimulatedSkep(Path.of("."), new FakePace());
 
     @BeforeEach
     void here() {
-        skep = new SimulatedSkep(folder, new FakePace());
+        skep = new SimulatedSkep(directory, new FakePace());
     }
 
     private String written() throws IOException {
         assertThat(skep.type("validate")).extracting(Left::exit).isEqualTo(0);
         assertThat(skep.type("fmt", "-check")).extracting(Left::exit).isEqualTo(0);
-        return Files.readString(folder.resolve("topology.hcl"));
+        return Files.readString(directory.resolve("topology.hcl"));
     }
 
     @Test
@@ -57,18 +57,18 @@ class InitTest {
 
     @Test
     void no_file_is_replaced() throws IOException {
-        Files.writeString(folder.resolve("topology.hcl"), "swarm {}\n");
+        Files.writeString(directory.resolve("topology.hcl"), "swarm {}\n");
 
         Left left = skep.type("init", "192.0.2.1");
 
         assertThat(left.exit()).isEqualTo(1);
         assertThat(left.err()).contains("There is a file topology.hcl already");
-        assertThat(folder.resolve("topology.hcl")).hasContent("swarm {}\n");
+        assertThat(directory.resolve("topology.hcl")).hasContent("swarm {}\n");
     }
 
     @Test
     void the_machines_of_vagrant_are_read() throws IOException {
-        Files.writeString(folder.resolve("vagrant"), """
+        Files.writeString(directory.resolve("vagrant"), """
                 Host alpha
                   HostName 127.0.0.1
                   User vagrant
@@ -99,7 +99,7 @@ class InitTest {
 
     @Test
     void an_ini_inventory_is_read_with_groups_ranges_and_variables() throws IOException {
-        Files.writeString(folder.resolve("hosts.ini"), """
+        Files.writeString(directory.resolve("hosts.ini"), """
                 # ours
                 gate.example.org:2200
 
@@ -143,7 +143,7 @@ class InitTest {
 
     @Test
     void a_yaml_inventory_says_the_same() throws IOException {
-        Files.writeString(folder.resolve("hosts.yaml"), """
+        Files.writeString(directory.resolve("hosts.yaml"), """
                 all:
                   vars:
                     ansible_user: ann
@@ -175,7 +175,7 @@ class InitTest {
 
     @Test
     void the_group_managers_of_an_inventory_gives_the_managers() throws IOException {
-        Files.writeString(folder.resolve("hosts"), "[workers]\nw[1:3]\n[eu]\nm1\n[managers:children]\neu\n");
+        Files.writeString(directory.resolve("hosts"), "[workers]\nw[1:3]\n[eu]\nm1\n[managers:children]\neu\n");
 
         assertThat(skep.type("init", "-ansible=hosts").out()).contains("4 hosts, 1 of them a manager");
         assertThat(host(written(), "m1")).contains("\"manager\"");
@@ -183,19 +183,19 @@ class InitTest {
 
     @Test
     void what_is_not_understood_is_told_with_its_line_and_nothing_is_written() throws IOException {
-        Files.writeString(folder.resolve("hosts"), "[web\nweb1\n");
+        Files.writeString(directory.resolve("hosts"), "[web\nweb1\n");
         assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:1: this is no section");
-        Files.writeString(folder.resolve("hosts"), "[web]\nweb[3:1]\n");
+        Files.writeString(directory.resolve("hosts"), "[web]\nweb[3:1]\n");
         assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:2: the range [3:1] names no hosts");
-        Files.writeString(folder.resolve("hosts"), "[web]\nweb1 port\n");
+        Files.writeString(directory.resolve("hosts"), "[web]\nweb1 port\n");
         assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:2: \"port\" is no variable");
-        Files.writeString(folder.resolve("hosts"), "[a:children]\nb\n[b:children]\na\n[a]\nx\n");
+        Files.writeString(directory.resolve("hosts"), "[a:children]\nb\n[b:children]\na\n[a]\nx\n");
         assertThat(skep.type("init", "-ansible=hosts").err()).contains("of the inventory hold each other");
         assertThat(skep.type("init").err()).contains("No machine is named.");
         assertThat(skep.type("init", "-managers=2", "192.0.2.1").err())
                 .contains("There are to be 2 managers, and there are 1 machines.");
         assertThat(skep.type("init", "ssh://a b").err()).contains("is no host");
-        assertThat(folder.resolve("topology.hcl")).doesNotExist();
+        assertThat(directory.resolve("topology.hcl")).doesNotExist();
     }
 
     private static String host(String text, String name) {

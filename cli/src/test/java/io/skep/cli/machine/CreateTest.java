@@ -2,7 +2,7 @@ package io.skep.cli.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.machine.Desk.Done;
+import io.skep.cli.machine.MachineCliFixture.Result;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,18 +20,18 @@ class CreateTest {
     @TempDir
     private Path store;
 
-    private Desk desk;
+    private MachineCliFixture cli;
 
     @BeforeEach
     void create_empty_store() {
-        desk = new Desk(store);
+        cli = new MachineCliFixture(store);
     }
 
     @Test
     void replaces_the_removed_overlay_storage_driver_with_overlay2() {
         assertThat(create("web", "--engine-storage-driver", "overlay").err())
                 .contains("WARNING: Docker Engine 24.0 removed the overlay storage driver. This machine uses overlay2.");
-        assertThat(desk.must("inspect", "-f", "{{.HostOptions.EngineOptions.StorageDriver}}", "web"))
+        assertThat(cli.runSuccessfully("inspect", "-f", "{{.HostOptions.EngineOptions.StorageDriver}}", "web"))
                 .isEqualTo("overlay2\n");
         assertThat(create("other", "--engine-storage-driver", "btrfs").err()).isEmpty();
     }
@@ -42,33 +42,33 @@ class CreateTest {
         assertThat(create("typed", "--engine-install-url=https://get.docker.com")
                         .err())
                 .contains("WARNING: skep does not run the default --engine-install-url script");
-        desk.with("MACHINE_DOCKER_INSTALL_URL", "https://example.org/install.sh");
+        cli.withEnv("MACHINE_DOCKER_INSTALL_URL", "https://example.org/install.sh");
         assertThat(create("told").err()).isEmpty();
     }
 
     @Test
     void concurrent_creates_in_an_empty_store_share_one_working_ca() throws Exception {
-        List<Callable<Done>> ten = IntStream.range(0, 10)
-                .<Callable<Done>>mapToObj(number -> () -> create("m" + number))
+        List<Callable<Result>> tasks = IntStream.range(0, 10)
+                .<Callable<Result>>mapToObj(number -> () -> create("m" + number))
                 .toList();
-        List<Done> done;
-        try (ExecutorService threads = Executors.newFixedThreadPool(ten.size())) {
-            done = threads.invokeAll(ten).stream().map(Future::resultNow).toList();
+        List<Result> results;
+        try (ExecutorService executor = Executors.newFixedThreadPool(tasks.size())) {
+            results = executor.invokeAll(tasks).stream().map(Future::resultNow).toList();
         }
 
-        assertThat(done)
-                .allSatisfy(each -> assertThat(each.code()).as(each.err()).isZero());
-        assertThat(done).filteredOn(each -> each.out().contains("Creating CA")).hasSize(1);
-        try (EngineOverTls engine = EngineOverTls.of(store)) {
-            desk.must("create", "-d", "none", "--url", engine.url(), "web");
-            assertThat(desk.must("version", "web")).isEqualTo("28.5.2\n");
+        assertThat(results)
+                .allSatisfy(result -> assertThat(result.exitCode()).as(result.err()).isZero());
+        assertThat(results).filteredOn(result -> result.out().contains("Creating CA")).hasSize(1);
+        try (MockTlsEngine engine = MockTlsEngine.start(store)) {
+            cli.runSuccessfully("create", "-d", "none", "--url", engine.url(), "web");
+            assertThat(cli.runSuccessfully("version", "web")).isEqualTo("28.5.2\n");
         }
     }
 
-    private Done create(String name, String... options) {
-        List<String> words = new ArrayList<>(List.of("create", "-d", "none", "--url", "tcp://127.0.0.1:1"));
-        words.addAll(List.of(options));
-        words.add(name);
-        return desk.type(words.toArray(String[]::new));
+    private Result create(String name, String... options) {
+        List<String> args = new ArrayList<>(List.of("create", "-d", "none", "--url", "tcp://127.0.0.1:1"));
+        args.addAll(List.of(options));
+        args.add(name);
+        return cli.run(args.toArray(String[]::new));
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.machine.Desk.Done;
+import io.skep.cli.machine.MachineCliFixture.Result;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,17 +16,17 @@ class EnvTest {
     @TempDir
     private Path store;
 
-    private Desk desk;
-    private EngineOverTls engine;
+    private MachineCliFixture cli;
+    private MockTlsEngine engine;
     private String url = "";
 
     @BeforeEach
     void start_engine() throws Exception {
-        desk = new Desk(store);
-        desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:1", "first");
-        engine = EngineOverTls.of(store);
+        cli = new MachineCliFixture(store);
+        cli.run("create", "-d", "none", "--url", "tcp://127.0.0.1:1", "first");
+        engine = MockTlsEngine.start(store);
         url = engine.url();
-        desk.type("create", "-d", "none", "--url", url, "web");
+        cli.run("create", "-d", "none", "--url", url, "web");
     }
 
     @AfterEach
@@ -47,9 +47,9 @@ class EnvTest {
                         + " --shell emacs web\" (current-buffer)) (eval-buffer))",
             })
     void prints_the_syntax_of_each_shell(String shell, String line, String hint) {
-        Done done = desk.type("env", "--shell", shell.strip(), "web");
-        assertThat(done.code()).as(done.err()).isZero();
-        assertThat(done.out().lines().toList())
+        Result result = cli.run("env", "--shell", shell.strip(), "web");
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        assertThat(result.out().lines().toList())
                 .hasSize(6)
                 .contains(line.strip().replace("URL", url))
                 .last()
@@ -58,37 +58,37 @@ class EnvTest {
 
     @Test
     void sets_and_unsets_four_variables() {
-        assertThat(desk.type("env", "web").out().lines())
+        assertThat(cli.run("env", "web").out().lines())
                 .startsWith(
                         "export DOCKER_TLS_VERIFY=\"1\"",
                         "export DOCKER_HOST=\"" + url + "\"",
                         "export DOCKER_CERT_PATH=\"" + store + "/machines/web\"",
                         "export DOCKER_MACHINE_NAME=\"web\"",
                         "# Run this command to configure your shell: ");
-        assertThat(desk.type("env", "-u", "--no-proxy").out().lines())
+        assertThat(cli.run("env", "-u", "--no-proxy").out().lines())
                 .startsWith(
                         "unset DOCKER_TLS_VERIFY",
                         "unset DOCKER_HOST",
                         "unset DOCKER_CERT_PATH",
                         "unset DOCKER_MACHINE_NAME",
                         "unset NO_PROXY");
-        assertThat(desk.type("env", "-u", "--shell", "powershell").out())
+        assertThat(cli.run("env", "-u", "--shell", "powershell").out())
                 .startsWith("Remove-Item Env:\\\\DOCKER_TLS_VERIFY\n");
     }
 
     @Test
     void adds_the_machine_to_no_proxy() {
         String address = url.substring("tcp://".length());
-        assertThat(desk.type("env", "--no-proxy", "web").out()).contains("export NO_PROXY=\"" + address + "\"");
-        desk.with("no_proxy", "localhost");
-        assertThat(desk.type("env", "--no-proxy", "web").out())
+        assertThat(cli.run("env", "--no-proxy", "web").out()).contains("export NO_PROXY=\"" + address + "\"");
+        cli.withEnv("no_proxy", "localhost");
+        assertThat(cli.run("env", "--no-proxy", "web").out())
                 .contains("export no_proxy=\"localhost," + address + "\"");
     }
 
     @Test
     void connects_to_the_engine_with_the_client_certificate() {
-        assertThat(desk.type("version", "web").out()).isEqualTo("28.5.2\n");
-        assertThat(desk.type("config", "web").out())
+        assertThat(cli.run("version", "web").out()).isEqualTo("28.5.2\n");
+        assertThat(cli.run("config", "web").out())
                 .isEqualTo("""
                         --tlsverify
                         --tlscacert="STORE/machines/web/ca.pem"
@@ -96,17 +96,17 @@ class EnvTest {
                         --tlskey="STORE/machines/web/key.pem"
                         -H=URL
                         """.replace("STORE", store.toString()).replace("URL", url));
-        desk.with("DOCKER_HOST", url);
-        assertThat(desk.type("ls", "--filter", "name=web").out())
+        cli.withEnv("DOCKER_HOST", url);
+        assertThat(cli.run("ls", "--filter", "name=web").out())
                 .containsPattern("web +\\* +none +Running +" + url + " +v28.5.2");
-        assertThat(desk.type("active").out()).isEqualTo("web\n");
+        assertThat(cli.run("active").out()).isEqualTo("web\n");
     }
 
     @Test
     void uses_the_certificates_that_the_machine_was_created_with() {
-        Desk other = new Desk(store.resolve("other"));
+        MachineCliFixture other = new MachineCliFixture(store.resolve("other"));
         String certificates = store.resolve("certs") + "/";
-        other.type(
+        other.run(
                 "--tls-ca-cert=" + certificates + "ca.pem",
                 "--tls-ca-key=" + certificates + "ca-key.pem",
                 "--tls-client-cert=" + certificates + "cert.pem",
@@ -117,27 +117,27 @@ class EnvTest {
                 "--url",
                 url,
                 "web");
-        assertThat(other.type("version", "web").out()).isEqualTo("28.5.2\n");
+        assertThat(other.run("version", "web").out()).isEqualTo("28.5.2\n");
     }
 
     @Test
     void does_not_blame_the_certificates_if_swarm_is_not_running() {
         String discovery = "--swarm-discovery=token://x";
         String address = "--swarm-host=tcp://0.0.0.0:1";
-        desk.type("create", "-d", "none", "--url", url, "--swarm-master", discovery, address, "pool");
-        assertThat(desk.type("env", "--swarm", "pool").err())
+        cli.run("create", "-d", "none", "--url", url, "--swarm-master", discovery, address, "pool");
+        assertThat(cli.run("env", "--swarm", "pool").err())
                 .contains("Maybe swarm is not started")
                 .doesNotContain("regenerate-certs");
     }
 
     @Test
     void rejects_a_server_certificate_from_another_ca() {
-        Desk other = new Desk(store.resolve("other"));
-        other.type("create", "-d", "none", "--url", url, "web");
-        Done done = other.type("env", "web");
-        assertThat(done.code()).isEqualTo(1);
-        assertThat(done.out()).isEmpty();
-        assertThat(done.err())
+        MachineCliFixture other = new MachineCliFixture(store.resolve("other"));
+        other.run("create", "-d", "none", "--url", url, "web");
+        Result result = other.run("env", "web");
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err())
                 .contains("error validating certificates for host \"" + url.substring(6) + "\"", "regenerate-certs");
     }
 }

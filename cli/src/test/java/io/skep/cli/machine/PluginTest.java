@@ -2,7 +2,7 @@ package io.skep.cli.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.machine.Desk.Done;
+import io.skep.cli.machine.MachineCliFixture.Result;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.simulated.SimulatedWorld;
 import java.io.IOException;
@@ -22,18 +22,18 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class PluginTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private ShellCloud cloud;
-    private Desk desk;
-    private SimulatedWorld world;
-    private EngineOverTls engine;
+    private MachineCliFixture cli;
+    private SimulatedWorld simulation;
+    private MockTlsEngine engine;
 
     @BeforeEach
     void start_cloud() throws Exception {
-        cloud = ShellCloud.in(folder);
-        desk = cloud.desk();
-        world = cloud.world();
+        cloud = ShellCloud.create(directory);
+        cli = cloud.cli();
+        simulation = cloud.simulation();
         engine = cloud.engine();
     }
 
@@ -45,43 +45,43 @@ class PluginTest {
     @Test
     void creates_stops_starts_and_removes_a_machine_through_its_plugin() throws IOException {
         assertThat(create("--engine-label", "size=small")).contains("(web) Making m-", "Docker is up and running!");
-        assertThat(world.file("web", "/etc/docker/daemon.json"))
+        assertThat(simulation.file("web", "/etc/docker/daemon.json"))
                 .get()
                 .asString()
                 .contains("size=small", "provider=shell");
-        assertThat(must("ls", "--timeout=60", "--filter", "driver=shell"))
+        assertThat(runSuccessfully("ls", "--timeout=60", "--filter", "driver=shell"))
                 .containsPattern("web +- +shell +Running +" + engine.url() + " +v28.5.2");
-        assertThat(must("ip", "web")).isEqualTo("127.0.0.1\n");
-        assertThat(must("env", "web")).contains("DOCKER_HOST=\"" + engine.url() + "\"");
+        assertThat(runSuccessfully("ip", "web")).isEqualTo("127.0.0.1\n");
+        assertThat(runSuccessfully("env", "web")).contains("DOCKER_HOST=\"" + engine.url() + "\"");
 
-        assertThat(must("stop", "web")).contains("Machine \"web\" was stopped.");
-        assertThat(must("status", "web")).isEqualTo("Stopped\n");
-        assertThat(desk.type("url", "web").err()).isEqualTo("Host is not running\n");
-        assertThat(desk.type("stop", "web").err()).isEqualTo("Machine \"web\" is already stopped.\n");
+        assertThat(runSuccessfully("stop", "web")).contains("Machine \"web\" was stopped.");
+        assertThat(runSuccessfully("status", "web")).isEqualTo("Stopped\n");
+        assertThat(cli.run("url", "web").err()).isEqualTo("Host is not running\n");
+        assertThat(cli.run("stop", "web").err()).isEqualTo("Machine \"web\" is already stopped.\n");
 
-        assertThat(must("start", "web")).contains("was started.", "Started machines may have new IP addresses.");
-        assertThat(must("url", "web")).isEqualTo(engine.url() + "\n");
-        must("kill", "web");
-        assertThat(must("restart", "web")).contains("was restarted.");
-        assertThat(must("status", "web")).isEqualTo("Running\n");
+        assertThat(runSuccessfully("start", "web")).contains("was started.", "Started machines may have new IP addresses.");
+        assertThat(runSuccessfully("url", "web")).isEqualTo(engine.url() + "\n");
+        runSuccessfully("kill", "web");
+        assertThat(runSuccessfully("restart", "web")).contains("was restarted.");
+        assertThat(runSuccessfully("status", "web")).isEqualTo("Running\n");
 
-        must("rm", "-y", "web");
-        assertThat(machines()).isEmpty();
-        assertThat(must("ls", "-q")).isEqualTo("first\n");
+        runSuccessfully("rm", "-y", "web");
+        assertThat(cloudMachines()).isEmpty();
+        assertThat(runSuccessfully("ls", "-q")).isEqualTo("first\n");
     }
 
     @Test
     void parses_plugin_flags_and_sends_typed_values() throws IOException {
-        assertThat(must("create", "-d", "shell", "-h"))
+        assertThat(runSuccessfully("create", "-d", "shell", "-h"))
                 .containsPattern("--shell-size \"512\" +a number \\[\\$SHELL_SIZE, \\$OLD_SIZE]")
                 .contains("--shell-tag [--shell-tag option --shell-tag option]", "--engine-label");
-        assertThat(desk.type("create", "-d", "shell", "--shell-size", "x", "web")
+        assertThat(cli.run("create", "-d", "shell", "--shell-size", "x", "web")
                         .err())
                 .contains("invalid value \"x\" for flag -shell-size");
 
-        desk.with("OLD_SIZE", "9");
+        cli.withEnv("OLD_SIZE", "9");
         create("--shell-large", "--swarm-opt", "a=b");
-        assertThat(record())
+        assertThat(configJson())
                 .contains("\"DriverName\": \"shell\"", "\"shell-size\": 9", "\"shell-large\": true")
                 .containsPattern("\"shell-tag\": \\[\\s+\"usual\"\\s+]")
                 .containsPattern("\"swarm-opt\": \\[\\s+\"a=b\"\\s+]")
@@ -92,47 +92,47 @@ class PluginTest {
 
     @Test
     void leaves_no_host_if_the_plugin_rejects_the_creation() throws IOException {
-        Done refused = desk.type("create", "-d", "shell", "web");
-        assertThat(refused.code()).isEqualTo(MachineError.NOT_CREATED);
-        assertThat(refused.err()).contains("Error with pre-create check:", "shell-url is missing");
-        assertThat(must("ls", "-q")).isEqualTo("first\n");
+        Result rejected = cli.run("create", "-d", "shell", "web");
+        assertThat(rejected.exitCode()).isEqualTo(MachineError.PRE_CREATE_CHECK_FAILED);
+        assertThat(rejected.err()).contains("Error with pre-create check:", "shell-url is missing");
+        assertThat(runSuccessfully("ls", "-q")).isEqualTo("first\n");
 
-        Files.createFile(folder.resolve("refuses"));
-        assertThat(desk.type("create", "-d", "shell", "--shell-url", engine.url(), "web")
+        Files.createFile(directory.resolve("refuses"));
+        assertThat(cli.run("create", "-d", "shell", "--shell-url", engine.url(), "web")
                         .err())
                 .contains("Error creating machine:", "no more machines today");
-        assertThat(machines()).isEmpty();
+        assertThat(cloudMachines()).isEmpty();
 
-        Files.delete(folder.resolve("refuses"));
-        must("provision", "web");
-        assertThat(must("status", "web")).isEqualTo("Running\n");
+        Files.delete(directory.resolve("refuses"));
+        runSuccessfully("provision", "web");
+        assertThat(runSuccessfully("status", "web")).isEqualTo("Running\n");
     }
 
     @Test
     void replaces_a_machine_whose_creation_was_interrupted() throws IOException {
-        Files.createFile(folder.resolve("dies"));
-        assertThat(desk.type("create", "-d", "shell", "--shell-url", engine.url(), "web")
+        Files.createFile(directory.resolve("dies"));
+        assertThat(cli.run("create", "-d", "shell", "--shell-url", engine.url(), "web")
                         .err())
                 .contains("Error creating machine:", "ended in the middle of its work");
-        List<String> half = machines();
-        assertThat(half).hasSize(1);
-        assertThat(record()).contains("\"Making\"", half.getFirst());
+        List<String> partial = cloudMachines();
+        assertThat(partial).hasSize(1);
+        assertThat(configJson()).contains("\"Making\"", partial.getFirst());
 
-        Done done = desk.type("provision", "web");
-        assertThat(done.code()).as(done.err()).isZero();
-        assertThat(done.err()).contains("WARNING: the plugin exited while it was creating \"web\".");
-        assertThat(machines()).hasSize(1).doesNotContainAnyElementsOf(half);
-        assertThat(record()).doesNotContain("\"Making\"", half.getFirst());
+        Result result = cli.run("provision", "web");
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        assertThat(result.err()).contains("WARNING: the plugin exited while it was creating \"web\".");
+        assertThat(cloudMachines()).hasSize(1).doesNotContainAnyElementsOf(partial);
+        assertThat(configJson()).doesNotContain("\"Making\"", partial.getFirst());
         assertThat(hostKeys()).as("only the new machine's host key").isEqualTo("127.0.0.1 ssh-ed25519 AAAA\n");
-        must("rm", "-y", "web");
-        assertThat(machines()).isEmpty();
+        runSuccessfully("rm", "-y", "web");
+        assertThat(cloudMachines()).isEmpty();
     }
 
     @Test
     void starts_the_legacy_swarm_containers() {
-        Done without = desk.type("create", "-d", "shell", "--shell-url", engine.url(), "--swarm", "web");
-        assertThat(without.code()).isEqualTo(MachineError.NOT_CREATED);
-        assertThat(without.err()).contains("--swarm requires --swarm-discovery");
+        Result withoutDiscovery = cli.run("create", "-d", "shell", "--shell-url", engine.url(), "--swarm", "web");
+        assertThat(withoutDiscovery.exitCode()).isEqualTo(MachineError.PRE_CREATE_CHECK_FAILED);
+        assertThat(withoutDiscovery.err()).contains("--swarm requires --swarm-discovery");
 
         create(
                 "--swarm",
@@ -141,21 +141,21 @@ class PluginTest {
                 "nodes://10.0.0.5:2376",
                 "--swarm-strategy",
                 "binpack");
-        assertThat(command("swarm-agent-master"))
+        assertThat(containerCommand("swarm-agent-master"))
                 .startsWith("manage --tlsverify")
                 .contains("-H tcp://0.0.0.0:3376 --strategy binpack")
                 .endsWith("nodes://10.0.0.5:2376");
-        assertThat(command("swarm-agent")).startsWith("join --advertise").endsWith("nodes://10.0.0.5:2376");
-        assertThat(must("ls", "--timeout=60", "--filter", "swarm=web", "--format", "{{.Name}} {{.Swarm}}"))
+        assertThat(containerCommand("swarm-agent")).startsWith("join --advertise").endsWith("nodes://10.0.0.5:2376");
+        assertThat(runSuccessfully("ls", "--timeout=60", "--filter", "swarm=web", "--format", "{{.Name}} {{.Swarm}}"))
                 .isEqualTo("web web (master)\n");
     }
 
-    private String command(String container) {
+    private String containerCommand(String container) {
         return String.join(
                 " ",
-                world.engine("web")
+                simulation.engine("web")
                         .containers()
-                        .named(container)
+                        .findByName(container)
                         .orElseThrow()
                         .at("/Config/Cmd")
                         .valueStream()
@@ -164,27 +164,27 @@ class PluginTest {
     }
 
     private String create(String... options) {
-        List<String> words = new ArrayList<>(List.of("create", "-d", "shell", "--shell-url", engine.url()));
-        words.addAll(List.of(options));
-        words.add("web");
-        return must(words.toArray(String[]::new));
+        List<String> args = new ArrayList<>(List.of("create", "-d", "shell", "--shell-url", engine.url()));
+        args.addAll(List.of(options));
+        args.add("web");
+        return runSuccessfully(args.toArray(String[]::new));
     }
 
-    private String must(String... words) {
-        return desk.must(words);
+    private String runSuccessfully(String... args) {
+        return cli.runSuccessfully(args);
     }
 
-    private String record() throws IOException {
-        return Files.readString(folder.resolve("store/machines/web/config.json"));
+    private String configJson() throws IOException {
+        return Files.readString(directory.resolve("store/machines/web/config.json"));
     }
 
     private String hostKeys() throws IOException {
-        return Files.readString(folder.resolve("store/machines/web/known_hosts"));
+        return Files.readString(directory.resolve("store/machines/web/known_hosts"));
     }
 
     /** Returns the IDs of the machines that exist in the cloud. */
-    private List<String> machines() throws IOException {
-        try (Stream<Path> files = Files.list(folder.resolve("machines"))) {
+    private List<String> cloudMachines() throws IOException {
+        try (Stream<Path> files = Files.list(directory.resolve("machines"))) {
             return files.map(file -> file.getFileName().toString()).toList();
         }
     }

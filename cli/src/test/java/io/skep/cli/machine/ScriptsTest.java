@@ -16,16 +16,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** Replays the command lines that other programs are known to run against docker-machine. */
 class ScriptsTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private ShellCloud cloud;
-    private Desk desk;
+    private MachineCliFixture cli;
     private String url = "";
 
     @BeforeEach
     void start_cloud() throws Exception {
-        cloud = ShellCloud.in(folder);
-        desk = cloud.desk();
+        cloud = ShellCloud.create(directory);
+        cli = cloud.cli();
         url = cloud.engine().url();
     }
 
@@ -36,18 +36,18 @@ class ScriptsTest {
 
     @Test
     void gitlab_runner_creates_and_removes_a_machine() throws Exception {
-        Path machine = folder.resolve("store/machines/web");
-        runner("create", "--driver", "shell", "--shell-url=" + url, "web");
-        runner("provision", "web");
+        Path machine = directory.resolve("store/machines/web");
+        runAsGitLabRunner("create", "--driver", "shell", "--shell-url=" + url, "web");
+        runAsGitLabRunner("provision", "web");
         assertThat(machine.resolve("config.json")).exists();
-        runner("inspect", "web");
-        runner("config", "web");
-        assertThat(runner("status", "web")).isEqualTo("Running\n");
-        assertThat(runner("ip", "web")).isEqualTo("127.0.0.1\n");
-        assertThat(runner("url", "web")).isEqualTo(url + "\n");
+        runAsGitLabRunner("inspect", "web");
+        runAsGitLabRunner("config", "web");
+        assertThat(runAsGitLabRunner("status", "web")).isEqualTo("Running\n");
+        assertThat(runAsGitLabRunner("ip", "web")).isEqualTo("127.0.0.1\n");
+        assertThat(runAsGitLabRunner("url", "web")).isEqualTo(url + "\n");
 
-        String told = runner("inspect", "web", "-f", "{{.HostOptions.AuthOptions.StorePath}}");
-        Path certificates = Path.of(told.strip());
+        String storePath = runAsGitLabRunner("inspect", "web", "-f", "{{.HostOptions.AuthOptions.StorePath}}");
+        Path certificates = Path.of(storePath.strip());
         TlsEngineClient client = new TlsEngineClient(
                 url.substring("tcp://".length()),
                 certificates.resolve("ca.pem"),
@@ -55,34 +55,34 @@ class ScriptsTest {
                 certificates.resolve("key.pem"));
         assertThat(client.version()).isEqualTo("28.5.2");
 
-        runner("stop", "web");
-        runner("rm", "-y", "web");
+        runAsGitLabRunner("stop", "web");
+        runAsGitLabRunner("rm", "-y", "web");
         assertThat(machine).doesNotExist();
-        runner("rm", "-f", "web");
+        runAsGitLabRunner("rm", "-f", "web");
     }
 
     @Test
     void ansible_builds_an_inventory_of_running_machines() {
-        desk.must("create", "-d", "none", "--url", url, "db");
-        assertThat(desk.must("ls", "-q", "--filter", "state=Running")).isEqualTo("db\nfirst\n");
-        assertThat(desk.must("ls", "-q")).isEqualTo("db\nfirst\n");
-        assertThat(GoJson.read(desk.must("inspect", "db")).get("Driver"))
+        cli.runSuccessfully("create", "-d", "none", "--url", url, "db");
+        assertThat(cli.runSuccessfully("ls", "-q", "--filter", "state=Running")).isEqualTo("db\nfirst\n");
+        assertThat(cli.runSuccessfully("ls", "-q")).isEqualTo("db\nfirst\n");
+        assertThat(GoJson.parseObject(cli.runSuccessfully("inspect", "db")).get("Driver"))
                 .asInstanceOf(InstanceOfAssertFactories.MAP)
                 .containsEntry("MachineName", "db")
                 .containsKeys("IPAddress", "SSHPort", "SSHUser", "SSHKeyPath");
-        assertThat(desk.must("ip", "db")).isEqualTo(url.substring("tcp://".length()) + "\n");
-        assertThat(desk.must("env", "--shell=sh", "db").lines())
+        assertThat(cli.runSuccessfully("ip", "db")).isEqualTo(url.substring("tcp://".length()) + "\n");
+        assertThat(cli.runSuccessfully("env", "--shell=sh", "db").lines())
                 .startsWith(
                         "export DOCKER_TLS_VERIFY=\"1\"",
                         "export DOCKER_HOST=\"" + url + "\"",
-                        "export DOCKER_CERT_PATH=\"" + folder + "/store/machines/db\"",
+                        "export DOCKER_CERT_PATH=\"" + directory + "/store/machines/db\"",
                         "export DOCKER_MACHINE_NAME=\"db\"");
     }
 
     @Test
     void accepts_global_flags_before_the_command() {
-        String other = folder.resolve("other").toString();
-        desk.must(
+        String other = directory.resolve("other").toString();
+        cli.runSuccessfully(
                 "-s",
                 other,
                 "-D",
@@ -96,14 +96,14 @@ class ScriptsTest {
                 "--url",
                 url,
                 "there");
-        assertThat(desk.must("--storage-path=" + other, "ls", "-q")).isEqualTo("there\n");
-        assertThat(desk.must("ls", "-q")).isEqualTo("first\n");
+        assertThat(cli.runSuccessfully("--storage-path=" + other, "ls", "-q")).isEqualTo("there\n");
+        assertThat(cli.runSuccessfully("ls", "-q")).isEqualTo("first\n");
     }
 
     /** Runs a command as GitLab Runner does, with crash reporting disabled. */
-    private String runner(String... words) {
-        List<String> all = new ArrayList<>(List.of("--bugsnag-api-token=no-report"));
-        all.addAll(List.of(words));
-        return desk.must(all.toArray(String[]::new));
+    private String runAsGitLabRunner(String... args) {
+        List<String> allArgs = new ArrayList<>(List.of("--bugsnag-api-token=no-report"));
+        allArgs.addAll(List.of(args));
+        return cli.runSuccessfully(allArgs.toArray(String[]::new));
     }
 }

@@ -13,10 +13,10 @@ import java.time.Instant;
  * A mock cloud whose machines the {@code shell} plugin creates. One mock engine responds for all of them, and the host
  * of the machine {@code web} is simulated.
  *
- * @param desk the command line that is configured to use this cloud
+ * @param cli the command line that is configured to use this cloud
  */
-record ShellCloud(Desk desk, SimulatedWorld world, EngineOverTls engine) implements AutoCloseable {
-    private static final String CLOUD = """
+record ShellCloud(MachineCliFixture cli, SimulatedWorld simulation, MockTlsEngine engine) implements AutoCloseable {
+    private static final String CLOUD_SCRIPT = """
             #!/bin/sh
             # A cloud whose machines are files that tell how they stand: an act, a machine, and the folder where that is recorded.
             cd "$(dirname "$0")" && mkdir -p machines || exit 1
@@ -45,23 +45,23 @@ record ShellCloud(Desk desk, SimulatedWorld world, EngineOverTls engine) impleme
      * Creates a cloud in the directory. Its store already contains a machine named {@code first} with the {@code none}
      * driver.
      */
-    static ShellCloud in(Path folder) throws IOException, GeneralSecurityException, InterruptedException {
-        Path store = folder.resolve("store");
+    static ShellCloud create(Path directory) throws IOException, GeneralSecurityException, InterruptedException {
+        Path store = directory.resolve("store");
         // Certificates are validated against the real clock.
         FakePace pace = new FakePace();
         pace.pause(Duration.between(pace.now(), Instant.now()));
-        SimulatedWorld world = SimulatedWorld.inMemory(store.resolve("machines/web/skep/.skep"), pace, Fate.KIND);
-        Desk desk = new Desk(store)
-                .with("PATH", folder.toString())
-                .with("SHELL_PROGRAM", ShellPlugin.install(folder, CLOUD).toString())
-                .in(world, pace);
-        desk.must("create", "-d", "none", "--url", "tcp://127.0.0.1:1", "first");
-        return new ShellCloud(desk, world, EngineOverTls.of(store));
+        SimulatedWorld simulation = SimulatedWorld.inMemory(store.resolve("machines/web/skep/.skep"), pace, Fate.KIND);
+        MachineCliFixture cli = new MachineCliFixture(store)
+                .withEnv("PATH", directory.toString())
+                .withEnv("SHELL_PROGRAM", ShellPlugin.install(directory, CLOUD_SCRIPT).toString())
+                .withSimulation(simulation, pace);
+        cli.runSuccessfully("create", "-d", "none", "--url", "tcp://127.0.0.1:1", "first");
+        return new ShellCloud(cli, simulation, MockTlsEngine.start(store));
     }
 
     @Override
     public void close() {
         engine.close();
-        world.close();
+        simulation.close();
     }
 }

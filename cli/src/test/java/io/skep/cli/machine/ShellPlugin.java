@@ -29,14 +29,14 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class ShellPlugin {
     private static final String GREETING = "CONNECT /_goRPC_ HTTP/1.0\n\n";
     private static final String SERVICE = "RPCServerDriver.";
-    private static final long PATIENCE = 10_000_000_000L;
+    private static final long IDLE_TIMEOUT_NANOS = 10_000_000_000L;
 
     /** The gob type ID of Go's int. */
     private static final int INT = 2;
 
-    private static final int NOTHING = 0;
+    private static final int NO_RESULT = 0;
 
-    private final AtomicLong heard = new AtomicLong(System.nanoTime());
+    private final AtomicLong lastCallNanos = new AtomicLong(System.nanoTime());
     private volatile Entries machine = Entries.NONE;
 
     private ShellPlugin() {}
@@ -44,21 +44,21 @@ public final class ShellPlugin {
     /**
      * Installs the plugin and returns the path of the script, which the caller must pass as {@code SHELL_PROGRAM}.
      *
-     * @param folder a directory on the PATH
+     * @param directory a directory on the PATH
      * @param script the shell script that manages the machines
      */
-    public static Path install(Path folder, String script) throws IOException {
-        program(folder.resolve("docker-machine-driver-shell"), """
+    public static Path install(Path directory, String script) throws IOException {
+        writeExecutable(directory.resolve("docker-machine-driver-shell"), """
                 #!/bin/sh
                 exec '%s' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s' %s
                 """.formatted(
                         Path.of(System.getProperty("java.home"), "bin", "java"),
                         System.getProperty("java.class.path"),
                         ShellPlugin.class.getName()));
-        return program(folder.resolve("cloud"), script);
+        return writeExecutable(directory.resolve("cloud"), script);
     }
 
-    private static Path program(Path file, String text) throws IOException {
+    private static Path writeExecutable(Path file, String text) throws IOException {
         Files.writeString(file, text);
         if (!file.toFile().setExecutable(true)) {
             throw new IOException("cannot make " + file + " executable");
@@ -67,7 +67,7 @@ public final class ShellPlugin {
     }
 
     /** Serves RPC calls, and exits after ten seconds without one. */
-    public static void main(String[] none) throws IOException {
+    public static void main(String[] args) throws IOException {
         if (!"42".equals(System.getenv("MACHINE_PLUGIN_TOKEN"))
                 || !"shell".equals(System.getenv("MACHINE_PLUGIN_DRIVER_NAME"))) {
             throw new IllegalStateException("the plugin must be started by docker-machine or skep");
@@ -75,89 +75,89 @@ public final class ShellPlugin {
         ShellPlugin plugin = new ShellPlugin();
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             System.out.println("127.0.0.1:" + server.getLocalPort());
-            Thread.ofVirtual().start(plugin::endUnheard);
+            Thread.ofVirtual().start(plugin::exitWhenIdle);
             while (true) {
-                Socket caller = server.accept();
-                Thread.ofVirtual().start(() -> plugin.serve(caller));
+                Socket client = server.accept();
+                Thread.ofVirtual().start(() -> plugin.serve(client));
             }
         }
     }
 
-    private void endUnheard() {
+    private void exitWhenIdle() {
         try {
-            while (System.nanoTime() - heard.get() < PATIENCE) {
+            while (System.nanoTime() - lastCallNanos.get() < IDLE_TIMEOUT_NANOS) {
                 Thread.sleep(100);
             }
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         System.exit(1);
     }
 
     /** The result of an RPC method, with its gob type ID. */
-    private record Answer(int type, Value value) {}
+    private record Reply(int type, Value value) {}
 
-    private void serve(Socket caller) {
-        try (caller) {
-            caller.getInputStream().readNBytes(GREETING.length());
-            OutputStream out = new BufferedOutputStream(caller.getOutputStream());
+    private void serve(Socket client) {
+        try (client) {
+            client.getInputStream().readNBytes(GREETING.length());
+            OutputStream out = new BufferedOutputStream(client.getOutputStream());
             out.write("HTTP/1.0 200 Connected to Go RPC\n\n".getBytes(StandardCharsets.US_ASCII));
             out.flush();
-            GobReader requests = new GobReader(caller.getInputStream());
-            GobWriter answers = new GobWriter(out);
-            int response = answers.struct(
+            GobReader requests = new GobReader(client.getInputStream());
+            GobWriter writer = new GobWriter(out);
+            int response = writer.defineStruct(
                     "Response",
                     List.of(
-                            Map.entry("ServiceMethod", GobWriter.TEXT),
-                            Map.entry("Seq", GobWriter.UNSIGNED),
-                            Map.entry("Error", GobWriter.TEXT)));
-            int nothing = answers.struct("", List.of());
-            int flags = flags(answers);
+                            Map.entry("ServiceMethod", GobWriter.STRING),
+                            Map.entry("Seq", GobWriter.UINT),
+                            Map.entry("Error", GobWriter.STRING)));
+            int emptyType = writer.defineStruct("", List.of());
+            int flagListType = registerFlagTypes(writer);
             while (true) {
                 Entries request = (Entries) requests.read();
                 Value argument = requests.read();
                 String method = Values.textOf(request, "ServiceMethod").orElseThrow();
                 String error = "";
-                Answer answer = new Answer(NOTHING, Entries.NONE);
+                Reply reply = new Reply(NO_RESULT, Entries.NONE);
                 try {
-                    answer = answer(method.substring(SERVICE.length()), argument, flags);
-                } catch (IOException refused) {
-                    error = String.valueOf(refused.getMessage());
+                    reply = handle(method.substring(SERVICE.length()), argument, flagListType);
+                } catch (IOException e) {
+                    error = String.valueOf(e.getMessage());
                 }
-                answers.write(response, request.with("Error", Values.text(error)));
-                answers.write(answer.type() == NOTHING ? nothing : answer.type(), answer.value());
+                writer.write(response, request.with("Error", Values.text(error)));
+                writer.write(reply.type() == NO_RESULT ? emptyType : reply.type(), reply.value());
             }
-        } catch (IOException over) {
+        } catch (IOException e) {
             // The client disconnected.
         }
     }
 
     /** Registers Docker Machine's flag types and returns the type ID of a list of flags. */
-    private static int flags(GobWriter answers) throws IOException {
-        int texts = answers.list("[]string", GobWriter.TEXT);
-        answers.name("*mcnflag.StringFlag", flag(answers, "StringFlag", GobWriter.TEXT));
-        answers.name("*mcnflag.IntFlag", flag(answers, "IntFlag", INT));
-        answers.name("*mcnflag.StringSliceFlag", flag(answers, "StringSliceFlag", texts));
-        answers.name("*mcnflag.BoolFlag", flag(answers, "BoolFlag", GobWriter.TEXT));
-        return answers.list("[]mcnflag.Flag", GobWriter.ANYTHING);
+    private static int registerFlagTypes(GobWriter writer) throws IOException {
+        int texts = writer.defineSlice("[]string", GobWriter.STRING);
+        writer.register("*mcnflag.StringFlag", flag(writer, "StringFlag", GobWriter.STRING));
+        writer.register("*mcnflag.IntFlag", flag(writer, "IntFlag", INT));
+        writer.register("*mcnflag.StringSliceFlag", flag(writer, "StringSliceFlag", texts));
+        writer.register("*mcnflag.BoolFlag", flag(writer, "BoolFlag", GobWriter.STRING));
+        return writer.defineSlice("[]mcnflag.Flag", GobWriter.INTERFACE);
     }
 
-    private static int flag(GobWriter answers, String name, int value) throws IOException {
-        return answers.struct(
+    private static int flag(GobWriter writer, String name, int value) throws IOException {
+        return writer.defineStruct(
                 name,
                 List.of(
-                        Map.entry("Name", GobWriter.TEXT),
-                        Map.entry("Usage", GobWriter.TEXT),
-                        Map.entry("EnvVar", GobWriter.TEXT),
+                        Map.entry("Name", GobWriter.STRING),
+                        Map.entry("Usage", GobWriter.STRING),
+                        Map.entry("EnvVar", GobWriter.STRING),
                         Map.entry("Value", value)));
     }
 
-    private static Value flag(String type, String name, String usage, String variable, Value usual) {
+    private static Value flag(String type, String name, String usage, String variable, Value defaultValue) {
         Entries fields = Entries.of(Map.of(
                 "Name", Values.text(name),
                 "Usage", Values.text(usage),
                 "EnvVar", Values.text(variable),
-                "Value", usual));
+                "Value", defaultValue));
         return new GobInterfaceValue("*mcnflag." + type, fields).toEntries();
     }
 
@@ -170,11 +170,11 @@ public final class ShellPlugin {
             flag("StringSliceFlag", "shell-tag", "some words", "", Values.texts(List.of("usual"))),
             flag("BoolFlag", "shell-large", "true or false", "", Values.text(""))));
 
-    private Answer answer(String method, Value argument, int flags) throws IOException {
-        heard.set(System.nanoTime());
+    private Reply handle(String method, Value argument, int flagListType) throws IOException {
+        lastCallNanos.set(System.nanoTime());
         switch (method) {
             case "Close" -> System.exit(0);
-            case "SetConfigRaw" -> machine = (Entries) JsonDecoder.value(((Value.Text) argument).text());
+            case "SetConfigRaw" -> machine = (Entries) JsonDecoder.decode(((Value.Text) argument).text());
             case "SetConfigFromFlags" ->
                 Values.entriesOf((Entries) GobInterfaceValue.of(argument).value(), "Values")
                         .entries()
@@ -186,63 +186,63 @@ public final class ShellPlugin {
                 }
             }
             case "Create" -> {
-                machine = machine.with("ID", Values.text(script("name")));
+                machine = machine.with("ID", Values.text(runScript("name")));
                 System.out.println("Making " + text("ID") + "...");
-                script("create");
+                runScript("create");
             }
-            case "Start", "Stop", "Kill", "Restart", "Remove" -> script(method.toLowerCase(Locale.ROOT));
+            case "Start", "Stop", "Kill", "Restart", "Remove" -> runScript(method.toLowerCase(Locale.ROOT));
             default -> {
-                return told(method, flags);
+                return handleQuery(method, flagListType);
             }
         }
-        return new Answer(NOTHING, Entries.NONE);
+        return new Reply(NO_RESULT, Entries.NONE);
     }
 
-    private Answer told(String method, int flags) throws IOException {
+    private Reply handleQuery(String method, int flagListType) throws IOException {
         return switch (method) {
-            case "GetVersion" -> new Answer(INT, Values.number(1));
-            case "GetCreateFlags" -> new Answer(flags, FLAGS);
-            case "GetConfigRaw" -> new Answer(GobWriter.BYTES, Values.text(JsonEncoder.of(machine)));
-            case "GetState" -> new Answer(INT, Values.number(runs() ? 1 : 4));
-            case "GetURL" -> new Answer(GobWriter.TEXT, Values.text(url()));
-            case "GetIP", "GetSSHHostname" -> new Answer(GobWriter.TEXT, Values.text(text("shell-address")));
-            case "GetSSHPort" -> new Answer(INT, Values.number(22));
-            case "GetSSHUsername" -> new Answer(GobWriter.TEXT, Values.text("root"));
-            case "GetSSHKeyPath" -> new Answer(GobWriter.TEXT, Values.text(text("shell-key")));
-            default -> new Answer(NOTHING, Entries.NONE);
+            case "GetVersion" -> new Reply(INT, Values.number(1));
+            case "GetCreateFlags" -> new Reply(flagListType, FLAGS);
+            case "GetConfigRaw" -> new Reply(GobWriter.BYTES, Values.text(JsonEncoder.encode(machine)));
+            case "GetState" -> new Reply(INT, Values.number(isRunning() ? 1 : 4));
+            case "GetURL" -> new Reply(GobWriter.STRING, Values.text(url()));
+            case "GetIP", "GetSSHHostname" -> new Reply(GobWriter.STRING, Values.text(text("shell-address")));
+            case "GetSSHPort" -> new Reply(INT, Values.number(22));
+            case "GetSSHUsername" -> new Reply(GobWriter.STRING, Values.text("root"));
+            case "GetSSHKeyPath" -> new Reply(GobWriter.STRING, Values.text(text("shell-key")));
+            default -> new Reply(NO_RESULT, Entries.NONE);
         };
     }
 
     /** Returns the engine's URL. Like Docker Machine's own drivers, fails if the machine is not running. */
     private String url() throws IOException {
-        if (!runs()) {
+        if (!isRunning()) {
             throw new IOException("Host is not running");
         }
         return text("shell-url");
     }
 
-    private boolean runs() throws IOException {
-        return script("state").equals("running");
+    private boolean isRunning() throws IOException {
+        return runScript("state").equals("running");
     }
 
     private String text(String name) {
         return Values.textOf(machine, name).orElse("");
     }
 
-    private String script(String act) throws IOException {
-        Path folder = Path.of(text("StorePath"), "machines", text("MachineName"));
-        Process process = new ProcessBuilder(text("shell-program"), act, text("ID"), folder.toString())
+    private String runScript(String action) throws IOException {
+        Path directory = Path.of(text("StorePath"), "machines", text("MachineName"));
+        Process process = new ProcessBuilder(text("shell-program"), action, text("ID"), directory.toString())
                 .redirectErrorStream(true)
                 .start();
         try {
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (process.waitFor() != 0) {
-                throw new IOException(said);
+                throw new IOException(output);
             }
-            return said;
-        } catch (InterruptedException stopped) {
+            return output;
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for the script", stopped);
+            throw new IOException("interrupted while waiting for the script", e);
         }
     }
 }

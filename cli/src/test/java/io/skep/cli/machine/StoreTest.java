@@ -2,7 +2,7 @@ package io.skep.cli.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.machine.Desk.Done;
+import io.skep.cli.machine.MachineCliFixture.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,19 +91,19 @@ class StoreTest {
                 "Name": "m1"
             }""";
 
-    private static final String NOBODY =
+    private static final String UNKNOWN_MACHINE_ERROR =
             "Docker machine \"nope\" does not exist. Use \"docker-machine ls\" to list machines."
                     + " Use \"docker-machine create\" to add a new one.";
 
     @TempDir
     private Path store;
 
-    private Desk desk;
+    private MachineCliFixture cli;
 
     @BeforeEach
     void create_machine() {
-        desk = new Desk(store);
-        Done done = desk.type(
+        cli = new MachineCliFixture(store);
+        Result result = cli.run(
                 "create",
                 "-d",
                 "none",
@@ -114,8 +114,8 @@ class StoreTest {
                 "--engine-opt",
                 "x=y",
                 "m1");
-        assertThat(done.code()).as(done.err()).isZero();
-        assertThat(done.out())
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        assertThat(result.out())
                 .isEqualTo("Creating CA: STORE/certs/ca.pem\nCreating client certificate: STORE/certs/cert.pem\n"
                                 .replace("STORE", store.toString())
                         + "Running pre-create checks...\nCreating machine...\nTo see how to connect your Docker Client to"
@@ -126,7 +126,7 @@ class StoreTest {
     void writes_the_same_config_as_docker_machine() throws IOException {
         String config = CONFIG.replace("STORE", store.toString());
         assertThat(Files.readString(store.resolve("machines/m1/config.json"))).isEqualTo(config);
-        assertThat(desk.type("inspect", "m1").out()).isEqualTo(config + "\n");
+        assertThat(cli.run("inspect", "m1").out()).isEqualTo(config + "\n");
     }
 
     @Test
@@ -141,7 +141,7 @@ class StoreTest {
     @Test
     void a_second_machine_reuses_the_ca() throws IOException {
         String before = Files.readString(store.resolve("certs/ca.pem"));
-        assertThat(desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "m2")
+        assertThat(cli.run("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "m2")
                         .out())
                 .doesNotContain("Creating CA");
         assertThat(Files.readString(store.resolve("certs/ca.pem"))).isEqualTo(before);
@@ -154,7 +154,7 @@ class StoreTest {
                 file,
                 CONFIG.replace("STORE", "/home/other/.docker/machine")
                         .replace("\"Name\": \"m1\"", "\"Name\": \"m1\",\n    \"Later\": {\"x\": 1}"));
-        assertThat(desk.type("inspect", "-f", "{{.HostOptions.AuthOptions.StorePath}} {{.Later.x}}", "m1")
+        assertThat(cli.run("inspect", "-f", "{{.HostOptions.AuthOptions.StorePath}} {{.Later.x}}", "m1")
                         .out())
                 .isEqualTo(store + "/machines/m1 1\n");
     }
@@ -163,27 +163,27 @@ class StoreTest {
     void rejects_a_newer_config_version_and_lists_a_corrupt_config_as_an_error() throws IOException {
         Path file = store.resolve("machines/m1/config.json");
         Files.writeString(file, CONFIG.replace("\"ConfigVersion\": 3", "\"ConfigVersion\": 4"));
-        assertThat(desk.type("url", "m1").err()).contains("config version 4", "newer version");
+        assertThat(cli.run("url", "m1").err()).contains("config version 4", "newer version");
 
         Files.writeString(file, "{");
-        Done listed = desk.type("ls");
-        assertThat(listed.code()).isZero();
+        Result listed = cli.run("ls");
+        assertThat(listed.exitCode()).isZero();
         assertThat(listed.out()).containsPattern("m1 +- +not found +Error +Error loading host \"m1\": .*is not JSON");
     }
 
     @Test
     void lists_machines_in_natural_order_with_their_errors() {
-        desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "m10");
-        desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "m2");
-        Done done = desk.type("ls");
-        assertThat(done.code()).isZero();
-        assertThat(done.out().lines().toList())
+        cli.run("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "m10");
+        cli.run("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "m2");
+        Result result = cli.run("ls");
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out().lines().toList())
                 .hasSize(4)
                 .first()
                 .isEqualTo("NAME   ACTIVE   DRIVER   STATE     URL                 SWARM   DOCKER    ERRORS");
-        assertThat(done.out().lines().map(line -> line.replaceFirst(" .*", "")))
+        assertThat(result.out().lines().map(line -> line.replaceFirst(" .*", "")))
                 .containsExactly("NAME", "m1", "m2", "m10");
-        assertThat(done.out())
+        assertThat(result.out())
                 .contains(
                         "m1     -        none     Running   tcp://127.0.0.1:1           Unknown   Unable to query docker"
                                 + " version: Cannot connect to the docker engine endpoint");
@@ -201,13 +201,13 @@ class StoreTest {
     })
     void lists_only_machines_that_match_the_filter(String filter, String names) {
         String discovery = "--swarm-discovery=token://x";
-        desk.type("create", "-d", "none", "--url=tcp://127.0.0.1:2", "--swarm", "--swarm-master", discovery, "s1");
-        desk.type("create", "-d", "none", "--url=tcp://127.0.0.1:2", "--swarm", discovery, "s2");
+        cli.run("create", "-d", "none", "--url=tcp://127.0.0.1:2", "--swarm", "--swarm-master", discovery, "s1");
+        cli.run("create", "-d", "none", "--url=tcp://127.0.0.1:2", "--swarm", discovery, "s2");
         assertThat(String.join(
                         ",",
-                        desk.type("ls", "-q", "--filter", filter).out().lines().toList()))
+                        cli.run("ls", "-q", "--filter", filter).out().lines().toList()))
                 .isEqualTo(names);
-        assertThat(desk.type("ls", "--format", "{{.Name}}:{{.Swarm}}").out()).isEqualTo("m1:\ns1:s1 (master)\ns2:s1\n");
+        assertThat(cli.run("ls", "--format", "{{.Name}}:{{.Swarm}}").out()).isEqualTo("m1:\ns1:s1 (master)\ns2:s1\n");
     }
 
     @ParameterizedTest
@@ -263,41 +263,41 @@ class StoreTest {
                 "create -d generic y | 1 | generic driver requires the --generic-ip-address option",
                 "create -d generic --generic-ip-address 127.0.0.1 --generic-ssh-key /nope y | 3 | SSH key does not exist",
             })
-    void matches_the_exit_code_and_output_of_docker_machine(String line, int code, String said) {
-        Done done = desk.type(line.strip().split(" "));
-        assertThat(done.code()).as(done.out() + done.err()).isEqualTo(code);
-        assertThat(done.out() + done.err()).contains(said.strip().replace("NOBODY", NOBODY));
+    void matches_the_exit_code_and_output_of_docker_machine(String line, int exitCode, String expectedOutput) {
+        Result result = cli.run(line.strip().split(" "));
+        assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(exitCode);
+        assertThat(result.out() + result.err()).contains(expectedOutput.strip().replace("NOBODY", UNKNOWN_MACHINE_ERROR));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"ls -h", "create -h", "create -d generic --help", "ssh --help", "help env", "help", "", "-h"})
     void help_prints_the_usage(String line) {
-        Done done = desk.type(line.isEmpty() ? new String[0] : line.split(" "));
-        assertThat(done.code()).isZero();
-        assertThat(done.out()).startsWith("Usage: docker-machine ");
+        Result result = cli.run(line.isEmpty() ? new String[0] : line.split(" "));
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out()).startsWith("Usage: docker-machine ");
     }
 
     @Test
     void create_lists_the_options_of_the_driver() {
-        assertThat(desk.type("create", "-d", "generic", "-h").out())
+        assertThat(cli.run("create", "-d", "generic", "-h").out())
                 .containsPattern("--generic-ssh-user \"root\" +SSH user \\[\\$GENERIC_SSH_USER]");
     }
 
     @Test
     void removes_a_machine_only_after_confirmation() {
-        assertThat(desk.answering("n\n", "rm", "m1").code()).isZero();
-        assertThat(desk.type("ls", "-q").out()).isEqualTo("m1\n");
+        assertThat(cli.runWithInput("n\n", "rm", "m1").exitCode()).isZero();
+        assertThat(cli.run("ls", "-q").out()).isEqualTo("m1\n");
 
-        assertThat(desk.answering("y\n", "rm", "m1").out()).contains("Are you sure? (y/n): Successfully removed m1");
-        assertThat(desk.type("ls", "-q").out()).isEmpty();
+        assertThat(cli.runWithInput("y\n", "rm", "m1").out()).contains("Are you sure? (y/n): Successfully removed m1");
+        assertThat(cli.run("ls", "-q").out()).isEmpty();
         assertThat(store.resolve("machines/m1")).doesNotExist();
     }
 
     @Test
     void does_not_treat_dot_and_dot_dot_as_machines() {
         for (String name : List.of(".", "..")) {
-            assertThat(desk.type("rm", "-f", name).err()).contains("does not exist");
+            assertThat(cli.run("rm", "-f", name).err()).contains("does not exist");
             assertThat(store.resolve("machines/m1/config.json")).exists();
         }
     }
@@ -305,9 +305,9 @@ class StoreTest {
     @Test
     void does_not_replace_a_ca_key_whose_certificate_is_missing() throws IOException {
         Files.delete(store.resolve("certs/ca.pem"));
-        Done done = desk.type("create", "-d", "none", "--url", "u", "m2");
-        assertThat(done.code()).isEqualTo(1);
-        assertThat(done.err()).contains("ca-key.pem", "Restore the certificate, or move the key");
+        Result result = cli.run("create", "-d", "none", "--url", "u", "m2");
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.err()).contains("ca-key.pem", "Restore the certificate, or move the key");
         assertThat(store.resolve("certs/ca.pem")).doesNotExist();
     }
 }

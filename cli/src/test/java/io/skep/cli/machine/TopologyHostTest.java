@@ -3,7 +3,7 @@ package io.skep.cli.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.Main;
-import io.skep.cli.machine.Desk.Done;
+import io.skep.cli.machine.MachineCliFixture.Result;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,16 +23,16 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class TopologyHostTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private Desk desk;
+    private MachineCliFixture cli;
     private ServerSocket port;
 
     @BeforeEach
     void apply_topology_and_create_machine() throws IOException {
         port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        desk = new Desk(folder.resolve("store")).beside(folder);
-        Files.writeString(folder.resolve("main.hcl"), """
+        cli = new MachineCliFixture(directory.resolve("store")).withTopology(directory);
+        Files.writeString(directory.resolve("main.hcl"), """
             skep { name = "shop" }
             host "alpha" {
               driver "generic" {
@@ -44,9 +44,9 @@ class TopologyHostTest {
               }
             }
             """.formatted(port.getLocalPort()));
-        assertThat(Main.run(List.of("-chdir=" + folder, "apply", "-auto-approve"), desk.around()))
+        assertThat(Main.run(List.of("-chdir=" + directory, "apply", "-auto-approve"), cli.context()))
                 .isZero();
-        desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:1", "web");
+        cli.run("create", "-d", "none", "--url", "tcp://127.0.0.1:1", "web");
     }
 
     @AfterEach
@@ -56,50 +56,50 @@ class TopologyHostTest {
 
     @Test
     void lists_topology_hosts_along_with_stored_machines() throws IOException {
-        assertThat(desk.type("ls", "--format", "{{.Name}} {{.DriverName}} {{.State}} {{.Active}}")
+        assertThat(cli.run("ls", "--format", "{{.Name}} {{.DriverName}} {{.State}} {{.Active}}")
                         .out())
                 .isEqualTo("alpha skep:generic Running -\nweb none Running -\n");
-        assertThat(desk.type("active").err()).isEqualTo("No active host found\n");
-        assertThat(desk.type("ip", "alpha", "web").out()).isEqualTo("127.0.0.1\n127.0.0.1:1\n");
-        assertThat(desk.type("status", "alpha").out()).isEqualTo("Running\n");
-        assertThat(desk.type("inspect", "-f", "{{.Driver.SSHUser}} {{.Driver.Address}}", "alpha")
+        assertThat(cli.run("active").err()).isEqualTo("No active host found\n");
+        assertThat(cli.run("ip", "alpha", "web").out()).isEqualTo("127.0.0.1\n127.0.0.1:1\n");
+        assertThat(cli.run("status", "alpha").out()).isEqualTo("Running\n");
+        assertThat(cli.run("inspect", "-f", "{{.Driver.SSHUser}} {{.Driver.Address}}", "alpha")
                         .out())
                 .isEqualTo("ann host.alpha\n");
-        assertThat(desk.type("url", "alpha").err()).contains("tls { listen");
-        assertThat(desk.type("env", "alpha").err()).contains("tls { listen");
+        assertThat(cli.run("url", "alpha").err()).contains("tls { listen");
+        assertThat(cli.run("env", "alpha").err()).contains("tls { listen");
 
         port.close();
-        assertThat(desk.type("status", "alpha").out()).isEqualTo("Stopped\n");
+        assertThat(cli.run("status", "alpha").out()).isEqualTo("Stopped\n");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"start", "stop", "kill", "restart", "provision", "upgrade", "regenerate-certs -f", "rm -y"})
     void refuses_to_modify_a_topology_host(String command) {
-        Done done = desk.type((command + " alpha").split(" ", -1));
-        assertThat(done.code()).isEqualTo(1);
-        assertThat(done.err()).contains("\"alpha\" is managed by a topology as host.alpha. To change it, edit the topology");
+        Result result = cli.run((command + " alpha").split(" ", -1));
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.err()).contains("\"alpha\" is managed by a topology as host.alpha. To change it, edit the topology");
     }
 
     @Test
     void a_stored_machine_hides_a_host_of_the_same_name() {
-        desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "alpha");
-        assertThat(desk.type("ls", "--format", "{{.Name}} {{.DriverName}}").out())
+        cli.run("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "alpha");
+        assertThat(cli.run("ls", "--format", "{{.Name}} {{.DriverName}}").out())
                 .isEqualTo("alpha none\nweb none\n");
-        assertThat(desk.type("url", "alpha").out()).isEqualTo("tcp://127.0.0.1:2\n");
+        assertThat(cli.run("url", "alpha").out()).isEqualTo("tcp://127.0.0.1:2\n");
     }
 
     @Test
     void docker_machine_sees_only_the_store() {
-        Desk scripts = new Desk(folder.resolve("store"));
-        assertThat(scripts.type("ls", "-q").out()).isEqualTo("web\n");
-        assertThat(scripts.type("ip", "alpha").err()).contains("Docker machine \"alpha\" does not exist.");
+        MachineCliFixture dockerMachine = new MachineCliFixture(directory.resolve("store"));
+        assertThat(dockerMachine.run("ls", "-q").out()).isEqualTo("web\n");
+        assertThat(dockerMachine.run("ip", "alpha").err()).contains("Docker machine \"alpha\" does not exist.");
     }
 
     @Test
     void chdir_selects_the_topology() {
-        assertThat(Main.run(List.of("-chdir=" + folder, "machine", "ip", "alpha"), desk.around()))
+        assertThat(Main.run(List.of("-chdir=" + directory, "machine", "ip", "alpha"), cli.context()))
                 .isZero();
-        assertThat(Main.run(List.of("-chdir=" + folder.resolve("store"), "machine", "ip", "alpha"), desk.around()))
+        assertThat(Main.run(List.of("-chdir=" + directory.resolve("store"), "machine", "ip", "alpha"), cli.context()))
                 .isEqualTo(1);
     }
 }

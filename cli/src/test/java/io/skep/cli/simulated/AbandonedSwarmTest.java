@@ -14,11 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 class AbandonedSwarmTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void it_ends_before_its_host_goes_and_another_is_begun() throws IOException {
-        SimulatedSkep skep = new SimulatedSkep(folder, new FakePace());
+        SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
         applied(skep, "alpha");
         assertThat(skep.type("state", "rm", "node.alpha").exit()).isZero();
 
@@ -28,7 +28,7 @@ class AbandonedSwarmTest {
     }
 
     private String applied(SimulatedSkep skep, String manager) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), """
+        Files.writeString(directory.resolve("main.hcl"), """
                 host "%s" {
                   driver "simulated" {}
                   engine {}

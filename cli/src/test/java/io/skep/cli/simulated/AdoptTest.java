@@ -124,16 +124,16 @@ class AdoptTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void a_swarm_without_marks() throws Exception {
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
         write(WHOLE);
         must("apply", "-auto-approve", "-var=password=hunter2");
         for (String address : must("state", "list").lines().toList()) {
@@ -172,7 +172,7 @@ class AdoptTest {
         must("adopt");
 
         assertThat(skep.type("fmt", "-check").out()).isEmpty();
-        assertThat(Files.readString(folder.resolve("main.hcl"))).contains("""
+        assertThat(Files.readString(directory.resolve("main.hcl"))).contains("""
                   driver "simulated" {}
 
                   engine {}
@@ -180,7 +180,7 @@ class AdoptTest {
                   swarm {
                     role = "worker"
                 """);
-        assertThat(Files.readString(folder.resolve("adopted.hcl")))
+        assertThat(Files.readString(directory.resolve("adopted.hcl")))
                 .contains("service \"every\" {\n  image = \"busybox:1\"\n  mode  = \"global\"\n}\n")
                 .contains("<<EOT\nline $${x}\nand \"more\"\nEOT")
                 .contains("unknown = true")
@@ -193,9 +193,9 @@ class AdoptTest {
     void an_unknown_secret_is_rotated_once_its_value_is_written() throws IOException {
         must("adopt");
         must("apply", "-auto-approve");
-        String text = Files.readString(folder.resolve("adopted.hcl"));
+        String text = Files.readString(directory.resolve("adopted.hcl"));
         Files.writeString(
-                folder.resolve("adopted.hcl"),
+                directory.resolve("adopted.hcl"),
                 text.replace("unknown = true", "value = var.password")
                         + "\nvariable \"password\" {\n  type = string\n  sensitive = true\n}\n");
 
@@ -213,8 +213,8 @@ class AdoptTest {
     @Test
     void a_config_that_holds_something_else_than_the_topology_says_is_made_anew_by_the_same_plan() throws IOException {
         must("adopt");
-        String text = Files.readString(folder.resolve("adopted.hcl"));
-        Files.writeString(folder.resolve("adopted.hcl"), text.replace("and \"more\"", "and less"));
+        String text = Files.readString(directory.resolve("adopted.hcl"));
+        Files.writeString(directory.resolve("adopted.hcl"), text.replace("and \"more\"", "and less"));
 
         assertThat(skep.type("plan", "-concise").out()).contains("1 to add", "1 to destroy");
     }
@@ -258,12 +258,12 @@ class AdoptTest {
 
         assertThat(left.exit()).isEqualTo(1);
         assertThat(left.err()).contains("adopt writes the swarm of a topology that has hosts only");
-        assertThat(folder.resolve("adopted.hcl")).doesNotExist();
+        assertThat(directory.resolve("adopted.hcl")).doesNotExist();
     }
 
     @Test
     void a_file_that_is_there_is_never_written_over() throws IOException {
-        Files.writeString(folder.resolve("adopted.hcl"), "# mine\n");
+        Files.writeString(directory.resolve("adopted.hcl"), "# mine\n");
 
         Left left = skep.type("adopt");
 
@@ -276,12 +276,12 @@ class AdoptTest {
         Left left = skep.type("adopt", "-out=no/such/folder.hcl");
 
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(folder.resolve("main.hcl")).hasContent(HOSTS);
+        assertThat(directory.resolve("main.hcl")).hasContent(HOSTS);
     }
 
     @Test
     void hosts_that_somebody_else_wrote_meanwhile_stay() throws IOException {
-        Path hosts = Files.createSymbolicLink(folder.resolve("hosts.hcl"), Path.of("not-there-yet"));
+        Path hosts = Files.createSymbolicLink(directory.resolve("hosts.hcl"), Path.of("not-there-yet"));
 
         Left left = skep.type("adopt", "-address=10.0.0.5");
 
@@ -315,7 +315,7 @@ class AdoptTest {
     }
 
     private void write(String text) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), text);
+        Files.writeString(directory.resolve("main.hcl"), text);
     }
 
     private String must(String... words) {
@@ -325,7 +325,7 @@ class AdoptTest {
     }
 
     private FakeSwarm swarm() {
-        return world.swarms().iterator().next();
+        return context.swarms().iterator().next();
     }
 
     private int changes() {
@@ -339,7 +339,7 @@ class AdoptTest {
                 swarm().byHand(kind, id, AdoptTest::strip);
             }
         }
-        new EngineApi("one", world.engine("one")).revise(ApiPath.to("/swarm"), ApiPath.to("/swarm/update"), spec -> {
+        new EngineApi("one", context.engine("one")).updateSpec(ApiPath.to("/swarm"), ApiPath.to("/swarm/update"), spec -> {
             strip(EngineJson.object().set("Spec", spec));
             return spec;
         });

@@ -44,17 +44,17 @@ class AskingTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void a_swarm() throws IOException {
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
     }
 
@@ -87,7 +87,7 @@ class AskingTest {
 
     @Test
     void what_broke_is_told_while_nothing_runs_in_its_place_and_found_by_its_state() {
-        FakeSwarm swarm = world.swarms().iterator().next();
+        FakeSwarm swarm = context.swarms().iterator().next();
         swarm.lacks("web:1");
         String service = id(swarm, "services", "web");
         swarm.byHand(
@@ -121,7 +121,7 @@ class AskingTest {
 
     @Test
     void logs_stand_behind_their_tasks() {
-        FakeSwarm swarm = world.swarms().iterator().next();
+        FakeSwarm swarm = context.swarms().iterator().next();
         swarm.prints(task(swarm, "web", "delta"), 1, "hello\n");
         swarm.prints(task(swarm, "web", "delta"), 2, "trouble\n");
         swarm.prints(task(swarm, "every", "delta"), 1, "not asked for\n");
@@ -148,7 +148,7 @@ class AskingTest {
     @Test
     void a_command_runs_on_several_hosts_and_each_line_tells_its_host() throws Exception {
         Left left = skep.type("exec", "-all", "--", "hostname");
-        world.cut("echo", Duration.ofHours(1));
+        context.cut("echo", Duration.ofHours(1));
         Left failed =
                 skep.type("exec", "-host=echo", "-host=host.worker[\"delta\"]", "-host=m", "--", "hostname", "-f");
 
@@ -174,7 +174,7 @@ class AskingTest {
     @Test
     void a_command_runs_in_the_container_of_one_task() {
         for (String host : List.of("m", "delta", "echo")) {
-            world.engine(host).containersAnswer(List.of("cat", "/etc/it's"), 3, "one\ntwo\n", "broken\n");
+            context.engine(host).containersAnswer(List.of("cat", "/etc/it's"), 3, "one\ntwo\n", "broken\n");
         }
 
         Left left = skep.type("exec", "-service=web", "-host=delta", "--", "cat", "/etc/it's");
@@ -203,7 +203,7 @@ class AskingTest {
     }
 
     private String task(FakeSwarm swarm, String service, String host) {
-        String node = world.engine(host).member().nodeId();
+        String node = context.engine(host).member().nodeId();
         return swarm.objects("tasks").stream()
                 .filter(task -> task.path("ServiceID").asString("").equals(id(swarm, "services", service)))
                 .filter(task -> task.path("NodeID").asString("").equals(node))

@@ -17,17 +17,17 @@ import org.junit.jupiter.api.io.TempDir;
 class AuditTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void two_hosts() throws IOException {
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
-        Files.writeString(folder.resolve("main.hcl"), """
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
+        Files.writeString(directory.resolve("main.hcl"), """
                 skep { name = "shop" }
                 host "hard" {
                   driver "simulated" {}
@@ -73,7 +73,7 @@ class AuditTest {
 
     @Test
     void a_host_that_is_not_reached_is_an_error() {
-        world.cut("plain", Duration.ofHours(1));
+        context.cut("plain", Duration.ofHours(1));
 
         Left left = skep.type("audit", "-json");
 

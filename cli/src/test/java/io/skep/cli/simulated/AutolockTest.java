@@ -21,14 +21,14 @@ class AutolockTest {
     private static final String ROTATED = ON + "  rotate { unlock_key = 2 }";
 
     private final FakePace pace = new FakePace();
-    private final Path folder;
-    private final SimulatedWorld world;
+    private final Path directory;
+    private final SimulatedWorld context;
     private SimulatedSkep skep;
 
-    AutolockTest(@TempDir Path folder) {
-        this.folder = folder;
-        this.world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        this.skep = new SimulatedSkep(folder, world, pace);
+    AutolockTest(@TempDir Path directory) {
+        this.directory = directory;
+        this.context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        this.skep = new SimulatedSkep(directory, context, pace);
     }
 
     @Test
@@ -40,7 +40,7 @@ class AutolockTest {
         assertThat(failed()).contains("SKEP_UNLOCK_KEY is not set").doesNotContain("Drain m");
         give("SWMKEY-1-wrong");
         assertThat(failed()).contains("SKEP_UNLOCK_KEY is not the swarm's key").doesNotContain("Drain m", "SWMKEY");
-        assertThat(world.engine("m-0").member().state()).isEqualTo("active");
+        assertThat(context.engine("m-0").member().state()).isEqualTo("active");
 
         give(swarm().unlockKey() + "\n");
         assertThat(applied(1, "28.5", ON)).contains("Unlock m-0").doesNotContain("SWMKEY");
@@ -110,7 +110,7 @@ class AutolockTest {
     }
 
     private void reboot(String host) throws InterruptedException {
-        world.reboot(host, Duration.ofSeconds(1));
+        context.reboot(host, Duration.ofSeconds(1));
         pace.pause(Duration.ofSeconds(30));
     }
 
@@ -119,7 +119,7 @@ class AutolockTest {
     }
 
     private FakeSwarm swarm() {
-        return world.swarms().iterator().next();
+        return context.swarms().iterator().next();
     }
 
     /** What an apply says after which nothing is left to do. */
@@ -137,7 +137,7 @@ class AutolockTest {
     }
 
     private void write(int managers, String version, String settings) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), """
+        Files.writeString(directory.resolve("main.hcl"), """
                 skep { name = "shop" }
                 host "m" {
                   count = %d

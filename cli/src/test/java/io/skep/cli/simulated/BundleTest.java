@@ -27,24 +27,24 @@ class BundleTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
     void a_host_and_an_archive_of_an_engine() throws Exception {
-        world.close();
+        context.close();
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         archive();
     }
 
     @AfterEach
     void close() {
-        world.close();
+        context.close();
     }
 
     @Test
@@ -73,17 +73,17 @@ class BundleTest {
                 .contains("A bundle has one engine");
 
         Files.writeString(
-                folder.resolve("main.hcl"), "service \"web\" {\n  image = \"web@sha256:" + "ab".repeat(32) + "\"\n}\n");
+                directory.resolve("main.hcl"), "service \"web\" {\n  image = \"web@sha256:" + "ab".repeat(32) + "\"\n}\n");
         assertThat(skep.type("bundle").err()).contains("service.web (main.hcl:1:1) names its image by a digest");
-        assertThat(folder.resolve("site.skepbundle")).doesNotExist();
+        assertThat(directory.resolve("site.skepbundle")).doesNotExist();
     }
 
     /** One whose engine is a program for amd64 by its first bytes. */
     private void archive() throws Exception {
         byte[] program = {0x7f, 'E', 'L', 'F', 2, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 2, 0, 62, 0};
-        Files.write(Files.createDirectories(folder.resolve("docker")).resolve("dockerd"), program);
+        Files.write(Files.createDirectories(directory.resolve("docker")).resolve("dockerd"), program);
         Process tar = new ProcessBuilder("tar", "-czf", "docker-28.5.2.tgz", "docker")
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .inheritIO()
                 .start();
         assertThat(tar.waitFor()).isZero();

@@ -23,14 +23,14 @@ class ComposeFilesTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @MethodSource("io.skep.cli.simulated.ComposeKinds#kinds")
     void a_compose_file_is_applied_and_the_second_plan_is_empty(String kind) throws IOException {
-        ComposeKinds.lay(kind, folder);
-        Files.writeString(folder.resolve("main.hcl"), HOSTS);
-        SimulatedSkep here = new SimulatedSkep(folder, new FakePace());
+        ComposeKinds.lay(kind, directory);
+        Files.writeString(directory.resolve("main.hcl"), HOSTS);
+        SimulatedSkep here = new SimulatedSkep(directory, new FakePace());
 
         Left made = here.type("apply", "-auto-approve");
 

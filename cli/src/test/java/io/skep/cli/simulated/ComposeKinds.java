@@ -20,18 +20,18 @@ public final class ComposeKinds {
     }
 
     /** Lays the files of one into a topology's folder, with its {@code stack.hcl}. */
-    public static void lay(String kind, Path folder) throws IOException {
-        copy(all().resolve(kind), folder);
-        Path block = folder.resolve("stack.hcl");
+    public static void lay(String kind, Path directory) throws IOException {
+        copy(all().resolve(kind), directory);
+        Path block = directory.resolve("stack.hcl");
         if (!Files.exists(block)) {
             Files.writeString(block, "stack \"" + kind + "\" { compose = \"compose.yaml\" }\n");
         }
     }
 
-    private static void copy(Path from, Path folder) throws IOException {
+    private static void copy(Path from, Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path to = folder.resolve(from.relativize(file).toString());
+                Path to = directory.resolve(from.relativize(file).toString());
                 Files.createDirectories(Objects.requireNonNull(to.getParent()));
                 Files.copy(file, to);
             }

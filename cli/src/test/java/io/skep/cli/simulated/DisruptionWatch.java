@@ -12,26 +12,26 @@ import tools.jackson.databind.JsonNode;
  */
 public final class DisruptionWatch {
 
-    private final SimulatedWorld world;
+    private final SimulatedWorld context;
     private final Set<String> out = new TreeSet<>();
     private Set<String> serving = Set.of();
-    private Optional<Shape> wanted = Optional.empty();
+    private Optional<Shape> desired = Optional.empty();
     private int changesChecked;
 
-    public DisruptionWatch(SimulatedWorld world) {
-        this.world = world;
+    public DisruptionWatch(SimulatedWorld context) {
+        this.context = context;
     }
 
     /** A process begins. One without a topology, such as {@code skep drain}, does what the operator asked for and is not limited. */
     public void begin(Optional<Shape> shape) {
-        wanted = shape;
+        desired = shape;
         serving = active(true);
         out.removeIf(host -> serving.contains(host) || !isWanted(host));
     }
 
     /** Called after each request. Reports a node that was taken out while the batch was full. */
     public Optional<String> check() {
-        int changes = world.swarms().stream().mapToInt(FakeSwarm::changes).sum();
+        int changes = context.swarms().stream().mapToInt(FakeSwarm::changes).sum();
         if (changes == changesChecked) {
             return Optional.empty();
         }
@@ -40,7 +40,7 @@ public final class DisruptionWatch {
         out.removeAll(active);
         Set<String> taken = new TreeSet<>(serving);
         taken.removeIf(host -> active.contains(host) || !isWanted(host) || !out.add(host));
-        int batch = wanted.map(shape -> Integer.parseInt(shape.settings().getOrDefault("batch", "1")))
+        int batch = desired.map(shape -> Integer.parseInt(shape.settings().getOrDefault("batch", "1")))
                 .orElse(Integer.MAX_VALUE);
         return !taken.isEmpty() && out.size() > batch
                 ? Optional.of(taken + " was taken out of service, which makes " + out + " with batch = " + batch)
@@ -48,7 +48,7 @@ public final class DisruptionWatch {
     }
 
     private boolean isWanted(String host) {
-        return wanted.map(shape -> shape.hosts().get(host))
+        return desired.map(shape -> shape.hosts().get(host))
                 .filter(role -> role.equals("manager") || role.equals("worker"))
                 .isPresent();
     }
@@ -56,10 +56,10 @@ public final class DisruptionWatch {
     /** Hosts whose nodes may take tasks. With {@code working}, only those that are also up, so that taking them out is skep's doing. */
     private Set<String> active(boolean working) {
         Set<String> hosts = new TreeSet<>();
-        for (FakeSwarm swarm : world.swarms()) {
+        for (FakeSwarm swarm : context.swarms()) {
             for (JsonNode node : swarm.objects("nodes")) {
                 String host = node.path("Description").path("Hostname").asString("");
-                boolean up = world.has(host)
+                boolean up = context.has(host)
                         && node.path("Status").path("State").asString("").equals("ready");
                 if (node.path("Spec").path("Availability").asString("").equals("active") && (up || !working)) {
                     hosts.add(host);

@@ -27,16 +27,16 @@ class DistinctHostsTest {
             """;
 
     @Test
-    void two_hosts_of_one_name_are_refused_before_either_is_made(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY);
+    void two_hosts_of_one_name_are_refused_before_either_is_made(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         FakePace pace = new FakePace();
-        try (SimulatedWorld world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND)) {
-            Left left = new SimulatedSkep(folder, world, pace).type("apply", "-auto-approve");
+        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND)) {
+            Left left = new SimulatedSkep(directory, context, pace).type("apply", "-auto-approve");
 
             assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(8);
             assertThat(left.err().replaceAll("\\s+", " "))
                     .contains("Two hosts of one name", "host.a and host.b are both named \"web\".");
-            assertThat(world.names()).isEmpty();
+            assertThat(context.names()).isEmpty();
         }
     }
 }

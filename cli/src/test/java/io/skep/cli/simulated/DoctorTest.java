@@ -17,17 +17,17 @@ import org.junit.jupiter.api.io.TempDir;
 class DoctorTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void two_hosts() throws IOException {
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
-        Files.writeString(folder.resolve("main.hcl"), """
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
+        Files.writeString(directory.resolve("main.hcl"), """
                 skep { name = "shop" }
                 host "a" {
                   driver "simulated" {}
@@ -60,7 +60,7 @@ class DoctorTest {
     @Test
     void a_host_that_is_not_reached_is_an_error() {
         skep.type("apply", "-auto-approve");
-        world.cut("b", Duration.ofHours(1));
+        context.cut("b", Duration.ofHours(1));
 
         Left left = skep.type("doctor", "-no-ports", "-json");
 
@@ -78,7 +78,7 @@ class DoctorTest {
 
     @Test
     void an_unfinished_apply_is_an_error() throws IOException {
-        Path topology = folder.resolve("main.hcl");
+        Path topology = directory.resolve("main.hcl");
         Files.writeString(topology, Files.readString(topology).replace("engine {}", "engine { version = \"99.1\" }"));
         assertThat(skep.type("apply", "-auto-approve").exit()).isNotZero();
 

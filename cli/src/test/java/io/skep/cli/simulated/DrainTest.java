@@ -61,19 +61,19 @@ class DrainTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<String> belowFloor = new ArrayList<>();
     private boolean watching;
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
     void a_swarm() throws IOException {
-        world.close();
+        context.close();
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, new Watched());
-        skep = new SimulatedSkep(folder, world, pace);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Watched());
+        skep = new SimulatedSkep(directory, context, pace);
         write(TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         watching = true;
@@ -81,7 +81,7 @@ class DrainTest {
 
     @AfterEach
     void close() {
-        world.close();
+        context.close();
     }
 
     @Test
@@ -160,7 +160,7 @@ class DrainTest {
 
     @Test
     void a_spread_that_the_swarm_insists_on_is_tried_three_times_and_then_left_alone() {
-        swarm().favours(world.engine("delta").member().nodeId());
+        swarm().favours(context.engine("delta").member().nodeId());
         skep.type("drain", "echo");
         skep.type("activate", "echo");
         assertThat(spread()).isEqualTo(Map.of("delta", 4L, "foxtrot", 2L));
@@ -227,7 +227,7 @@ class DrainTest {
     }
 
     private FakeSwarm swarm() {
-        return world.swarms().iterator().next();
+        return context.swarms().iterator().next();
     }
 
     private int changes() {
@@ -245,7 +245,7 @@ class DrainTest {
     }
 
     private String availability(String host) {
-        String node = world.engine(host).member().nodeId();
+        String node = context.engine(host).member().nodeId();
         return swarm().objects("nodes").stream()
                 .filter(each -> each.path("ID").asString("").equals(node))
                 .map(each -> each.path("Spec").path("Availability").asString(""))
@@ -257,7 +257,7 @@ class DrainTest {
     private SortedMap<String, Long> spread() {
         TreeMap<String, Long> spread = new TreeMap<>();
         for (String host : List.of("m", "delta", "echo", "foxtrot")) {
-            String node = world.engine(host).member().nodeId();
+            String node = context.engine(host).member().nodeId();
             long count = swarm().objects("tasks").stream()
                     .filter(task -> task.path("NodeID").asString("").equals(node))
                     .filter(task ->
@@ -271,7 +271,7 @@ class DrainTest {
     }
 
     private void write(String text) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), text);
+        Files.writeString(directory.resolve("main.hcl"), text);
     }
 
     /** Notices whether fewer tasks run than are asked for. */

@@ -15,7 +15,7 @@ class DriverSettingsTest {
     private static final String CLOUD = "driver \"openstack\" { ssh_from = [\"198.51.100.7/32\"]  SETTINGS }";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void flags_of_docker_machine_are_settings_in_their_own_units() throws IOException {
@@ -47,9 +47,9 @@ class DriverSettingsTest {
 
     private String plan(String driver, String swarm) throws IOException {
         Files.writeString(
-                folder.resolve("main.hcl"),
+                directory.resolve("main.hcl"),
                 "host \"a\" {\n" + driver + "\nengine {}\nswarm { role = \"manager\" }\n}\nswarm { " + swarm + " }\n");
-        Left left = new SimulatedSkep(folder, new FakePace()).type("plan", "-refresh=false");
+        Left left = new SimulatedSkep(directory, new FakePace()).type("plan", "-refresh=false");
         return (left.out() + left.err()).replaceAll("\\s+", " ");
     }
 }

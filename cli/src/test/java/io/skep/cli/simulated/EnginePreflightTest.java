@@ -24,16 +24,16 @@ class EnginePreflightTest {
     private static final List<String> HOSTS = List.of("a", "b", "c");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final AtomicInteger restarts = new AtomicInteger();
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void a_manager_and_two_workers() throws IOException {
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, new Fate() {
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Fate() {
             @Override
             public void before(String place, String act) {
                 restarts.addAndGet(act.contains("systemctl restart docker") ? 1 : 0);
@@ -42,7 +42,7 @@ class EnginePreflightTest {
             @Override
             public void after(String place, String act) {}
         });
-        skep = new SimulatedSkep(folder, world, pace);
+        skep = new SimulatedSkep(directory, context, pace);
         write("27.5", "");
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
         restarts.set(0);
@@ -93,7 +93,7 @@ class EnginePreflightTest {
 
     @Test
     void live_restore_in_a_hosts_own_file_is_found_and_the_topology_can_turn_it_off() throws Exception {
-        world.write("c", DAEMON, "{\"live-restore\": true}");
+        context.write("c", DAEMON, "{\"live-restore\": true}");
         Left doctor = skep.type("doctor");
         assertThat(doctor.exit()).isNotZero();
         assertThat(doctor.out()).contains("enables live-restore");
@@ -110,7 +110,7 @@ class EnginePreflightTest {
     void settings_that_start_no_container_are_rolled_back_on_the_first_node_which_takes_tasks_again()
             throws IOException {
         List<Optional<String>> before =
-                HOSTS.stream().map(host -> world.file(host, DAEMON)).toList();
+                HOSTS.stream().map(host -> context.file(host, DAEMON)).toList();
         write("27.5", "log_opts = { max-size = \"ten\" }");
 
         Left left = skep.type("apply", "-auto-approve", "-skip-preflight");
@@ -120,7 +120,7 @@ class EnginePreflightTest {
         assertThat(restarts)
                 .as("one restart with the new settings, one with the old")
                 .hasValue(2);
-        assertThat(HOSTS.stream().map(host -> world.file(host, DAEMON))).isEqualTo(before);
+        assertThat(HOSTS.stream().map(host -> context.file(host, DAEMON))).isEqualTo(before);
         assertThat(skep.type("status").out()).doesNotContain("drain");
         assertThat(skep.type("plan").out()).contains("engine \"a\"", "engine \"b\"", "engine \"c\"");
     }
@@ -146,6 +146,6 @@ class EnginePreflightTest {
                     }
                     """.formatted(host, version, setting, host.equals("a") ? "manager" : "worker"));
         }
-        Files.writeString(folder.resolve("main.hcl"), topology);
+        Files.writeString(directory.resolve("main.hcl"), topology);
     }
 }

@@ -31,7 +31,7 @@ class EngineRestartsTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @CsvSource(
@@ -59,8 +59,8 @@ class EngineRestartsTest {
             public void after(String place, String act) {}
         };
         FakePace pace = new FakePace();
-        try (SimulatedWorld world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, counting)) {
-            SimulatedSkep skep = new SimulatedSkep(folder, world, pace);
+        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, counting)) {
+            SimulatedSkep skep = new SimulatedSkep(directory, context, pace);
             write(TOPOLOGY);
             assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
             restarted.set(0);
@@ -77,6 +77,6 @@ class EngineRestartsTest {
     }
 
     private void write(String topology) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), topology);
+        Files.writeString(directory.resolve("main.hcl"), topology);
     }
 }

@@ -25,7 +25,7 @@ class ExistingEngineTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final AtomicInteger restarts = new AtomicInteger();
 
@@ -89,7 +89,7 @@ class ExistingEngineTest {
 
     private SimulatedSkep ownersHost(String engine) throws IOException {
         FakePace pace = new FakePace();
-        SimulatedWorld world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, new Fate() {
+        SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Fate() {
             @Override
             public void before(String place, String act) {
                 restarts.addAndGet(act.contains("systemctl restart docker") ? 1 : 0);
@@ -98,14 +98,14 @@ class ExistingEngineTest {
             @Override
             public void after(String place, String act) {}
         });
-        SimulatedSkep skep = new SimulatedSkep(folder, world, pace);
+        SimulatedSkep skep = new SimulatedSkep(directory, context, pace);
         write(engine);
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
-        world.write("a", "/etc/docker/daemon.json", OWNERS);
+        context.write("a", "/etc/docker/daemon.json", OWNERS);
         return skep;
     }
 
     private void write(String engine) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), "host \"a\" {\n  driver \"simulated\" {}\n" + engine + "\n}\n");
+        Files.writeString(directory.resolve("main.hcl"), "host \"a\" {\n  driver \"simulated\" {}\n" + engine + "\n}\n");
     }
 }

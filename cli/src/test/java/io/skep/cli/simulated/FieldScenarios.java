@@ -41,7 +41,7 @@ public abstract class FieldScenarios {
     private String settled = "";
 
     /** Where the topology is. */
-    protected abstract Path folder();
+    protected abstract Path directory();
 
     /** How time passes. */
     protected abstract Pace pace();
@@ -83,9 +83,9 @@ public abstract class FieldScenarios {
 
     @Test
     void of_a_secret() throws IOException {
-        Files.writeString(folder().resolve("one.pem"), "one");
-        Files.writeString(folder().resolve("two.pem"), "two");
-        Files.writeString(folder().resolve("old.pem"), "old");
+        Files.writeString(directory().resolve("one.pem"), "one");
+        Files.writeString(directory().resolve("two.pem"), "two");
+        Files.writeString(directory().resolve("old.pem"), "old");
         walk("secret", "", Map.of("value", "sensitive(file(\"old.pem\"))"));
     }
 
@@ -96,7 +96,7 @@ public abstract class FieldScenarios {
 
     /** Round by round, on a third host. */
     protected final void walkNode() throws IOException {
-        for (List<Sample> round : rounds(samples("node", NodeType.BLOCK))) {
+        for (List<Sample> round : rounds(samples("node", NodeType.BLOCK_SCHEMA))) {
             alone(round, Map.of("role", "\"worker\""), """
                     host "three" {
                       DRIVER
@@ -133,12 +133,12 @@ public abstract class FieldScenarios {
                 .toList();
         assertThat(fixed).isNotEmpty();
         String all = fixed.stream().map(sample -> sample.body("set", Map.of())).collect(Collectors.joining());
-        Files.writeString(folder().resolve("main.hcl"), fleet() + "swarm {\n" + all + "}\n");
+        Files.writeString(directory().resolve("main.hcl"), fleet() + "swarm {\n" + all + "}\n");
         settle("set");
         for (Sample sample : fixed) {
             for (String moment : List.of("changed", "taken out")) {
                 String other = all.replace(sample.body("set", Map.of()), sample.body(moment, Map.of()));
-                Files.writeString(folder().resolve("main.hcl"), fleet() + "swarm {\n" + other + "}\n");
+                Files.writeString(directory().resolve("main.hcl"), fleet() + "swarm {\n" + other + "}\n");
                 Left refused = skep().type("plan");
                 assertThat(refused.exit()).as(sample.key() + " " + moment).isNotZero();
                 assertThat(refused.out() + refused.err())
@@ -149,7 +149,7 @@ public abstract class FieldScenarios {
     }
 
     private SimulatedSkep skep() {
-        return new SimulatedSkep(folder(), pace());
+        return new SimulatedSkep(directory(), pace());
     }
 
     /** Makes NAME.pem and NAME.key. */
@@ -157,7 +157,7 @@ public abstract class FieldScenarios {
         String line = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650"
                 + " -subj /CN=NAME -keyout NAME.key -out NAME.pem";
         Process making = new ProcessBuilder(line.replace("NAME", name).split(" ", -1))
-                .directory(folder().toFile())
+                .directory(directory().toFile())
                 .redirectErrorStream(true)
                 .start();
         String said = new String(making.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -170,7 +170,7 @@ public abstract class FieldScenarios {
         for (String moment : MOMENTS) {
             String blocks =
                     samples.stream().map(sample -> sample.block(moment, always)).collect(Collectors.joining());
-            Files.writeString(folder().resolve("main.hcl"), fleet() + more + blocks);
+            Files.writeString(directory().resolve("main.hcl"), fleet() + more + blocks);
             String told = settle(moment);
             if (moment.equals("set") || moment.equals("changed")) {
                 samples.stream()
@@ -204,7 +204,7 @@ public abstract class FieldScenarios {
                     .map(each -> each.body(moment, each.equals(sample) ? always : Map.of()))
                     .collect(Collectors.joining());
             Files.writeString(
-                    folder().resolve("main.hcl"),
+                    directory().resolve("main.hcl"),
                     fleet() + block.replace("DRIVER", driver()).replace("%s", body));
             told.add(settle(keys + " " + moment));
         }
@@ -220,7 +220,7 @@ public abstract class FieldScenarios {
 
     /** Applies what is written; the next plan is empty. */
     private String settle(String moment) throws IOException {
-        String written = Files.readString(folder().resolve("main.hcl"));
+        String written = Files.readString(directory().resolve("main.hcl"));
         if (written.equals(settled)) {
             return "";
         }

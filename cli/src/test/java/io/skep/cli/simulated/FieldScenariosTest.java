@@ -24,11 +24,11 @@ class FieldScenariosTest extends FieldScenarios {
     private static final Set<String> ONE_VALUE = Set.of("swarm.external_ca.protocol");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Override
-    protected Path folder() {
-        return folder;
+    protected Path directory() {
+        return directory;
     }
 
     @Override
@@ -132,7 +132,7 @@ class FieldScenariosTest extends FieldScenarios {
     /** What may be written; a look finds more of what stands in a host's block. */
     private static Schema written(ResourceType type) {
         return switch (type.kind()) {
-            case "node" -> NodeType.BLOCK;
+            case "node" -> NodeType.BLOCK_SCHEMA;
             case "legacy_swarm" -> LegacySchema.BLOCK;
             default -> type.schema();
         };

@@ -29,14 +29,14 @@ final class Fleet {
         """;
 
     final FakePace pace = new FakePace();
-    final SimulatedWorld world;
+    final SimulatedWorld context;
     private final SimulatedSkep skep;
     private final Path file;
 
     /** Applies the hosts and these further blocks. */
     Fleet(Path directory, String blocks) throws IOException {
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, world, pace);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
         file = Files.writeString(directory.resolve("main.hcl"), HOSTS + blocks);
         succeeds("apply", "-auto-approve");
     }
@@ -59,7 +59,7 @@ final class Fleet {
     }
 
     FakeSwarm swarm() {
-        return world.swarms().iterator().next();
+        return context.swarms().iterator().next();
     }
 
     Left run(String... arguments) {

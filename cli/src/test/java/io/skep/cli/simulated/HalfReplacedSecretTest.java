@@ -37,14 +37,14 @@ class HalfReplacedSecretTest {
     }
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void neither_the_former_nor_the_new_one_is_left() throws IOException {
         AtomicInteger left = new AtomicInteger();
         FakePace pace = new FakePace();
-        try (SimulatedWorld world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, new Refusing(left))) {
-            SimulatedSkep skep = new SimulatedSkep(folder, world, pace);
+        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Refusing(left))) {
+            SimulatedSkep skep = new SimulatedSkep(directory, context, pace);
             boolean struck = true;
             for (int request = 1; struck; request++) {
                 assertThat(applied(skep, "secret \"db\" { driver { name = \"one\" } }")
@@ -57,14 +57,14 @@ class HalfReplacedSecretTest {
                 Left removed = applied(skep, "");
 
                 assertThat(removed.exit()).as(removed.out() + removed.err()).isZero();
-                assertThat(world.swarms())
+                assertThat(context.swarms())
                         .allMatch(swarm -> swarm.objects("secrets").isEmpty());
             }
         }
     }
 
     private Left applied(SimulatedSkep skep, String secret) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), HOST + secret);
+        Files.writeString(directory.resolve("main.hcl"), HOST + secret);
         return skep.type("apply", "-auto-approve");
     }
 }

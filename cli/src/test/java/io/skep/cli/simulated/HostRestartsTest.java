@@ -88,20 +88,20 @@ class HostRestartsTest {
     }
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<String> started = new ArrayList<>();
     private boolean rebootsHosts;
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
     void a_swarm_of_small_hosts() throws IOException {
-        Drivers.use(new Resized(new SimulatedDriver()));
-        world.close();
+        Drivers.register(new Resized(new SimulatedDriver()));
+        context.close();
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, new Watched());
-        skep = new SimulatedSkep(folder, world, pace);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Watched());
+        skep = new SimulatedSkep(directory, context, pace);
         write(TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
         started.clear();
@@ -110,7 +110,7 @@ class HostRestartsTest {
 
     @AfterEach
     void close() {
-        world.close();
+        context.close();
     }
 
     @Test
@@ -134,7 +134,7 @@ class HostRestartsTest {
     @Test
     void no_other_host_is_rebooted_until_the_first_starts_a_container() throws Exception {
         // An engine reads this file when it starts, and then fails to start any container.
-        world.write("delta", DAEMON, "{\"log-opts\": {\"max-size\": \"ten\"}}");
+        context.write("delta", DAEMON, "{\"log-opts\": {\"max-size\": \"ten\"}}");
         rebootsHosts = true;
 
         for (int attempt = 0; attempt < 2; attempt++) {
@@ -146,8 +146,8 @@ class HostRestartsTest {
             assertThat(drained()).containsExactly("delta");
         }
 
-        world.write("delta", DAEMON, "{}");
-        world.reboot("delta", Duration.ZERO);
+        context.write("delta", DAEMON, "{}");
+        context.reboot("delta", Duration.ZERO);
 
         assertThat(skep.type("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
         assertThat(started).hasSize(5);
@@ -167,7 +167,7 @@ class HostRestartsTest {
     }
 
     private List<String> drained() {
-        return world.swarms().stream()
+        return context.swarms().stream()
                 .flatMap(swarm -> swarm.objects("nodes").stream())
                 .filter(node ->
                         node.path("Spec").path("Availability").asString("").equals("drain"))
@@ -176,7 +176,7 @@ class HostRestartsTest {
     }
 
     private void write(String topology) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), topology);
+        Files.writeString(directory.resolve("main.hcl"), topology);
     }
 
     /** Notes which nodes are drained while a machine is made or changed. */
@@ -192,7 +192,7 @@ class HostRestartsTest {
         @Override
         public void after(String place, String act) {
             if (rebootsHosts && act.equals("create")) {
-                world.reboot(place, Duration.ofSeconds(20));
+                context.reboot(place, Duration.ofSeconds(20));
             }
         }
     }

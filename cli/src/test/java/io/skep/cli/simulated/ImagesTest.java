@@ -35,26 +35,26 @@ class ImagesTest {
     private static final String SECOND = "sha256:" + "2".repeat(64);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void a_swarm_is_there() throws IOException {
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
-        Files.writeString(folder.resolve("main.hcl"), FLEET);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
+        Files.writeString(directory.resolve("main.hcl"), FLEET);
         must("apply", "-auto-approve");
-        Files.writeString(folder.resolve("main.hcl"), FLEET + SERVICE);
+        Files.writeString(directory.resolve("main.hcl"), FLEET + SERVICE);
     }
 
     @Test
     void a_saved_plan_says_the_very_image_and_apply_brings_it_though_the_name_moved_on() {
-        world.engine("m").registry().offers(IMAGE, FIRST, "linux/amd64");
+        context.engine("m").registry().stubImage(IMAGE, FIRST, "linux/amd64");
         assertThat(must("plan", "-out", "saved")).contains(IMAGE + "@" + FIRST);
-        world.engine("m").registry().offers(IMAGE, SECOND, "linux/amd64");
+        context.engine("m").registry().stubImage(IMAGE, SECOND, "linux/amd64");
 
         must("apply", "saved");
 
@@ -65,7 +65,7 @@ class ImagesTest {
 
     @Test
     void an_image_of_no_registry_is_warned_of_and_applied_once() {
-        world.engine("m").registry().refuses(IMAGE, "no such image");
+        context.engine("m").registry().denyImage(IMAGE, "no such image");
 
         String plan = must("plan");
         assertThat(plan).contains("Image not found out", "service.web (main.hcl:7:", "no such image");
@@ -79,18 +79,18 @@ class ImagesTest {
     void a_global_service_is_not_waited_for_on_nodes_of_another_platform() throws IOException {
         nodesAreIntels();
         Files.writeString(
-                folder.resolve("main.hcl"),
+                directory.resolve("main.hcl"),
                 FLEET + "service \"a\" { image = \"web:1\"  mode = \"global\"  platforms = [\"linux/s390x\"] }");
 
         must("apply", "-auto-approve");
 
-        assertThat(world.swarms()).allMatch(swarm -> swarm.objects("tasks").isEmpty());
+        assertThat(context.swarms()).allMatch(swarm -> swarm.objects("tasks").isEmpty());
     }
 
     @Test
     void an_image_that_no_node_can_run_is_refused_and_only_where_it_is_planned() {
         nodesAreIntels();
-        world.engine("m").registry().offers(IMAGE, FIRST, "linux/s390x");
+        context.engine("m").registry().stubImage(IMAGE, FIRST, "linux/s390x");
 
         Left refused = skep.type("plan");
 
@@ -101,7 +101,7 @@ class ImagesTest {
     }
 
     private void nodesAreIntels() {
-        world.swarms()
+        context.swarms()
                 .forEach(swarm -> swarm.objects("nodes")
                         .forEach(node -> ((ObjectNode) node.path("Description"))
                                 .set(
@@ -116,7 +116,7 @@ class ImagesTest {
     }
 
     private String running() {
-        return world.swarms()
+        return context.swarms()
                 .iterator()
                 .next()
                 .objects("services")

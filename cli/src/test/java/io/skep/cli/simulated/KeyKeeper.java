@@ -13,24 +13,24 @@ import java.util.Optional;
  */
 public final class KeyKeeper {
 
-    private final SimulatedWorld world;
+    private final SimulatedWorld context;
     private Optional<String> copy = Optional.empty();
 
-    public KeyKeeper(SimulatedWorld world) {
-        this.world = world;
+    public KeyKeeper(SimulatedWorld context) {
+        this.context = context;
     }
 
     /** What is in the environment of skep. */
     public Optional<String> variable(String name) {
-        return copy.filter(_ -> name.equals(Autolock.VARIABLE));
+        return copy.filter(_ -> name.equals(Autolock.KEY_VARIABLE));
     }
 
     /** Does what warnings and errors ask for. */
     public void reads(List<String> said) {
         if (said.stream().anyMatch(line -> line.contains("type skep swarm unlock"))) {
             copy.ifPresent(key -> lockedAlone().forEach(member -> member.unlock(key)));
-        } else if (said.stream().anyMatch(line -> line.contains(Autolock.VARIABLE))) {
-            world.swarms().stream()
+        } else if (said.stream().anyMatch(line -> line.contains(Autolock.KEY_VARIABLE))) {
+            context.swarms().stream()
                     .filter(swarm -> !swarm.over() && swarm.holds())
                     .forEach(swarm -> copy = Optional.of(swarm.unlockKey()));
         }
@@ -44,8 +44,8 @@ public final class KeyKeeper {
     }
 
     private List<FakeMember> lockedAlone() {
-        return world.names().stream()
-                .map(world::engine)
+        return context.names().stream()
+                .map(context::engine)
                 .filter(engine -> Optional.ofNullable(engine.swarm())
                         .filter(swarm -> managers(swarm) == 1)
                         .isPresent())

@@ -76,16 +76,16 @@ class LegacySwarmTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void world() throws IOException {
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
         write(LEGACY);
     }
 
@@ -93,14 +93,14 @@ class LegacySwarmTest {
     void its_discovery_is_made_of_the_addresses_of_its_own_hosts() {
         assertThat(must("apply", "-auto-approve")).contains("Run swarm-agent-master on alpha", "Run swarm-agent on");
 
-        String nodes = "nodes://" + world.engine("bravo").address() + ":2376,"
-                + world.engine("charlie").address() + ":2376";
+        String nodes = "nodes://" + context.engine("bravo").address() + ":2376,"
+                + context.engine("charlie").address() + ":2376";
         assertThat(command("alpha", "swarm-agent-master"))
                 .isEqualTo("manage -H tcp://0.0.0.0:3376 --strategy binpack --advertise "
-                        + world.engine("alpha").address() + ":3376 " + nodes);
+                        + context.engine("alpha").address() + ":3376 " + nodes);
         assertThat(command("bravo", "swarm-agent"))
                 .isEqualTo(
-                        "join --advertise " + world.engine("bravo").address() + ":2376 consul://10.9.9.9:8500/swarm");
+                        "join --advertise " + context.engine("bravo").address() + ":2376 consul://10.9.9.9:8500/swarm");
         nothingToDo();
     }
 
@@ -120,7 +120,7 @@ class LegacySwarmTest {
                 .contains("\"running\":true,\"ours\":true", "\"pool\":{\"answers\":true,\"role\":\"primary\"");
 
         containers("alpha")
-                .byHand("swarm-agent-master", each -> ((ObjectNode) each.path("State")).put("Running", false));
+                .updateExternally("swarm-agent-master", each -> ((ObjectNode) each.path("State")).put("Running", false));
         assertThat(must("status"))
                 .contains("legacy_swarm.alpha was changed by somebody else: running")
                 .contains("The container swarm-agent-master on alpha of a legacy swarm does not run.");
@@ -130,19 +130,19 @@ class LegacySwarmTest {
     @Test
     void what_somebody_removed_is_made_again() {
         must("apply", "-auto-approve");
-        containers("bravo").removeByHand("swarm-agent");
+        containers("bravo").removeExternally("swarm-agent");
 
         assertThat(must("plan", "-concise")).contains("1 to add, 0 to change, 0 to destroy");
         must("apply", "-auto-approve");
 
-        assertThat(containers("bravo").named("swarm-agent")).isPresent();
+        assertThat(containers("bravo").findByName("swarm-agent")).isPresent();
         nothingToDo();
     }
 
     @Test
     void it_moves_to_swarm_mode_by_a_plan_that_ends_it_first_and_leaves_what_users_run() throws IOException {
         must("apply", "-auto-approve");
-        containers("bravo").runByHand("shop", EngineJson.object().put("Image", "shop:1"));
+        containers("bravo").runExternally("shop", EngineJson.object().put("Image", "shop:1"));
         write(MODERN);
 
         assertThat(must("plan", "-concise")).contains("5 to add, 0 to change, 3 to destroy");
@@ -166,19 +166,19 @@ class LegacySwarmTest {
 
     @Test
     void killed_in_between_the_move_is_completed_by_the_next_apply() throws IOException {
-        Path all = folder;
+        Path all = directory;
         boolean killed = true;
         int at = 1;
         // Every act in turn takes half a minute. The step is odd: it comes before acts and after them.
         for (; killed; at += 7) {
-            folder = Files.createDirectory(all.resolve("at-" + at));
+            directory = Files.createDirectory(all.resolve("at-" + at));
             Mortal mortal = new Mortal();
             FakePace pace = new FakePace();
-            world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, mortal);
-            skep = new SimulatedSkep(folder, world, pace);
+            context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, mortal);
+            skep = new SimulatedSkep(directory, context, pace);
             write(LEGACY);
             must("apply", "-auto-approve");
-            containers("bravo").runByHand("shop", EngineJson.object().put("Image", "shop:1"));
+            containers("bravo").runExternally("shop", EngineJson.object().put("Image", "shop:1"));
             write(MODERN);
 
             mortal.life = Life.until(at);
@@ -187,14 +187,14 @@ class LegacySwarmTest {
             mortal.life = Life.whole();
 
             for (String host : HOSTS) {
-                if (world.engine(host).member().state().equals("active")) {
+                if (context.engine(host).member().state().equals("active")) {
                     assertThat(legacy(host)).as(host + ", killed at " + at).isEmpty();
                 }
             }
             must("apply", "-auto-approve");
             nothingToDo();
             HOSTS.forEach(host -> assertThat(legacy(host)).as(host).isEmpty());
-            assertThat(containers("bravo").named("shop")).isPresent();
+            assertThat(containers("bravo").findByName("shop")).isPresent();
         }
         assertThat(at).as("acts to be killed at").isGreaterThan(100);
     }
@@ -202,7 +202,7 @@ class LegacySwarmTest {
     @Test
     void an_engine_that_keeps_the_store_of_those_days_is_told_of_before_anything_is_done() throws IOException {
         must("apply", "-auto-approve");
-        world.engine("alpha").clusterStore("consul://10.9.9.9:8500");
+        context.engine("alpha").clusterStore("consul://10.9.9.9:8500");
         write(MODERN);
 
         Left plan = skep.type("plan");
@@ -231,14 +231,14 @@ class LegacySwarmTest {
                 .contains("Take it up with skep adopt");
 
         assertThat(must("adopt")).contains("legacy_swarm (1): discovery, image, role");
-        assertThat(Files.readString(folder.resolve("main.hcl"))).contains("""
+        assertThat(Files.readString(directory.resolve("main.hcl"))).contains("""
                   legacy_swarm {
                     role      = "manager"
                     discovery = "token://117c8d19ba140d7ba3259aae9012e22f"
                     image     = "swarm:latest"
                   }
                 """);
-        assertThat(Files.readString(folder.resolve("adopted.hcl"))).contains("""
+        assertThat(Files.readString(directory.resolve("adopted.hcl"))).contains("""
                 import {
                   to = legacy_swarm.alpha
                   id = "swarm-agent-master"
@@ -246,10 +246,10 @@ class LegacySwarmTest {
                 """);
         assertThat(must("apply", "-auto-approve")).contains("0 added, 0 changed, 0 destroyed");
         nothingToDo();
-        assertThat(containers("alpha").named("swarm-agent-master").orElseThrow().at("/Config/Labels"))
+        assertThat(containers("alpha").findByName("swarm-agent-master").orElseThrow().at("/Config/Labels"))
                 .isEqualTo(EngineJson.object());
 
-        Files.delete(folder.resolve("adopted.hcl"));
+        Files.delete(directory.resolve("adopted.hcl"));
         write(BARE.replace("engine {}\n", "engine {}\n  swarm { role = \"manager\" }\n"));
         must("apply", "-auto-approve");
         assertThat(containers("alpha").all()).isEmpty();
@@ -325,19 +325,19 @@ class LegacySwarmTest {
     private void dockerMachine() throws IOException {
         write(BARE);
         must("apply", "-auto-approve");
-        String address = world.engine("alpha").address();
+        String address = context.engine("alpha").address();
         FakeContainers there = containers("alpha");
-        there.runByHand(
+        there.runExternally(
                 "swarm-agent-master",
                 container("manage --tlsverify --tlscacert=/etc/docker/ca.pem --tlscert=/etc/docker/server.pem"
                         + " --tlskey=/etc/docker/server-key.pem -H tcp://0.0.0.0:3376 --strategy spread --advertise "
                         + address + ":3376"));
-        there.byHand("swarm-agent-master", each -> {
+        there.updateExternally("swarm-agent-master", each -> {
             ObjectNode host = (ObjectNode) each.path("HostConfig");
             host.putArray("Binds").add("/etc/docker:/etc/docker");
             host.putObject("PortBindings").putArray("3376/tcp").addObject().put("HostPort", "3376");
         });
-        there.runByHand("swarm-agent", container("join --advertise " + address + ":2376"));
+        there.runExternally("swarm-agent", container("join --advertise " + address + ":2376"));
     }
 
     private static ObjectNode container(String command) {
@@ -358,11 +358,11 @@ class LegacySwarmTest {
     }
 
     private FakeContainers containers(String host) {
-        return world.engine(host).containers();
+        return context.engine(host).containers();
     }
 
     private String command(String host, String name) {
-        JsonNode words = containers(host).named(name).orElseThrow().at("/Config/Cmd");
+        JsonNode words = containers(host).findByName(name).orElseThrow().at("/Config/Cmd");
         return String.join(
                 " ", words.valueStream().map(each -> each.asString("")).toList());
     }
@@ -378,7 +378,7 @@ class LegacySwarmTest {
     }
 
     private void write(String text) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), text);
+        Files.writeString(directory.resolve("main.hcl"), text);
     }
 
     private String must(String... words) {

@@ -45,16 +45,16 @@ class LocalVolumeWarningsTest {
     private Path directory;
 
     private final FakePace pace = new FakePace();
-    private SimulatedWorld world;
+    private SimulatedWorld context;
 
     @BeforeEach
     void an_empty_fleet() {
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
     }
 
     @AfterEach
     void close() {
-        world.close();
+        context.close();
     }
 
     @ParameterizedTest
@@ -134,7 +134,7 @@ class LocalVolumeWarningsTest {
     }
 
     private Left run(String... arguments) {
-        return new SimulatedSkep(directory, world, pace).type(arguments);
+        return new SimulatedSkep(directory, context, pace).type(arguments);
     }
 
     private String succeed(String... arguments) {

@@ -33,25 +33,25 @@ class LostManagersTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private FakePace pace = new FakePace();
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void three_managers() throws IOException {
         pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         typed(0, "apply", "-auto-approve");
     }
 
     @Test
     void managers_that_are_silent_are_told_of_and_nothing_is_planned() {
-        world.cut("m-1", Duration.ofHours(1));
-        world.cut("m-2", Duration.ofHours(1));
+        context.cut("m-1", Duration.ofHours(1));
+        context.cut("m-2", Duration.ofHours(1));
 
         assertThat(typed(1, "status"))
                 .contains("lost its majority: of its 3 managers only 1 answers (m[0])", "skep swarm recover");
@@ -61,29 +61,29 @@ class LostManagersTest {
 
     @Test
     void managers_whose_hosts_are_gone_are_not_made_anew_by_an_ordinary_plan() throws Exception {
-        world.vanish("m-1");
-        world.vanish("m-2");
+        context.vanish("m-1");
+        context.vanish("m-2");
 
         assertThat(typed(8, "plan")).contains("The swarm has lost its majority", "2 are gone", "skep swarm recover");
         assertThat(typed(8, "apply", "-auto-approve")).contains("The swarm has lost its majority");
-        assertThat(world.names()).containsExactly("m-0");
+        assertThat(context.names()).containsExactly("m-0");
     }
 
     @Test
     void a_disaster_is_declared_by_a_flag_and_the_name_of_the_topology() throws Exception {
-        world.vanish("m-1");
-        world.vanish("m-2");
+        context.vanish("m-1");
+        context.vanish("m-2");
 
         assertThat(typed(8, "swarm", "recover", "-auto-approve"))
                 .contains("its log ends at index 40 of term 2", "What is lost", "swarm recover -disaster");
         assertThat(typed(1, "swarm", "recover", "-disaster")).contains("swarm recover -disaster -auto-approve");
-        assertThat(world.swarms()).noneMatch(swarm -> swarm.holds());
+        assertThat(context.swarms()).noneMatch(swarm -> swarm.holds());
     }
 
     @Test
     void it_goes_on_with_one_manager_and_apply_brings_the_others_back() throws Exception {
-        world.vanish("m-1");
-        world.vanish("m-2");
+        context.vanish("m-1");
+        context.vanish("m-2");
 
         assertThat(typed(0, "swarm", "recover", "-disaster", "-auto-approve"))
                 .contains("The swarm goes on with one manager", " apply");
@@ -96,10 +96,10 @@ class LostManagersTest {
 
     @Test
     void what_is_left_of_a_recovery_is_only_removed_where_the_disaster_is_declared() throws Exception {
-        world.vanish("m-1");
-        world.vanish("m-2");
+        context.vanish("m-1");
+        context.vanish("m-2");
         typed(0, "swarm", "recover", "-disaster", "-auto-approve");
-        FakeSwarm swarm = world.swarms().iterator().next();
+        FakeSwarm swarm = context.swarms().iterator().next();
         String ghost = swarm.makeByHand("nodes", EngineJson.object().put("Role", "manager"));
         swarm.byHand("nodes", ghost, entry -> {
             entry.put("Expelled", true).set("Status", EngineJson.object());
@@ -123,13 +123,13 @@ class LostManagersTest {
     @Test
     void managers_that_are_all_locked_are_opened_with_the_key_that_was_kept() throws Exception {
         Files.writeString(
-                folder.resolve("main.hcl"),
+                directory.resolve("main.hcl"),
                 TOPOLOGY.replace("data_path_port = 7777", "data_path_port = 7777\n autolock = true"));
         typed(0, "apply", "-auto-approve");
-        String key = world.swarms().iterator().next().unlockKey();
+        String key = context.swarms().iterator().next().unlockKey();
         assertThat(typed(0, "swarm", "unlock")).contains("No manager is locked.");
         for (String host : List.of("m-0", "m-1", "m-2")) {
-            world.reboot(host, Duration.ofSeconds(1));
+            context.reboot(host, Duration.ofSeconds(1));
         }
         pace.pause(Duration.ofSeconds(30));
 

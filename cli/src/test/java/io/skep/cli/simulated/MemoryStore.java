@@ -72,9 +72,9 @@ public final class MemoryStore implements StateStore {
             State base = DOCUMENT.read(snapshot, "memory", State.class, form);
             StateBuilder ledger = new StateBuilder(base);
             if (journalSerial > base.serial()) {
-                entries().forEach(entry -> ledger.enter(journalSerial, entry));
+                entries().forEach(entry -> ledger.apply(journalSerial, entry));
             }
-            read = Optional.of(ledger.state());
+            read = Optional.of(ledger.build());
         }
         return read;
     }
@@ -88,14 +88,14 @@ public final class MemoryStore implements StateStore {
     }
 
     @Override
-    public State begin(String topology, String lineage) {
+    public State create(String topology, String lineage) {
         State state = new State(lineage, 0, topology, new TreeMap<>(), new TreeMap<>());
         write(state);
         return state;
     }
 
     @Override
-    public Journal open(State state, String topology, String plan) {
+    public Journal openJournal(State state, String topology, String plan) {
         if (!journal.isEmpty()) {
             write(state);
             journal.clear();
@@ -143,7 +143,7 @@ public final class MemoryStore implements StateStore {
             journalSerial = serial;
             read = Optional.empty();
             for (JournalEntry entry : entries) {
-                String text = form.text(entry);
+                String text = form.toJson(entry);
                 journal.add(text);
                 everything.add(text);
             }

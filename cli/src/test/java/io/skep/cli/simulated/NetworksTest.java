@@ -44,17 +44,17 @@ class NetworksTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private SimulatedSkep here = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void folder() {
-        here = new SimulatedSkep(folder, new FakePace());
+    void directory() {
+        here = new SimulatedSkep(directory, new FakePace());
     }
 
     private void network(String settings) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), SHOP.replace("SETTINGS", settings));
+        Files.writeString(directory.resolve("main.hcl"), SHOP.replace("SETTINGS", settings));
     }
 
     private Left applied(String settings) throws IOException {
@@ -129,8 +129,8 @@ class NetworksTest {
     @Test
     void settings_of_the_nodes_are_kept_on_each_and_networks_take_them_from_there() throws Exception {
         FakePace pace = new FakePace();
-        SimulatedWorld world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        here = new SimulatedSkep(folder, world, pace);
+        SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        here = new SimulatedSkep(directory, context, pace);
         String lan = """
                 skep { name = "shop" }
                 host "m" {
@@ -159,22 +159,22 @@ class NetworksTest {
                 """;
         settle(lan);
 
-        new EngineApi("w", world.engine("w")).delete(ApiPath.to("/networks", "local-lan"));
+        new EngineApi("w", context.engine("w")).delete(ApiPath.to("/networks", "local-lan"));
         assertThat(here.type("plan").out()).contains("config_network.lan", "hosts");
         settle(lan);
-        assertThat(networkOf(world, "w")).isPresent();
+        assertThat(networkOf(context, "w")).isPresent();
 
         Left moved = settle(lan.replace("192.168.7.0/24", "192.168.8.0/24"));
         assertThat(moved.out()).contains("config_network.lan", "network.front");
-        assertThat(networkOf(world, "m").orElseThrow().toString()).contains("192.168.8.0/24");
+        assertThat(networkOf(context, "m").orElseThrow().toString()).contains("192.168.8.0/24");
 
         settle(lan.replace("subnet  =", "hosts   = [host.m]\nsubnet  =").replace("192.168.7.0/24", "192.168.8.0/24"));
-        assertThat(networkOf(world, "w")).isEmpty();
+        assertThat(networkOf(context, "w")).isEmpty();
         assertThat(here.type("destroy", "-auto-approve").exit()).isZero();
     }
 
     private Left settle(String topology) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), topology);
+        Files.writeString(directory.resolve("main.hcl"), topology);
         Left left = here.type("apply", "-auto-approve");
         assertThat(left.exit()).as(left.out() + left.err()).isZero();
         Left plan = here.type("plan", "-detailed-exitcode");
@@ -182,8 +182,8 @@ class NetworksTest {
         return left;
     }
 
-    private static Optional<ObjectNode> networkOf(SimulatedWorld world, String host) throws Exception {
-        return new EngineApi(host, world.engine(host))
+    private static Optional<ObjectNode> networkOf(SimulatedWorld context, String host) throws Exception {
+        return new EngineApi(host, context.engine(host))
                 .find(ApiPath.to("/networks", "lan").with("scope", "local"));
     }
 }

@@ -34,7 +34,7 @@ class NoProxyTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void public_addresses_of_managers_are_told_with_the_list_to_write() throws IOException {
@@ -51,8 +51,8 @@ class NoProxyTest {
     }
 
     private String validated(String proxy) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY.replace("PROXY", proxy));
-        Left left = new SimulatedSkep(folder, new FakePace()).type("validate");
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("PROXY", proxy));
+        Left left = new SimulatedSkep(directory, new FakePace()).type("validate");
         assertThat(left.exit()).as(left.err()).isZero();
         return (left.out() + left.err()).replaceAll("[\\s│]+", " ");
     }

@@ -20,18 +20,18 @@ public final class OperatorCommands {
     /** An operator's command: {@code drain delta}, {@code activate delta}, {@code rebalance}. */
     public static Plan plan(OperationContext setting, Operation operation) throws InterruptedException, RemoteException {
         State state = setting.store().load().orElseThrow();
-        ReadContext window = HostAccess.of(setting, state).window();
+        ReadContext context = HostAccess.of(setting, state).readContext();
         List<Address> hosts = operation.what().isEmpty() ? List.of() : List.of(Address.of("host", operation.what()));
         List<Step> steps = switch (operation.verb()) {
             case "drain" -> {
-                DrainOperations draining = DrainOperations.of(window, hosts);
+                DrainOperations draining = DrainOperations.of(context, hosts);
                 if (!draining.refusals().isEmpty()) {
                     yield List.of();
                 }
-                yield DrainOperations.drain(draining.others("drain", window), "start-first", false);
+                yield DrainOperations.drainSteps(draining.nodesToChange("drain", context), "start-first", false);
             }
-            case "activate" -> DrainOperations.activate(DrainOperations.of(window, hosts).others("active", window));
-            default -> RebalanceOperation.of(window, state, List.of()).steps(state);
+            case "activate" -> DrainOperations.activateSteps(DrainOperations.of(context, hosts).nodesToChange("active", context));
+            default -> RebalanceOperation.of(context, state, List.of()).steps(state);
         };
         return OperationPlan.of(state, steps);
     }

@@ -37,24 +37,24 @@ class OrphansTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
     void two_hosts() throws IOException {
-        world.close();
+        context.close();
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
     }
 
     @AfterEach
     void close() {
-        world.close();
+        context.close();
     }
 
     @Test
@@ -79,12 +79,12 @@ class OrphansTest {
         assertThat(unapproved.exit()).isEqualTo(1);
         assertThat(unapproved.out()).contains("2 to destroy");
         assertThat(unapproved.err()).contains("-destroy=" + lineage + " -auto-approve");
-        assertThat(world.machines().all()).hasSize(2);
+        assertThat(context.machines().all()).hasSize(2);
 
         Left destroyed = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(destroyed.exit()).as(destroyed.err()).isZero();
         assertThat(destroyed.out()).contains("Destroyed: 2 hosts.");
-        assertThat(world.machines().all()).isEmpty();
+        assertThat(context.machines().all()).isEmpty();
         assertThat(skep.type("orphans", "-destroy=" + lineage).out()).contains("There is nothing to do.");
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
     }
@@ -92,11 +92,11 @@ class OrphansTest {
     @Test
     void hosts_of_another_state_of_the_name_are_left_alone_by_all_else() throws IOException {
         String lineage = loseState();
-        Files.writeString(folder.resolve("main.hcl"), "skep { name = \"shop\" }\n");
+        Files.writeString(directory.resolve("main.hcl"), "skep { name = \"shop\" }\n");
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
 
         assertThat(skep.type("orphans", "-json").out()).contains("\"lineage\":\"" + lineage + "\"");
-        assertThat(world.machines().all()).hasSize(2);
+        assertThat(context.machines().all()).hasSize(2);
     }
 
     @Test
@@ -105,16 +105,16 @@ class OrphansTest {
 
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("the state that is kept here", " destroy\n");
-        assertThat(world.machines().all()).hasSize(2);
+        assertThat(context.machines().all()).hasSize(2);
     }
 
     @Test
     void hosts_of_another_workspace_are_no_orphans_and_neither_taken_down_nor_taken_up() throws IOException {
         assertThat(skep.type("destroy", "-auto-approve").err()).isEmpty();
         // What "shop" is called in the workspace "staging".
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY.replace("\"shop\"", "\"shop-staging\""));
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"shop\"", "\"shop-staging\""));
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY);
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         String lineage = lineage();
         assertThat(skep.type("workspace", "new", "staging").err()).isEmpty();
 
@@ -130,13 +130,13 @@ class OrphansTest {
                         "SKEP_WORKSPACE=default");
         assertThat(skep.type("recover", "-auto-approve").err()).contains("The workspace \"default\" keeps the state");
         assertThat(skep.type("state", "list").out()).isEmpty();
-        assertThat(world.machines().all()).hasSize(2);
+        assertThat(context.machines().all()).hasSize(2);
     }
 
     @Test
     void nothing_is_taken_down_while_the_state_that_is_kept_here_cannot_be_read() throws IOException {
         String lineage = lineage();
-        try (Stream<Path> files = Files.walk(folder.resolve(".skep/state"))) {
+        try (Stream<Path> files = Files.walk(directory.resolve(".skep/state"))) {
             for (Path file : files.filter(file -> file.getFileName().toString().matches("(state|journal)-.*"))
                     .toList()) {
                 Files.writeString(file, "sealed, and nobody has the key");
@@ -147,13 +147,13 @@ class OrphansTest {
 
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("these hosts may be its own");
-        assertThat(world.machines().all()).hasSize(2);
+        assertThat(context.machines().all()).hasSize(2);
     }
 
     @Test
     void nothing_is_taken_down_while_the_state_of_another_workspace_cannot_be_read() throws IOException {
         String lineage = loseState();
-        Path kept = Files.createDirectories(folder.resolve(".skep/workspaces/staging/state"));
+        Path kept = Files.createDirectories(directory.resolve(".skep/workspaces/staging/state"));
         Files.writeString(kept.resolve("state-1.json"), "no state");
 
         assertThat(skep.type("orphans").out())
@@ -161,7 +161,7 @@ class OrphansTest {
         Left refused = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("SKEP_WORKSPACE=staging");
-        assertThat(world.machines().all()).hasSize(2);
+        assertThat(context.machines().all()).hasSize(2);
     }
 
     /** A cloud that has no hosts, and one of whose regions does not answer for the topology "half". */
@@ -201,9 +201,9 @@ class OrphansTest {
 
     @Test
     void a_region_that_does_not_answer_hides_no_other_host_and_is_told_before_any_is_taken_down() throws IOException {
-        Drivers.use(new HalfSilent());
+        Drivers.register(new HalfSilent());
         loseState();
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY.replace("\"shop\"", "\"half\""));
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"shop\"", "\"half\""));
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         String lineage = loseState();
 
@@ -218,7 +218,7 @@ class OrphansTest {
     /** Gives the lineage that is lost. */
     private String loseState() throws IOException {
         String lineage = lineage();
-        try (Stream<Path> files = Files.walk(folder.resolve(".skep"))) {
+        try (Stream<Path> files = Files.walk(directory.resolve(".skep"))) {
             List<Path> deepest = files.sorted(Comparator.reverseOrder()).toList();
             for (Path file : deepest) {
                 Files.delete(file);
@@ -228,6 +228,6 @@ class OrphansTest {
     }
 
     private String lineage() {
-        return world.machines().all().iterator().next().tag().owner().lineage();
+        return context.machines().all().iterator().next().tag().owner().lineage();
     }
 }

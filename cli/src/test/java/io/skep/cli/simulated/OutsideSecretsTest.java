@@ -33,20 +33,20 @@ class OutsideSecretsTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private SimulatedSkep here = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void folder() throws IOException {
-        here = new SimulatedSkep(folder, new FakePace());
-        Files.writeString(folder.resolve("main.hcl"), SHOP);
+    void directory() throws IOException {
+        here = new SimulatedSkep(directory, new FakePace());
+        Files.writeString(directory.resolve("main.hcl"), SHOP);
         says("hunter-one");
         assertThat(here.type("apply", "-auto-approve").err()).isEmpty();
     }
 
     private void says(String content) throws IOException {
-        Files.writeString(folder.resolve("password.txt"), content + "\n");
+        Files.writeString(directory.resolve("password.txt"), content + "\n");
     }
 
     @Test
@@ -85,7 +85,7 @@ class OutsideSecretsTest {
 
     @Test
     void a_program_that_fails_is_told_with_its_line_and_what_it_said() throws IOException {
-        Files.delete(folder.resolve("password.txt"));
+        Files.delete(directory.resolve("password.txt"));
 
         Left plan = here.type("plan");
 
@@ -94,10 +94,10 @@ class OutsideSecretsTest {
     }
 
     private List<String> filesWith(String text) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile)
                     .filter(file -> read(file).contains(text))
-                    .map(file -> folder.relativize(file).toString())
+                    .map(file -> directory.relativize(file).toString())
                     .filter(name -> !name.contains("simulated"))
                     .toList();
         }

@@ -32,7 +32,7 @@ class PatchesTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void another_level_goes_through_the_swarm_host_by_host_and_once() throws IOException {
@@ -57,10 +57,10 @@ class PatchesTest {
     @Test
     void a_member_whose_engine_is_new_to_the_state_waits_for_its_turn() throws IOException {
         applied(FLEET, "");
-        SimulatedSkep skep = new SimulatedSkep(folder, new FakePace());
+        SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
         assertThat(skep.type("state", "rm", "engine.node[\"alpha\"]").exit()).isZero();
         String settings = "patch_level = \"1\"  reboot = \"always\"";
-        Files.writeString(folder.resolve("main.hcl"), FLEET.replace("SETTINGS", settings));
+        Files.writeString(directory.resolve("main.hcl"), FLEET.replace("SETTINGS", settings));
 
         assertThat(skep.type("apply", "-auto-approve").out())
                 .contains("alpha is in a swarm already")
@@ -80,8 +80,8 @@ class PatchesTest {
     }
 
     private String applied(String topology, String settings) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), topology.replace("SETTINGS", settings));
-        SimulatedSkep skep = new SimulatedSkep(folder, new FakePace());
+        Files.writeString(directory.resolve("main.hcl"), topology.replace("SETTINGS", settings));
+        SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
         Left applied = skep.type("apply", "-auto-approve");
         assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
         assertThat(skep.type("plan").out()).contains("No changes.");

@@ -54,22 +54,22 @@ class PowerTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
     void an_empty_world() {
-        world.close();
+        context.close();
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, new Missed());
-        skep = new SimulatedSkep(folder, world, pace);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Missed());
+        skep = new SimulatedSkep(directory, context, pace);
     }
 
     @AfterEach
     void close() {
-        world.close();
+        context.close();
     }
 
     @Test
@@ -118,7 +118,7 @@ class PowerTest {
         typed(0, "stop", "alpha", "-auto-approve");
         assertThat(typed(8, "stop", "bravo", "-auto-approve")).contains("no majority");
         assertThat(typed(8, "restart", "bravo", "-auto-approve")).contains("Bring the others back first");
-        assertThat(world.swarms()).allMatch(swarm -> swarm.holds());
+        assertThat(context.swarms()).allMatch(swarm -> swarm.holds());
     }
 
     @Test
@@ -171,13 +171,13 @@ class PowerTest {
     }
 
     private void applied(String topology) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), topology);
+        Files.writeString(directory.resolve("main.hcl"), topology);
         typed(0, "apply", "-auto-approve");
     }
 
     private long tasksOn(String host) {
-        String node = world.engine(host).member().nodeId();
-        return world.swarms().iterator().next().objects("tasks").stream()
+        String node = context.engine(host).member().nodeId();
+        return context.swarms().iterator().next().objects("tasks").stream()
                 .filter(task -> task.path("NodeID").asString("").equals(node))
                 .filter(task -> task.path("Status").path("State").asString("").equals("running"))
                 .count();
@@ -201,9 +201,9 @@ class PowerTest {
         public void after(String place, String act) {
             if (act.equals("stop")) {
                 off.add(place);
-                world.cut(place, Duration.ofDays(365));
+                context.cut(place, Duration.ofDays(365));
             } else if (Set.of("start", "create").contains(act) && off.remove(place)) {
-                world.reboot(place, Duration.ofSeconds(5));
+                context.reboot(place, Duration.ofSeconds(5));
             }
         }
     }

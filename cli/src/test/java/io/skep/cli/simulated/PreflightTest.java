@@ -30,23 +30,23 @@ class PreflightTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void a_manager_and_a_host_with_nothing_on_it() throws IOException {
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
         write(BARE, "");
         assertThat(skep.type("apply", "-auto-approve").out()).doesNotContain("Looking over", "Trying ports");
     }
 
     @Test
     void a_blocked_port_is_refused_in_the_doctors_words_before_anything_is_changed() throws IOException {
-        world.block("b");
+        context.block("b");
         write(WORKER, "");
 
         Left left = skep.type("apply", "-auto-approve");
@@ -61,18 +61,18 @@ class PreflightTest {
                 .contains("Error: b: 4789/udp is not reached from a")
                 .doesNotContain("a: 7946")
                 .contains("for the 3 reasons above. Nothing was changed.", "-skip-preflight");
-        assertThat(world.engineRuns("b")).isFalse();
+        assertThat(context.engineRuns("b")).isFalse();
         assertThat(skep.type("plan").out()).contains("node.b", "engine.b");
     }
 
     @Test
     void a_clock_that_is_hours_behind_is_refused_and_would_not_have_joined() throws IOException {
-        world.skew("b", Duration.ofHours(-2));
+        context.skew("b", Duration.ofHours(-2));
         write(WORKER, "");
 
         Left refused = skep.type("apply", "-auto-approve");
         Left tried = skep.type("apply", "-auto-approve", "-skip-preflight");
-        world.mend();
+        context.mend();
 
         assertThat(refused.exit()).isEqualTo(8);
         assertThat(refused.err()).contains("b: its clock is 7200 s behind");
@@ -83,7 +83,7 @@ class PreflightTest {
 
     @Test
     void a_clock_that_is_minutes_ahead_is_warned_of() throws IOException {
-        world.skew("b", Duration.ofMinutes(10));
+        context.skew("b", Duration.ofMinutes(10));
         write(WORKER, "");
 
         Left left = skep.type("apply", "-auto-approve");
@@ -94,21 +94,21 @@ class PreflightTest {
 
     @Test
     void who_wants_to_goes_on_anyway() throws IOException {
-        world.block("b");
+        context.block("b");
         write(WORKER, "");
 
         Left left = skep.type("apply", "-auto-approve", "-skip-preflight");
 
         assertThat(left.exit()).as(left.out() + left.err()).isZero();
         assertThat(left.out()).doesNotContain("Looking over");
-        assertThat(world.engineRuns("b")).isTrue();
+        assertThat(context.engineRuns("b")).isTrue();
     }
 
     @Test
     void a_full_disk_is_refused_before_a_saved_plan_too_and_told_to_programs() throws IOException {
         write(WORKER, "");
         skep.type("plan", "-out=saved");
-        world.fillDisk("b", true);
+        context.fillDisk("b", true);
 
         Left left = skep.type("apply", "-json", "saved");
 
@@ -117,7 +117,7 @@ class PreflightTest {
                 .contains("\"@message\":\"Looking over before anything is changed: b\"")
                 .contains(
                         "\"severity\":\"error\",\"summary\":\"b: only 1 MB are free where the engine keeps its files\"");
-        world.fillDisk("b", false);
+        context.fillDisk("b", false);
         Left again = skep.type("apply", "saved");
         assertThat(again.exit()).as(again.out() + again.err()).isZero();
         assertThat(again.out()).contains("Looking over before anything is changed: b");
@@ -127,8 +127,8 @@ class PreflightTest {
     void a_plan_that_brings_no_engine_and_no_node_asks_no_host() throws IOException {
         write(WORKER, "service \"web\" {\n  image = \"web:1\"\n}\n");
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
-        world.fillDisk("b", true);
-        world.block("b");
+        context.fillDisk("b", true);
+        context.block("b");
         write(WORKER, "service \"web\" {\n  image = \"web:1\"\n  replicas = 2\n}\n");
 
         Left left = skep.type("apply", "-auto-approve");
@@ -139,7 +139,7 @@ class PreflightTest {
     }
 
     private void write(String host, String more) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), """
+        Files.writeString(directory.resolve("main.hcl"), """
                 skep { name = "shop" }
                 host "a" {
                   driver "simulated" {}

@@ -121,9 +121,9 @@ class RandomRunsTest {
     private static String report(long seed, Scenario small, String name) throws InterruptedException, IOException {
         Scenario.Violation violation = small.play(name).orElseThrow();
         String text = "# " + violation.promise() + ", found with seed " + seed + "\n" + small;
-        Path folder = Path.of("target", "scenarios");
-        Files.createDirectories(folder);
-        Files.writeString(folder.resolve(violation.promise() + "-" + seed + ".txt"), text);
+        Path directory = Path.of("target", "scenarios");
+        Files.createDirectories(directory);
+        Files.writeString(directory.resolve(violation.promise() + "-" + seed + ".txt"), text);
         return "seed " + seed + ": " + violation + "\n" + text;
     }
 }

@@ -48,9 +48,9 @@ class ReplacedManagersTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     private final AtomicInteger fewest = new AtomicInteger();
@@ -68,7 +68,7 @@ class ReplacedManagersTest {
 
         @Override
         public void after(String place, String act) {
-            world.swarms().stream()
+            context.swarms().stream()
                     .mapToInt(swarm -> (int) swarm.objects("nodes").stream()
                             .filter(node ->
                                     node.path("Spec").path("Role").asString("").equals("manager"))
@@ -79,29 +79,29 @@ class ReplacedManagersTest {
 
     @BeforeEach
     void three_managers() throws IOException {
-        world.close();
+        context.close();
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, new Counting());
-        skep = new SimulatedSkep(folder, world, pace);
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Counting());
+        skep = new SimulatedSkep(directory, context, pace);
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         typed(0, "apply", "-auto-approve");
     }
 
     @AfterEach
     void close() {
-        world.close();
+        context.close();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"[0]", "[2]", "[0, 1]", "[1, 2]", "[0, 1, 2]"})
     void the_swarm_outlives_managers_whose_hosts_are_made_anew(String changed) throws IOException {
         String swarm = swarm();
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY.replace("[]", changed));
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("[]", changed));
 
         typed(0, "apply", "-auto-approve");
 
         assertThat(swarm()).isEqualTo(swarm);
-        assertThat(world.machines().all()).hasSize(3);
+        assertThat(context.machines().all()).hasSize(3);
         assertThat(images()).filteredOn("debian-13"::equals).hasSize(changed.split(",", -1).length);
         assertThat(typed(0, "status")).contains("Managers: 3 of 3 reachable; 1 more may fail");
         assertThat(typed(0, "plan", "-detailed-exitcode")).contains("No changes.");
@@ -110,7 +110,7 @@ class ReplacedManagersTest {
     @Test
     void a_replacement_that_failed_before_anything_was_removed_is_planned_again() throws IOException {
         Files.writeString(
-                folder.resolve("main.hcl"),
+                directory.resolve("main.hcl"),
                 TOPOLOGY.replace(
                         "\"manager\"", "\"manager\"  listen_addr = count.index == 1 ? \"0.0.0.0:4444\" : null"));
         deaf = () -> journal().contains("Demote m-1");
@@ -123,14 +123,14 @@ class ReplacedManagersTest {
     @Test
     void the_only_manager_is_not_planned_to_join_anew() throws IOException {
         String alone = TOPOLOGY.replace("count = 3", "count = 1");
-        Files.writeString(folder.resolve("main.hcl"), alone);
+        Files.writeString(directory.resolve("main.hcl"), alone);
         typed(0, "apply", "-auto-approve");
         String moved = "\"manager\"  listen_addr = \"0.0.0.0:4444\"";
 
-        Files.writeString(folder.resolve("main.hcl"), alone.replace("\"manager\"", moved));
+        Files.writeString(directory.resolve("main.hcl"), alone.replace("\"manager\"", moved));
         assertThat(typed(8, "plan")).contains("The only manager cannot join anew");
 
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY.replace("\"manager\"", moved));
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"manager\"", moved));
         typed(0, "apply", "-auto-approve");
     }
 
@@ -138,7 +138,7 @@ class ReplacedManagersTest {
     void a_setting_of_the_swarm_may_change_in_the_same_plan() throws IOException {
         String swarm = swarm();
         Files.writeString(
-                folder.resolve("main.hcl"),
+                directory.resolve("main.hcl"),
                 TOPOLOGY.replace("[]", "[0, 1, 2]").replace("swarm {}", "swarm { task_history_limit = 7 }"));
 
         fewest.set(3);
@@ -165,8 +165,8 @@ class ReplacedManagersTest {
 
     @Test
     void none_while_nobody_can_tell_how_the_swarm_is() {
-        world.cut("m-0", Duration.ofHours(1));
-        world.cut("m-2", Duration.ofHours(1));
+        context.cut("m-0", Duration.ofHours(1));
+        context.cut("m-2", Duration.ofHours(1));
 
         assertThat(typed(1, "plan", "-replace=host.m[0]", "-replace=host.m[2]"))
                 .contains("Cannot be reached", "swarm.cluster");
@@ -174,15 +174,15 @@ class ReplacedManagersTest {
 
     @Test
     void a_lone_manager_only_once_there_is_another() throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY.replace("count = 3", "count = 1"));
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("count = 3", "count = 1"));
         typed(0, "apply", "-auto-approve");
         String swarm = swarm();
         String changed = TOPOLOGY.replace("[]", "[0]");
 
-        Files.writeString(folder.resolve("main.hcl"), changed.replace("count = 3", "count = 1"));
+        Files.writeString(directory.resolve("main.hcl"), changed.replace("count = 3", "count = 1"));
         assertThat(typed(8, "plan")).contains("The swarm would go with its manager", "another host");
 
-        Files.writeString(folder.resolve("main.hcl"), changed.replace("count = 3", "count = 2"));
+        Files.writeString(directory.resolve("main.hcl"), changed.replace("count = 3", "count = 2"));
         typed(0, "apply", "-auto-approve");
         assertThat(swarm()).isEqualTo(swarm);
         assertThat(images()).containsExactlyInAnyOrder("debian-13", "debian-12");
@@ -191,7 +191,7 @@ class ReplacedManagersTest {
     @Test
     void the_only_manager_is_found_where_another_was_made_that_by_hand() throws IOException {
         Files.writeString(
-                folder.resolve("main.hcl"),
+                directory.resolve("main.hcl"),
                 TOPOLOGY.replace("\"manager\"", "count.index == 1 ? \"manager\" : \"worker\""));
         typed(0, "apply", "-auto-approve");
         byHand("m-2", "manager");
@@ -206,12 +206,12 @@ class ReplacedManagersTest {
 
     /** The number of each machine by its host: hosts are made side by side, so any may be the first. */
     private Map<String, Integer> numbers() {
-        return world.machines().all().stream()
+        return context.machines().all().stream()
                 .collect(Collectors.toMap(machine -> machine.tag().name(), SimulatedMachine::number));
     }
 
     private void byHand(String host, String role) {
-        FakeSwarm swarm = world.swarms().iterator().next();
+        FakeSwarm swarm = context.swarms().iterator().next();
         swarm.objects("nodes").stream()
                 .filter(node -> node.at("/Description/Hostname").asString("").equals(host))
                 .forEach(node -> swarm.byHand(
@@ -221,7 +221,7 @@ class ReplacedManagersTest {
     }
 
     private String journal() {
-        try (Stream<Path> files = Files.list(folder.resolve(".skep/state"))) {
+        try (Stream<Path> files = Files.list(directory.resolve(".skep/state"))) {
             StringBuilder all = new StringBuilder();
             for (Path file : files.filter(each -> each.getFileName().toString().startsWith("journal"))
                     .toList()) {
@@ -234,12 +234,12 @@ class ReplacedManagersTest {
     }
 
     private List<String> images() {
-        return world.machines().all().stream().map(SimulatedMachine::image).toList();
+        return context.machines().all().stream().map(SimulatedMachine::image).toList();
     }
 
     /** The only swarm that holds. */
     private String swarm() {
-        List<String> holding = world.swarms().stream()
+        List<String> holding = context.swarms().stream()
                 .filter(swarm -> swarm.holds() && !swarm.over())
                 .map(FakeSwarm::id)
                 .toList();

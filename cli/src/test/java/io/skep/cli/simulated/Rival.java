@@ -30,7 +30,7 @@ public final class Rival {
         Optional<Plan> plan = takes();
         try {
             if (plan.isPresent()) {
-                new ApplyOperation(setting.get(), new StopSignal()).tell(plan.get());
+                new ApplyOperation(setting.get(), new StopSignal()).run(plan.get());
             }
             return plan.isPresent();
         } catch (StateLockedException refused) {

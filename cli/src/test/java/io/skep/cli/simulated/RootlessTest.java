@@ -23,7 +23,7 @@ class RootlessTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void the_user_is_seen_to_before_the_engine_is_installed_and_changed_in_place() throws IOException {
@@ -65,11 +65,11 @@ class RootlessTest {
                 "rootless = \"ann\"  users = [\"bob\"] | has no users",
                 "rootless = \"ann\"  tls { listen = \"0.0.0.0\" } | has no tls"
             })
-    void what_cannot_be_is_refused_where_it_is_written(String settings, String why) throws IOException {
+    void what_cannot_be_is_refused_where_it_is_written(String settings, String reason) throws IOException {
         Left refused = typed("engine { " + settings + " }", "validate");
 
         assertThat(refused.exit()).isOne();
-        assertThat(refused.err().replaceAll("[\\s│]+", " ")).contains(why, "main.hcl line 3");
+        assertThat(refused.err().replaceAll("[\\s│]+", " ")).contains(reason, "main.hcl line 3");
     }
 
     private String applied(String settings) throws IOException {
@@ -80,7 +80,7 @@ class RootlessTest {
     }
 
     private Left typed(String settings, String... words) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY.replace("SETTINGS", settings));
-        return new SimulatedSkep(folder, new FakePace()).type(words);
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("SETTINGS", settings));
+        return new SimulatedSkep(directory, new FakePace()).type(words);
     }
 }

@@ -46,7 +46,7 @@ record Scenario(List<Operation> operations) {
     Optional<Violation> play(String name, Runnable onKill) throws InterruptedException {
         try (Trial trial = new Trial(name)) {
             List<Promise> promises = Promise.all();
-            Shape wanted = new Shape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+            Shape desired = new Shape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
             for (Operation operation : operations) {
                 Trial.Ending ending = trial.perform(operation);
                 if (trial.killed()) {
@@ -56,10 +56,10 @@ record Scenario(List<Operation> operations) {
                 if (violation.isPresent()) {
                     return violation;
                 }
-                wanted = operation.verb().equals("apply") ? Shape.of(operation.what()) : wanted;
+                desired = operation.verb().equals("apply") ? Shape.of(operation.what()) : desired;
             }
             trial.world().mend();
-            Optional<Violation> violation = reach(promises, trial, Operation.apply(wanted));
+            Optional<Violation> violation = reach(promises, trial, Operation.apply(desired));
             return violation.isPresent()
                     ? violation
                     : reach(promises, trial, new Operation("destroy", "", 0, ""))

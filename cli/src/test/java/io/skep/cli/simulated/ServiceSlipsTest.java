@@ -26,7 +26,7 @@ class ServiceSlipsTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -118,8 +118,8 @@ class ServiceSlipsTest {
     }
 
     private String typed(int exit, String services, String... words) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), FLEET + services);
-        Left left = new SimulatedSkep(folder, new FakePace()).type(words);
+        Files.writeString(directory.resolve("main.hcl"), FLEET + services);
+        Left left = new SimulatedSkep(directory, new FakePace()).type(words);
         assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(exit);
         return (left.out() + left.err()).replaceAll("\\s+", " ");
     }

@@ -67,12 +67,12 @@ class ShortagesTest {
     }
 
     @Test
-    void hosts_that_lack_the_same_are_counted_and_told_once(@TempDir Path folder) throws IOException {
-        Drivers.use(new Crowded());
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY);
+    void hosts_that_lack_the_same_are_counted_and_told_once(@TempDir Path directory) throws IOException {
+        Drivers.register(new Crowded());
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         FakePace pace = new FakePace();
-        try (SimulatedWorld world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND)) {
-            Left left = new SimulatedSkep(folder, world, pace).type("apply", "-auto-approve");
+        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND)) {
+            Left left = new SimulatedSkep(directory, context, pace).type("apply", "-auto-approve");
 
             assertThat(left.exit()).isEqualTo(6);
             assertThat(left.out()).contains("  No m.large is to be had in north-1a (Exhausted)\n");

@@ -29,15 +29,15 @@ class SimulatedBackupTest {
     private static final String PASSPHRASE = "correct horse battery";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void backup_and_restore_are_refused() throws IOException {
         FakePace pace = new FakePace();
-        try (SimulatedWorld world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND)) {
+        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND)) {
             SimulatedSkep skep =
-                    new SimulatedSkep(folder, world, pace).with(Map.of("SKEP_STATE_PASSPHRASE", PASSPHRASE));
-            Files.writeString(folder.resolve("main.hcl"), """
+                    new SimulatedSkep(directory, context, pace).with(Map.of("SKEP_STATE_PASSPHRASE", PASSPHRASE));
+            Files.writeString(directory.resolve("main.hcl"), """
                     skep { name = "shop" }
                     host "alpha" {
                       driver "simulated" {}
@@ -49,7 +49,7 @@ class SimulatedBackupTest {
             assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
             String state = skep.type("state", "pull").out();
             writeBackup(
-                    field(state, "lineage"), world.swarms().iterator().next().id());
+                    field(state, "lineage"), context.swarms().iterator().next().id());
 
             for (Left refused : List.of(
                     skep.type("swarm", "backup", "-without-majority"),
@@ -103,6 +103,6 @@ class SimulatedBackupTest {
                 List.of("alpha (manager)"),
                 Sha256.hex(archive),
                 archive.length);
-        new BackupFile(facts, archive).write(folder.resolve("swarm.backup"), StateEncryption.with(new Passphrase(PASSPHRASE)));
+        new BackupFile(facts, archive).write(directory.resolve("swarm.backup"), StateEncryption.with(new Passphrase(PASSPHRASE)));
     }
 }

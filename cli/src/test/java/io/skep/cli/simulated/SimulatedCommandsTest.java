@@ -59,17 +59,17 @@ class SimulatedCommandsTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private SimulatedSkep here = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void folder() {
-        here = new SimulatedSkep(folder, new FakePace());
+    void directory() {
+        here = new SimulatedSkep(directory, new FakePace());
     }
 
     private void write(String text) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), text);
+        Files.writeString(directory.resolve("main.hcl"), text);
     }
 
     @Test
@@ -195,16 +195,16 @@ class SimulatedCommandsTest {
 
         here.type("apply", "-auto-approve");
 
-        assertThat(folder.resolve(".skep/simulated")).doesNotExist();
+        assertThat(directory.resolve(".skep/simulated")).doesNotExist();
     }
 
     @Test
     void a_line_that_a_killed_process_left_torn_never_happened() throws IOException {
         write("host \"h\" {\n  count = 2\n  driver \"simulated\" {}\n}\n");
         here.type("apply", "-auto-approve");
-        Path world = folder.resolve(".skep/simulated/world");
-        String kept = Files.readString(world);
-        Files.writeString(world, kept.substring(0, kept.length() - 5));
+        Path context = directory.resolve(".skep/simulated/world");
+        String kept = Files.readString(context);
+        Files.writeString(context, kept.substring(0, kept.length() - 5));
 
         assertThat(here.type("plan").out()).contains("Plan: 1 to add");
         here.type("apply", "-auto-approve");
@@ -235,14 +235,14 @@ class SimulatedCommandsTest {
             }
         };
 
-        Left first = new SimulatedSkep(folder, busy).type("apply", "-auto-approve");
+        Left first = new SimulatedSkep(directory, busy).type("apply", "-auto-approve");
 
         assertThat(second).singleElement().satisfies(left -> {
             assertThat(left.exit()).isEqualTo(4);
             assertThat(left.err()).contains("lock");
         });
         assertThat(first.exit()).isZero();
-        assertThat(new SimulatedSkep(folder, busy).type("plan").out()).contains("No changes.");
+        assertThat(new SimulatedSkep(directory, busy).type("plan").out()).contains("No changes.");
     }
 
     @Test

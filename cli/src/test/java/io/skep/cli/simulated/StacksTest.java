@@ -40,19 +40,19 @@ class StacksTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private SimulatedSkep here = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void folder() throws IOException {
-        here = new SimulatedSkep(folder, new FakePace());
+    void directory() throws IOException {
+        here = new SimulatedSkep(directory, new FakePace());
         write("main.hcl", HOSTS + STACK);
         write("db.txt", "swordfish");
     }
 
     private void write(String name, String text) throws IOException {
-        Files.writeString(folder.resolve(name), text);
+        Files.writeString(directory.resolve(name), text);
     }
 
     @Test
@@ -165,7 +165,7 @@ class StacksTest {
 
         assertThat(made.exit()).as(made.out() + made.err()).isZero();
         assertThat(plan.out() + made.out() + made.err()).doesNotContain("swordfish", "c3dvcmRmaXNo");
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             List<Path> written = files.filter(Files::isRegularFile)
                     .filter(file -> !file.endsWith("db.txt"))
                     .filter(file -> !file.toString().contains("simulated"))
@@ -190,10 +190,10 @@ class StacksTest {
 
         assertThat(made.exit()).as(made.out() + made.err()).isZero();
         assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
-        assertThat(Files.readString(folder.resolve("saved")))
+        assertThat(Files.readString(directory.resolve("saved")))
                 .contains("secret.shop_own")
                 .doesNotContain("sword");
-        assertThat(Files.readString(folder.resolve(".skep/state.json"))).doesNotContain("sword");
+        assertThat(Files.readString(directory.resolve(".skep/state.json"))).doesNotContain("sword");
         write(".env", "OWN=another\n");
         assertThat(here.type("plan").out()).contains("secret.shop_own must be replaced");
     }
@@ -203,7 +203,7 @@ class StacksTest {
         write("compose.yaml", ONE);
         here.type("plan", "-out=saved");
 
-        Files.delete(folder.resolve("compose.yaml"));
+        Files.delete(directory.resolve("compose.yaml"));
         Left made = here.type("apply", "saved");
 
         assertThat(made.exit()).as(made.out() + made.err()).isZero();

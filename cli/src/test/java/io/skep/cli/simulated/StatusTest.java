@@ -34,17 +34,17 @@ class StatusTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void topology() throws IOException {
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
     }
 
     @Test
@@ -72,7 +72,7 @@ class StatusTest {
     @Test
     void a_manager_that_is_down_is_to_be_looked_after() {
         skep.type("apply", "-auto-approve");
-        world.cut("m-2", Duration.ofHours(1));
+        context.cut("m-2", Duration.ofHours(1));
         Left left = skep.type("status");
 
         assertThat(left.exit()).isZero();
@@ -83,7 +83,7 @@ class StatusTest {
     @Test
     void a_node_whose_certificate_ended_is_told_of_with_the_words_of_its_engine() {
         skep.type("apply", "-auto-approve");
-        world.engine("m-2").member().inTrouble("error", "x509: certificate has expired or is not yet valid");
+        context.engine("m-2").member().setStateAndError("error", "x509: certificate has expired or is not yet valid");
 
         assertThat(skep.type("status").out())
                 .contains("Node m-2 is down; its engine says: x509: certificate has expired or is not yet valid");
@@ -113,7 +113,7 @@ class StatusTest {
 
     @Test
     void an_apply_that_failed_is_to_be_looked_after() throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), TOPOLOGY.replace("engine {}", "engine { version = \"28.3\" }"));
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("engine {}", "engine { version = \"28.3\" }"));
         skep.type("apply", "-auto-approve");
 
         assertThat(skep.type("status").out())

@@ -82,7 +82,7 @@ class SwarmPreflightTest {
 
         Instant start = fleet.pace.now();
         fleet.succeeds("destroy", "-auto-approve");
-        assertThat(fleet.world.names()).isEmpty();
+        assertThat(fleet.context.names()).isEmpty();
         assertThat(Duration.between(start, fleet.pace.now()))
                 .as("simulated time")
                 .isLessThan(Duration.ofSeconds(30));
@@ -91,7 +91,7 @@ class SwarmPreflightTest {
     @Test
     void destroy_is_refused_at_once_if_no_manager_answers() throws IOException {
         Fleet fleet = new Fleet(directory, ONCE);
-        fleet.world.cut("m", Duration.ofDays(1));
+        fleet.context.cut("m", Duration.ofDays(1));
         assertThat(refused(fleet, "destroy", "-auto-approve"))
                 .contains("No manager can remove the nodes", "-forget-unreachable");
     }

@@ -37,29 +37,29 @@ class TlsTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final FakePace pace = new FakePace();
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), pace, Fate.KIND);
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), pace, Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), pace);
 
     @BeforeEach
     void applied() throws Exception {
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
         write(TOPOLOGY);
         done(skep.type("apply", "-auto-approve"));
     }
 
     @Test
     void engines_get_certificates_clients_theirs_and_the_next_plan_is_empty() throws Exception {
-        assertThat(world.file("m-0", "/etc/docker/server.pem")).isPresent();
-        assertThat(world.file("m-0", "/etc/docker/ca.pem")).isEqualTo(world.file("m-2", "/etc/docker/ca.pem"));
-        assertThat(world.file("m-1", "/etc/systemd/system/docker.socket.d/skep.conf")
+        assertThat(context.file("m-0", "/etc/docker/server.pem")).isPresent();
+        assertThat(context.file("m-0", "/etc/docker/ca.pem")).isEqualTo(context.file("m-2", "/etc/docker/ca.pem"));
+        assertThat(context.file("m-1", "/etc/systemd/system/docker.socket.d/skep.conf")
                         .orElseThrow())
                 .contains("ListenStream=0.0.0.0:2376");
-        assertThat(folder.resolve(".skep/tls/alice/key.pem")).exists();
-        assertThat(folder.resolve(".skep/tls/bob/cert.pem")).exists();
+        assertThat(directory.resolve(".skep/tls/alice/key.pem")).exists();
+        assertThat(directory.resolve(".skep/tls/bob/cert.pem")).exists();
         nothingToDo();
         String own = done(skep.type("state", "pull")).out();
         assertThat(own).contains("BEGIN CERTIFICATE").doesNotContain("PRIVATE KEY");
@@ -69,7 +69,7 @@ class TlsTest {
     void the_authority_is_made_anew_engine_after_engine_and_the_former_one_goes_when_its_time_is_over()
             throws Exception {
         write(TOPOLOGY.replace("ca = 0", "ca = 1"));
-        String before = world.file("m-0", "/etc/docker/server.pem").orElseThrow();
+        String before = context.file("m-0", "/etc/docker/server.pem").orElseThrow();
 
         Left planned = skep.type("plan");
         assertThat(planned.out())
@@ -79,17 +79,17 @@ class TlsTest {
         Left rotated = done(skep.type("apply", "-auto-approve"));
         assertThat(rotated.out())
                 .containsSubsequence("Configure Docker Engine on m", "Give alice a client certificate");
-        assertThat(world.file("m-0", "/etc/docker/server.pem")).hasValue(before);
-        assertThat(world.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
+        assertThat(context.file("m-0", "/etc/docker/server.pem")).hasValue(before);
+        assertThat(context.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
                 .hasSize(3);
         nothingToDo();
 
         pace.pause(Duration.ofHours(25));
         assertThat(skep.type("plan").out()).contains("the former one is trusted no longer");
         done(skep.type("apply", "-auto-approve"));
-        assertThat(world.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
+        assertThat(context.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
                 .hasSize(2);
-        assertThat(world.file("m-0", "/etc/docker/server.pem").orElseThrow()).isNotEqualTo(before);
+        assertThat(context.file("m-0", "/etc/docker/server.pem").orElseThrow()).isNotEqualTo(before);
         nothingToDo();
     }
 
@@ -110,19 +110,19 @@ class TlsTest {
         nothingToDo();
         assertThat(skep.type("status").out()).doesNotContain("The certificate of the engine");
 
-        String before = world.file("m-0", "/etc/docker/server.pem").orElseThrow();
-        String client = Files.readString(folder.resolve(".skep/tls/alice/key.pem"));
+        String before = context.file("m-0", "/etc/docker/server.pem").orElseThrow();
+        String client = Files.readString(directory.resolve(".skep/tls/alice/key.pem"));
         write(TOPOLOGY.replace("ca = 0", "ca = 0\n servers = 1\n clients = 1"));
         done(skep.type("apply", "-auto-approve"));
-        assertThat(world.file("m-0", "/etc/docker/server.pem").orElseThrow()).isNotEqualTo(before);
-        assertThat(folder.resolve(".skep/tls/alice/key.pem")).content().isNotEqualTo(client);
+        assertThat(context.file("m-0", "/etc/docker/server.pem").orElseThrow()).isNotEqualTo(before);
+        assertThat(directory.resolve(".skep/tls/alice/key.pem")).content().isNotEqualTo(client);
         nothingToDo();
     }
 
     @Test
     void another_machine_plans_the_same_and_is_refused_where_something_is_to_be_signed() throws Exception {
-        Path keys = folder.resolve(".skep/tls");
-        Files.move(keys, folder.resolve("elsewhere"));
+        Path keys = directory.resolve(".skep/tls");
+        Files.move(keys, directory.resolve("elsewhere"));
         nothingToDo();
 
         write(TOPOLOGY.replace(
@@ -132,7 +132,7 @@ class TlsTest {
         assertThat(refused.out() + refused.err())
                 .contains("The authority's key is not here", "engine.m[0]", "Copy the folder .skep/tls");
 
-        Files.move(folder.resolve("elsewhere"), keys);
+        Files.move(directory.resolve("elsewhere"), keys);
         done(skep.type("apply", "-auto-approve"));
         nothingToDo();
     }
@@ -142,14 +142,14 @@ class TlsTest {
         Left env = done(skep.type("env", "-shell=sh", "m-0"));
         assertThat(env.out())
                 .contains("export DOCKER_TLS_VERIFY=1", "export DOCKER_HOST=tcp://", ":2376", "DOCKER_MACHINE_NAME=m-0")
-                .contains("DOCKER_CERT_PATH=" + folder.resolve(".skep/tls/alice"))
+                .contains("DOCKER_CERT_PATH=" + directory.resolve(".skep/tls/alice"))
                 .contains("eval \"$(");
         assertThat(done(skep.type("env", "-shell=fish", "-client=bob", "m-0")).out())
-                .contains("set -gx DOCKER_CERT_PATH '" + folder.resolve(".skep/tls/bob") + "';", "| source");
+                .contains("set -gx DOCKER_CERT_PATH '" + directory.resolve(".skep/tls/bob") + "';", "| source");
         assertThat(done(skep.type("env", "-shell=powershell", "-unset")).out())
                 .contains("Remove-Item -ErrorAction Ignore Env:\\DOCKER_HOST");
         assertThat(done(skep.type("config", "m-1")).out())
-                .contains("--tlsverify --tlscacert=" + folder.resolve(".skep/tls/alice/ca.pem"), "-H=tcp://");
+                .contains("--tlsverify --tlscacert=" + directory.resolve(".skep/tls/alice/ca.pem"), "-H=tcp://");
         assertThat(skep.type("env").err()).contains("Which host? There is m-0, m-1, m-2.");
         assertThat(skep.type("env", "m-4").err()).contains("Did you mean");
         assertThat(skep.type("env", "-client=carol", "m-0").err()).contains("There is alice, bob.");
@@ -158,7 +158,7 @@ class TlsTest {
 
     @Test
     void contexts_follow_what_is_renewed_and_go_with_their_engine() throws Exception {
-        Path store = folder.resolve("docker");
+        Path store = directory.resolve("docker");
         SimulatedSkep here = skep.with(Map.of("DOCKER_CONFIG", store.toString()));
         assertThat(done(here.type("context", "create", "m-0")).out()).contains("docker context use shop-m-0");
         done(here.type("context", "create", "-name=other", "-client=bob", "m-1"));
@@ -170,17 +170,17 @@ class TlsTest {
         }
         Path files = store.resolve("contexts/tls").resolve(meta.getFileName()).resolve("docker");
         assertThat(text(meta.resolve("meta.json"))).contains("\"Host\":\"tcp://", "\"SkipTLSVerify\":false");
-        assertThat(files.resolve("key.pem")).hasContent(text(folder.resolve(".skep/tls/alice/key.pem")));
+        assertThat(files.resolve("key.pem")).hasContent(text(directory.resolve(".skep/tls/alice/key.pem")));
 
         write(TOPOLOGY.replace("ca = 0", "ca = 0\n clients = 1"));
         done(here.type("apply", "-auto-approve"));
-        assertThat(files.resolve("key.pem")).hasContent(text(folder.resolve(".skep/tls/alice/key.pem")));
+        assertThat(files.resolve("key.pem")).hasContent(text(directory.resolve(".skep/tls/alice/key.pem")));
         done(here.type("context", "rm", "other"));
         assertThat(here.type("context", "rm", "other").err()).contains("skep made no context \"other\"");
         done(here.type("destroy", "-auto-approve"));
         assertThat(files).doesNotExist();
         assertThat(meta).doesNotExist();
-        assertThat(folder.resolve(".skep/contexts")).doesNotExist();
+        assertThat(directory.resolve(".skep/contexts")).doesNotExist();
     }
 
     private static String text(Path file) {
@@ -199,9 +199,9 @@ class TlsTest {
 
         done(skep.type("apply", "-auto-approve"));
 
-        assertThat(world.file("m-0", "/etc/docker/server.pem")).isEmpty();
-        assertThat(world.file("m-0", "/etc/docker/server-key.pem")).isEmpty();
-        assertThat(folder.resolve(".skep/tls")).doesNotExist();
+        assertThat(context.file("m-0", "/etc/docker/server.pem")).isEmpty();
+        assertThat(context.file("m-0", "/etc/docker/server-key.pem")).isEmpty();
+        assertThat(directory.resolve(".skep/tls")).doesNotExist();
         nothingToDo();
     }
 
@@ -221,7 +221,7 @@ class TlsTest {
     }
 
     private void write(String topology) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), topology);
+        Files.writeString(directory.resolve("main.hcl"), topology);
     }
 
     private void nothingToDo() {

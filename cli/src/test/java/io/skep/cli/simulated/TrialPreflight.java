@@ -13,9 +13,9 @@ import io.skep.swarm.node.SwarmPreflight;
 import java.util.List;
 
 /** The preflight checks of {@code skep apply}, without their output. */
-public record TrialPreflight(boolean withHosts, Pace pace) implements Preflight, HostPreflight.Told {
+public record TrialPreflight(boolean withHosts, Pace pace) implements Preflight, HostPreflight.Reporter {
     @Override
-    public void over(Plan plan, PreflightContext context) throws InterruptedException {
+    public void check(Plan plan, PreflightContext context) throws InterruptedException {
         List<Diagnostic> errors = SwarmPreflight.check(plan, context).stream()
                 .filter(each -> each.severity() == Severity.ERROR)
                 .toList();
@@ -23,13 +23,13 @@ public record TrialPreflight(boolean withHosts, Pace pace) implements Preflight,
             throw new PreflightFailure(errors.toString());
         }
         if (withHosts) {
-            new HostPreflight(pace::now, _ -> {}, this).over(plan, context);
+            new HostPreflight(pace::now, _ -> {}, this).check(plan, context);
         }
     }
 
     @Override
-    public void line(String text) {}
+    public void progress(String text) {}
 
     @Override
-    public void findings(List<Finding> findings) {}
+    public void report(List<Finding> findings) {}
 }

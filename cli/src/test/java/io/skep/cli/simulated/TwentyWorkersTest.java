@@ -19,30 +19,30 @@ class TwentyWorkersTest {
     private static final Path EXAMPLE = Path.of(System.getProperty("skep.home")).resolve("examples/simulated/main.hcl");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
     void apply() throws IOException {
-        world.close();
-        Files.copy(EXAMPLE, folder.resolve("main.hcl"));
+        context.close();
+        Files.copy(EXAMPLE, directory.resolve("main.hcl"));
         Pace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(folder, world, pace);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
     }
 
     @AfterEach
     void close() {
-        world.close();
+        context.close();
     }
 
     @Test
     void the_cluster_is_what_the_topology_says() {
-        assertThat(world.names()).hasSize(23);
-        assertThat(world.swarms()).singleElement().satisfies(swarm -> {
+        assertThat(context.names()).hasSize(23);
+        assertThat(context.swarms()).singleElement().satisfies(swarm -> {
             assertThat(swarm.objects("nodes"))
                     .filteredOn(node -> node.has("ManagerStatus"))
                     .hasSize(3);
@@ -56,13 +56,13 @@ class TwentyWorkersTest {
 
     @Test
     void a_worker_that_vanished_is_made_again() throws InterruptedException {
-        String lost = world.names().getLast();
-        world.vanish(lost);
+        String lost = context.names().getLast();
+        context.vanish(lost);
 
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
 
-        assertThat(world.names()).hasSize(23).contains(lost);
-        assertThat(world.swarms())
+        assertThat(context.names()).hasSize(23).contains(lost);
+        assertThat(context.swarms())
                 .singleElement()
                 .satisfies(swarm -> assertThat(swarm.objects("nodes")).hasSize(23));
     }
@@ -71,6 +71,6 @@ class TwentyWorkersTest {
     void everything_goes_away_again() {
         assertThat(skep.type("destroy", "-auto-approve").exit()).isZero();
 
-        assertThat(world.names()).isEmpty();
+        assertThat(context.names()).isEmpty();
     }
 }

@@ -56,21 +56,21 @@ class UpgradesTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<String> restarted = new ArrayList<>();
     private final List<String> belowFloor = new ArrayList<>();
     private final TreeSet<String> broken = new TreeSet<>();
     private boolean watching;
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
     void a_swarm_with_older_engines() throws IOException {
-        world.close();
+        context.close();
         FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, new Watched());
-        skep = new SimulatedSkep(folder, world, pace);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Watched());
+        skep = new SimulatedSkep(directory, context, pace);
         write(TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         watching = true;
@@ -79,7 +79,7 @@ class UpgradesTest {
 
     @AfterEach
     void close() {
-        world.close();
+        context.close();
     }
 
     @Test
@@ -154,7 +154,7 @@ class UpgradesTest {
     @Test
     void a_service_that_no_other_node_can_run_stops_the_upgrade_however_often_it_is_tried() throws IOException {
         write(TOPOLOGY.replace("27.5", "28.5").replace("observe = ", "surge = \"none\"\n    observe = "));
-        world.swarms().forEach(swarm -> swarm.lacks(image(swarm)));
+        context.swarms().forEach(swarm -> swarm.lacks(image(swarm)));
 
         Left stopped = skep.type("apply", "-auto-approve");
         Left again = skep.type("apply", "-auto-approve");
@@ -165,7 +165,7 @@ class UpgradesTest {
         assertThat(restarted).isEmpty();
         assertThat(availabilities().stream().filter("drain"::equals)).hasSize(1);
 
-        world.swarms().forEach(swarm -> swarm.has(image(swarm)));
+        context.swarms().forEach(swarm -> swarm.has(image(swarm)));
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         assertThat(restarted).hasSize(7);
         assertThat(availabilities()).containsOnly("active");
@@ -220,14 +220,14 @@ class UpgradesTest {
     }
 
     private List<String> availabilities() {
-        return world.swarms().stream()
+        return context.swarms().stream()
                 .flatMap(swarm -> swarm.objects("nodes").stream())
                 .map(node -> node.path("Spec").path("Availability").asString(""))
                 .toList();
     }
 
     private void write(String text) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), text);
+        Files.writeString(directory.resolve("main.hcl"), text);
     }
 
     /** Notices restarts and whether fewer tasks run than are asked for; engines of some hosts do not start. */
@@ -246,7 +246,7 @@ class UpgradesTest {
         @Override
         public void after(String place, String act) {
             if (watching) {
-                for (FakeSwarm swarm : world.swarms()) {
+                for (FakeSwarm swarm : context.swarms()) {
                     long running = swarm.objects("tasks").stream()
                             .filter(task -> task.path("Status")
                                     .path("State")

@@ -37,12 +37,12 @@ class VolumesTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void a_volume_comes_before_the_service_that_mounts_it_and_goes_after_it() throws IOException {
-        SimulatedSkep here = new SimulatedSkep(folder, new FakePace());
-        Files.writeString(folder.resolve("main.hcl"), SHOP);
+        SimulatedSkep here = new SimulatedSkep(directory, new FakePace());
+        Files.writeString(directory.resolve("main.hcl"), SHOP);
 
         assertThat(here.type("plan").out()).contains("volume.data will be created", "service.db will be created");
         Left applied = here.type("apply", "-auto-approve");

@@ -88,7 +88,7 @@ class BrokenPromisesTest {
     @Test
     void a_machine_of_ours_without_a_record() throws Exception {
         HostTag lost = new HostTag(Trial.OURS, Address.of("host", "lost"), "lost");
-        trial.world().machines().make(lost, "debian-12", "", Duration.ZERO, "");
+        trial.world().machines().create(lost, "debian-12", "", Duration.ZERO, "");
 
         assertThat(broken(well)).contains("NothingLeaks");
     }
@@ -141,13 +141,13 @@ class BrokenPromisesTest {
     @Test
     void the_removal_of_what_is_wanted() throws InterruptedException {
         Plan plan = well.plan().orElseThrow();
-        Change removal = new Change.Delete(plan.wanted().firstKey(), Entries.NONE, "");
+        Change removal = new Change.Delete(plan.desired().firstKey(), Entries.NONE, "");
         Plan wrong = new Plan(
                 plan.topology(),
                 "",
                 plan.lineage(),
                 plan.serial(),
-                plan.wanted(),
+                plan.desired(),
                 List.of(),
                 List.of(removal),
                 List.of(),

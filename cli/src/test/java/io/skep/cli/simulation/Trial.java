@@ -22,10 +22,10 @@ import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.CredentialStore;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
-import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.OperationContext;
@@ -83,8 +83,8 @@ public final class Trial implements AutoCloseable {
 
     private final FakePace pace = new FakePace();
     private final MemoryStore store = new MemoryStore(FORM);
-    private final Path ownFolder;
-    private final SimulatedWorld world;
+    private final Path dataDirectory;
+    private final SimulatedWorld context;
     private final KeyKeeper keeper;
     private final DisruptionWatch disruptions;
     private final Rival rival = new Rival();
@@ -101,13 +101,13 @@ public final class Trial implements AutoCloseable {
 
     /** @param name a name no other trial bears that goes on at the same time */
     public Trial(String name) {
-        this.ownFolder = DISK.resolve("skep-trial-" + ProcessHandle.current().pid() + "-" + name);
-        this.world = SimulatedWorld.inMemory(ownFolder, pace, new Watched());
-        this.keeper = new KeyKeeper(world);
-        this.disruptions = new DisruptionWatch(world);
+        this.dataDirectory = DISK.resolve("skep-trial-" + ProcessHandle.current().pid() + "-" + name);
+        this.context = SimulatedWorld.inMemory(dataDirectory, pace, new Watched());
+        this.keeper = new KeyKeeper(context);
+        this.disruptions = new DisruptionWatch(context);
         HostTag foreign = new HostTag(new Ownership(Shape.TOPOLOGY, "foreign"), Address.of("host", FOREIGN), FOREIGN);
         try {
-            world.machines().make(foreign, "debian-12", "", Duration.ZERO, "");
+            context.machines().create(foreign, "debian-12", "", Duration.ZERO, "");
         } catch (RemoteException | InterruptedException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -133,12 +133,12 @@ public final class Trial implements AutoCloseable {
 
         /** Whether all that was wanted is so. */
         public boolean complete() {
-            return outcome.filter(ApplyResult::complete).isPresent();
+            return outcome.filter(ApplyResult::isComplete).isPresent();
         }
     }
 
     public SimulatedWorld world() {
-        return world;
+        return context;
     }
 
     public MemoryStore store() {
@@ -147,13 +147,13 @@ public final class Trial implements AutoCloseable {
 
     /** Machines of our topology and lineage. */
     public List<SimulatedMachine> machines() {
-        return world.machines().all().stream()
+        return context.machines().all().stream()
                 .filter(machine -> machine.tag().owner().equals(OURS))
                 .toList();
     }
 
     public Collection<SimulatedMachine> allMachines() {
-        return world.machines().all();
+        return context.machines().all();
     }
 
     /** Everything skep ever told people. */
@@ -173,13 +173,13 @@ public final class Trial implements AutoCloseable {
 
     /** A number that grows with every act that may change something on a host or in a swarm. */
     public int writes() {
-        return writes + world.swarms().stream().mapToInt(FakeSwarm::changes).sum();
+        return writes + context.swarms().stream().mapToInt(FakeSwarm::changes).sum();
     }
 
     /** The network that somebody else made in each swarm that is not over, by the swarm. */
     public SortedMap<String, List<String>> foreignNetworks() {
         TreeMap<String, List<String>> found = new TreeMap<>();
-        for (FakeSwarm swarm : world.swarms()) {
+        for (FakeSwarm swarm : context.swarms()) {
             if (!swarm.over() && swarm.holds()) {
                 found.put(
                         swarm.id(),
@@ -197,7 +197,7 @@ public final class Trial implements AutoCloseable {
     public Ending perform(Operation operation) throws InterruptedException {
         switch (operation.verb()) {
             case "apply" -> {
-                return process(operation, Shape.of(operation.what()), PlanOptions.USUAL);
+                return process(operation, Shape.of(operation.what()), PlanOptions.DEFAULT);
             }
             case "destroy" -> {
                 return process(operation, NOTHING, PlanOptions.DESTROY);
@@ -213,9 +213,9 @@ public final class Trial implements AutoCloseable {
             }
             case "save" ->
                 rival.saves(new PlanOperation(setting())
-                        .tell(remembered(Shape.of(operation.what())), PlanOptions.USUAL)
+                        .run(remembered(Shape.of(operation.what())), PlanOptions.DEFAULT)
                         .plan());
-            case "leader" -> world.swarms().forEach(FakeSwarm::changeLeader);
+            case "leader" -> context.swarms().forEach(FakeSwarm::changeLeader);
             default -> disturb(operation.verb(), operation.what());
         }
         return new Ending(
@@ -234,16 +234,16 @@ public final class Trial implements AutoCloseable {
     /** The world does something to a host, where that is no disaster. */
     private void disturb(String verb, String host) {
         calm = false;
-        if (!world.spares(host)) {
+        if (!context.spares(host)) {
             return;
         }
         switch (verb) {
-            case "vanish" -> world.vanish(host);
-            case "reboot" -> world.reboot(host, Duration.ofMinutes(1));
-            case "cut" -> world.cut(host, Duration.ofMinutes(1));
-            case "crash" -> world.stopEngine(host);
-            case "flush" -> world.flushFirewall(host);
-            case "disk" -> world.fillDisk(host, true);
+            case "vanish" -> context.vanish(host);
+            case "reboot" -> context.reboot(host, Duration.ofMinutes(1));
+            case "cut" -> context.cut(host, Duration.ofMinutes(1));
+            case "crash" -> context.stopEngine(host);
+            case "flush" -> context.flushFirewall(host);
+            case "disk" -> context.fillDisk(host, true);
             default -> throw new IllegalArgumentException("nothing is called " + verb);
         }
     }
@@ -257,7 +257,7 @@ public final class Trial implements AutoCloseable {
 
     private Ending process(Operation operation, Shape shape, PlanOptions options) throws InterruptedException {
         return process(operation, Optional.of(shape), (setting, _) -> {
-            PlanResult planning = new PlanOperation(setting).tell(remembered(shape), options);
+            PlanResult planning = new PlanOperation(setting).run(remembered(shape), options);
             return new Planned(
                     planning.plan(),
                     planning.diagnostics().list().stream()
@@ -270,7 +270,7 @@ public final class Trial implements AutoCloseable {
     private Ending process(Operation operation, Optional<Shape> shape, Intending intending)
             throws InterruptedException {
         life = operation.kill() != 0 ? Life.until(operation.kill()) : Life.whole();
-        faults = operation.faults().isEmpty() ? Fate.KIND : new HostFaults(operation.faults(), "", world, pace);
+        faults = operation.faults().isEmpty() ? Fate.KIND : new HostFaults(operation.faults(), "", context, pace);
         store.enter(life);
         stop = new StopSignal();
         calm &= operation.kill() == 0 && operation.faults().isEmpty();
@@ -288,7 +288,7 @@ public final class Trial implements AutoCloseable {
             plan = planned.plan();
             keeper.reads(planned.refusal());
             if (plan.isPresent()) {
-                outcome = Optional.of(new ApplyOperation(setting, stop, preflight(operation)).tell(plan.get()));
+                outcome = Optional.of(new ApplyOperation(setting, stop, preflight(operation)).run(plan.get()));
             } else {
                 refusal = planned.refusal();
             }
@@ -329,7 +329,7 @@ public final class Trial implements AutoCloseable {
     private void theirs() {
         foreignNetworks().forEach((id, networks) -> {
             if (networks.isEmpty() && seenSwarms.add(id)) {
-                world.swarms().stream()
+                context.swarms().stream()
                         .filter(swarm -> swarm.id().equals(id))
                         .forEach(swarm ->
                                 swarm.makeByHand("networks", EngineJson.object().put("Name", "theirs")));
@@ -359,7 +359,7 @@ public final class Trial implements AutoCloseable {
         if (problems.hasErrors()) {
             throw new IllegalArgumentException(shape.hcl() + problems.list());
         }
-        return ROOMS.completed(topology.orElseThrow());
+        return ROOMS.complete(topology.orElseThrow());
     }
 
     /** The checks of {@code skep apply}. Those of hosts use threads, so they run only where no seeded fault depends on the order of requests. */
@@ -382,11 +382,11 @@ public final class Trial implements AutoCloseable {
     public OperationContext setting() {
         return new OperationContext(
                 FOLDER,
-                ownFolder,
+                dataDirectory,
                 TYPES,
                 ROOMS.rules(),
                 store,
-                world,
+                context,
                 CredentialStore.NONE,
                 keeper::variable,
                 (_, _) -> Optional.empty(),
@@ -402,23 +402,23 @@ public final class Trial implements AutoCloseable {
             case Event.StepStarted(String id, var step) -> {
                 begunSteps.add(id);
                 if (!stopAt.isEmpty() && id.endsWith(stopAt)) {
-                    stop.ask();
+                    stop.request();
                 }
                 said.add(step.title());
             }
-            case Event.StepLine(var _, var _, String line) -> said.add(line);
+            case Event.StepProgress(var _, var _, String line) -> said.add(line);
             case Event.StepFailed(var _, var _, String error, var _) -> said.add(error);
-            case Event.LookStarted _, Event.LookEnded _, Event.StepDone _, Event.Settled _, Event.Stopping _ -> {}
+            case Event.RefreshStarted _, Event.RefreshFinished _, Event.StepCompleted _, Event.ChangeCompleted _, Event.Stopping _ -> {}
         }
     }
 
     @Override
     public void close() {
-        world.close();
-        if (!Files.isDirectory(ownFolder)) {
+        context.close();
+        if (!Files.isDirectory(dataDirectory)) {
             return;
         }
-        try (Stream<Path> files = Files.walk(ownFolder)) {
+        try (Stream<Path> files = Files.walk(dataDirectory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
@@ -454,11 +454,11 @@ public final class Trial implements AutoCloseable {
         private void restart(String place, String act) {
             boolean restarts = act.contains("systemctl restart docker") || act.contains("systemctl stop docker");
             boolean oneOfMany = restarts
-                    && world.has(place)
-                    && Optional.ofNullable(world.engine(place).swarm())
+                    && context.has(place)
+                    && Optional.ofNullable(context.engine(place).swarm())
                             .filter(swarm -> KeyKeeper.managers(swarm) > 1)
                             .isPresent();
-            if (oneOfMany && !world.spares(place)) {
+            if (oneOfMany && !context.spares(place)) {
                 misdeeds.add(
                         "QuorumHeld: the engine of " + place + " was restarted, and without it there is no majority");
             }
@@ -469,7 +469,7 @@ public final class Trial implements AutoCloseable {
             if (!running) {
                 return;
             }
-            for (FakeSwarm swarm : world.swarms()) {
+            for (FakeSwarm swarm : context.swarms()) {
                 if (!swarm.holds() && !keeper.canOpen(swarm)) {
                     misdeeds.add("QuorumHeld: swarm " + swarm.id() + " has no majority of managers after " + act
                             + " on " + place);

@@ -62,7 +62,7 @@ class HostPathsTest {
         for (ResourceState each : before.resources().values().stream()
                 .filter(one -> one.address().kind().equals("host"))
                 .toList()) {
-            after = after.with(each.learned(LocalPaths.map(
+            after = after.with(each.mergeOutputs(LocalPaths.map(
                     each.outputs(),
                     path -> Path.of("/home/eve/shop")
                             .resolve(path.replace("~", "/home/eve"))

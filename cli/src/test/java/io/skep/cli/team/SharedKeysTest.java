@@ -72,8 +72,8 @@ class SharedKeysTest {
             public void after(String host, String act) {}
         };
         FakePace pace = new FakePace();
-        try (SimulatedWorld world = SimulatedWorld.inMemory(ann.file(""), pace, observer)) {
-            assertThat(new SimulatedSkep(ann.directory(), world, pace)
+        try (SimulatedWorld context = SimulatedWorld.inMemory(ann.file(""), pace, observer)) {
+            assertThat(new SimulatedSkep(ann.directory(), context, pace)
                             .type("apply", "-auto-approve")
                             .exit())
                     .isZero();
@@ -136,8 +136,8 @@ class SharedKeysTest {
         mover.run("state", "push", "pulled.json");
 
         assertThat(pulled).contains("encrypted_keys").doesNotContain("PRIVATE KEY");
-        LocalDirectory.remove(mover.file("keys"));
-        LocalDirectory.remove(mover.file("tls"));
+        LocalDirectory.deleteRecursively(mover.file("keys"));
+        LocalDirectory.deleteRecursively(mover.file("tls"));
         mover.run("apply", "-auto-approve", "-var=hosts=2");
     }
 

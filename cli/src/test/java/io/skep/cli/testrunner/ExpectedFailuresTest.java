@@ -13,18 +13,18 @@ import org.junit.jupiter.api.io.TempDir;
 class ExpectedFailuresTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private TestPlayground here = new TestPlayground(Path.of(""));
+    private TestPlayground playground = new TestPlayground(Path.of(""));
 
     @BeforeEach
-    void folder() throws IOException {
-        here = new TestPlayground(folder).cluster();
+    void setUp() throws IOException {
+        playground = new TestPlayground(directory).withCluster();
     }
 
     @Test
     void accepts_expected_failures_of_variables_checks_and_policies() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "too_many" {
                   command = plan
                   variables { workers = 7 }
@@ -41,16 +41,16 @@ class ExpectedFailuresTest {
                 }
                 """);
 
-        assertThat(left.err())
+        assertThat(result.err())
                 .contains("check.few was expected to fail in this run, but it did not report an error.")
                 .doesNotContain("At most four.", "Not four.", "Rather many.");
-        assertThat(left.out())
+        assertThat(result.out())
                 .contains("run \"too_many\"... pass", "run \"rather_many\"... pass", "run \"not_four\"... fail");
     }
 
     @Test
     void reports_unexpected_failures() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "rather_many" {
                   variables { workers = 3 }
                 }
@@ -60,14 +60,14 @@ class ExpectedFailuresTest {
                 }
                 """);
 
-        assertThat(left.err()).contains("check.few", "Rather many.", "var.workers: At most four.", "line 7");
-        assertThat(left.out()).contains("Failure! 0 passed, 2 failed.");
-        assertThat(left.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("check.few", "Rather many.", "var.workers: At most four.", "line 7");
+        assertThat(result.out()).contains("Failure! 0 passed, 2 failed.");
+        assertThat(result.exit()).isEqualTo(1);
     }
 
     @Test
     void fails_a_run_whose_expected_failure_does_not_occur() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "few" {
                   command = plan
                   expect_failures = [
@@ -77,34 +77,34 @@ class ExpectedFailuresTest {
                 }
                 """);
 
-        assertThat(left.err())
+        assertThat(result.err())
                 .contains(
                         "Missing expected failure",
                         "line 5",
                         "var.workers was expected to fail",
                         "line 6",
                         "host.worker was expected to fail");
-        assertThat(left.exit()).isEqualTo(1);
+        assertThat(result.exit()).isEqualTo(1);
     }
 
     @Test
     void fails_a_run_whose_expected_failure_prevents_the_apply() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "too_many" {
                   variables { workers = 7 }
                   expect_failures = [var.workers]
                 }
                 """);
 
-        assertThat(left.err()).containsIgnoringWhitespaces("Expected failure before apply",
+        assertThat(result.err()).containsIgnoringWhitespaces("Expected failure before apply",
                         "var.workers failed as expected during variable validation, so nothing was applied.",
                         "Set command = plan in this run.");
-        assertThat(left.exit()).isEqualTo(1);
+        assertThat(result.exit()).isEqualTo(1);
     }
 
     @Test
     void accepts_expected_failures_of_preconditions_and_postconditions() throws IOException {
-        here.write("conditions.hcl", """
+        playground.write("conditions.hcl", """
                 network "front" {
                   lifecycle {
                     precondition {
@@ -124,7 +124,7 @@ class ExpectedFailuresTest {
                 }
                 """);
 
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "planned" {
                   command         = plan
                   expect_failures = [network.front]
@@ -138,26 +138,26 @@ class ExpectedFailuresTest {
                 }
                 """);
 
-        assertThat(left.out())
+        assertThat(result.out())
                 .contains("run \"planned\"... pass", "run \"applied\"... pass", "run \"unexpected\"... fail");
-        assertThat(left.err()).containsOnlyOnce("Precondition failed").contains("Too few.");
+        assertThat(result.err()).containsOnlyOnce("Precondition failed").contains("Too few.");
     }
 
     @Test
     void rejects_an_undeclared_name_in_expect_failures() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "wrong" {
                   command         = plan
                   expect_failures = [check.fex, service.wob]
                 }
                 """);
 
-        assertThat(left.err())
+        assertThat(result.err())
                 .contains(
                         "Unknown name in expect_failures",
                         "The topology does not declare check.fex.",
                         "Did you mean \"check.few\"?",
                         "Did you mean \"service.web\"?");
-        assertThat(left.exit()).isEqualTo(1);
+        assertThat(result.exit()).isEqualTo(1);
     }
 }

@@ -13,18 +13,18 @@ import org.junit.jupiter.api.io.TempDir;
 class InjectedEventsTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private TestPlayground here = new TestPlayground(Path.of(""));
+    private TestPlayground playground = new TestPlayground(Path.of(""));
 
     @BeforeEach
-    void folder() throws IOException {
-        here = new TestPlayground(folder).cluster();
+    void setUp() throws IOException {
+        playground = new TestPlayground(directory).withCluster();
     }
 
     @Test
     void detects_and_recreates_a_vanished_host() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "made" {}
                 run "missed" {
                   command = plan
@@ -53,13 +53,13 @@ class InjectedEventsTest {
                 }
                 """);
 
-        assertThat(left.err()).isEmpty();
-        assertThat(left.out()).contains("Success! 4 passed, 0 failed.");
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).contains("Success! 4 passed, 0 failed.");
     }
 
     @Test
     void faults_last_for_one_run_and_can_be_expected() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "broken" {
                   world { faults = { seed = 1, fail = 1 } }
                   expect_failures = [host.manager, host.worker]
@@ -72,8 +72,8 @@ class InjectedEventsTest {
                 }
                 """);
 
-        assertThat(left.err()).isEmpty();
-        assertThat(left.out()).contains("Success! 2 passed, 0 failed.");
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).contains("Success! 2 passed, 0 failed.");
     }
 
     @Test
@@ -84,16 +84,16 @@ class InjectedEventsTest {
                 }
                 run "never" {}
                 """;
-        Left left = here.play(text);
+        Left result = playground.runTest(text);
 
-        assertThat(left.err()).containsIgnoringWhitespaces("Apply failed", "a simulated fault");
-        assertThat(left.out()).contains("run \"broken\"... fail", "run \"never\"... skip", "1 skipped");
-        assertThat(here.play(text)).isEqualTo(left);
+        assertThat(result.err()).containsIgnoringWhitespaces("Apply failed", "a simulated fault");
+        assertThat(result.out()).contains("run \"broken\"... fail", "run \"never\"... skip", "1 skipped");
+        assertThat(playground.runTest(text)).isEqualTo(result);
     }
 
     @Test
     void reboots_and_disconnects_hosts_and_advances_the_clock() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "made" {}
                 run "rebooted" {
                   world {
@@ -107,13 +107,13 @@ class InjectedEventsTest {
                 }
                 """);
 
-        assertThat(left.out()).contains("run \"rebooted\"... pass", "run \"cut\"... fail");
-        assertThat(left.err()).contains("connection timed out");
+        assertThat(result.out()).contains("run \"rebooted\"... pass", "run \"cut\"... fail");
+        assertThat(result.err()).contains("connection timed out");
     }
 
     @Test
     void reports_an_invalid_world_block_with_its_location() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "wrong" {
                   world {
                     vanish = ["ghost"]
@@ -123,12 +123,12 @@ class InjectedEventsTest {
                 }
                 """);
 
-        assertThat(left.err())
+        assertThat(result.err())
                 .containsIgnoringWhitespaces(
                         "Host ghost does not exist in the simulation before this run. No hosts exist yet.",
                         "There is no fault \"fial\"",
                         "\"wobble\"",
                         "line 4");
-        assertThat(left.exit()).isEqualTo(1);
+        assertThat(result.exit()).isEqualTo(1);
     }
 }

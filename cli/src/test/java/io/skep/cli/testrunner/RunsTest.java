@@ -13,18 +13,18 @@ import org.junit.jupiter.api.io.TempDir;
 class RunsTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private TestPlayground here = new TestPlayground(Path.of(""));
+    private TestPlayground playground = new TestPlayground(Path.of(""));
 
     @BeforeEach
-    void folder() throws IOException {
-        here = new TestPlayground(folder).cluster();
+    void setUp() throws IOException {
+        playground = new TestPlayground(directory).withCluster();
     }
 
     @Test
     void assertions_see_applied_values_regardless_of_the_driver() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "all_there" {
                   variables { workers = 2 }
                   assert {
@@ -46,8 +46,8 @@ class RunsTest {
                 }
                 """);
 
-        assertThat(left.err()).isEmpty();
-        assertThat(left.out()).isEqualTo("""
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).isEqualTo("""
                 tests/one.skeptest.hcl... in progress
                   run "all_there"... pass
                 tests/one.skeptest.hcl... tearing down
@@ -55,13 +55,13 @@ class RunsTest {
 
                 Success! 1 passed, 0 failed.
                 """);
-        assertThat(left.exit()).isZero();
-        assertThat(folder.resolve(".skep")).doesNotExist();
+        assertThat(result.exit()).isZero();
+        assertThat(directory.resolve(".skep")).doesNotExist();
     }
 
     @Test
     void a_failed_assertion_shows_its_location_and_values_and_later_runs_continue() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "wrong" {
                   assert {
                     condition     = length(host.worker) == var.workers + 1
@@ -76,20 +76,20 @@ class RunsTest {
                 }
                 """);
 
-        assertThat(left.out())
+        assertThat(result.out())
                 .contains("  run \"wrong\"... fail", "  run \"right\"... pass", "Failure! 1 passed, 1 failed.");
-        assertThat(left.err())
+        assertThat(result.err())
                 .contains(
                         "Error: Test assertion failed",
                         "on tests/one.skeptest.hcl line 4, in assert:",
                         "var.workers is 1",
                         "There are 1.");
-        assertThat(left.exit()).isEqualTo(1);
+        assertThat(result.exit()).isEqualTo(1);
     }
 
     @Test
     void runs_of_a_file_share_a_sandbox_and_see_earlier_outputs() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "first" {}
                 run "second" {
                   variables { workers = length(run.first.names) + 1 }
@@ -104,8 +104,8 @@ class RunsTest {
                 }
                 """);
 
-        assertThat(left.err()).isEmpty();
-        assertThat(left.out()).contains("Success! 2 passed, 0 failed.");
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).contains("Success! 2 passed, 0 failed.");
     }
 
     @Test
@@ -121,17 +121,17 @@ class RunsTest {
                 }
                 run "made" {}
                 """;
-        here.write("one.skeptest.hcl", text).write("tests/two.skeptest.hcl", text);
+        playground.write("one.skeptest.hcl", text).write("tests/two.skeptest.hcl", text);
 
-        Left left = here.type("test");
+        Left result = playground.run("test");
 
-        assertThat(left.err()).isEmpty();
-        assertThat(left.out()).contains("one.skeptest.hcl... pass", "tests/two.skeptest.hcl... pass", "4 passed");
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).contains("one.skeptest.hcl... pass", "tests/two.skeptest.hcl... pass", "4 passed");
     }
 
     @Test
     void a_plan_run_knows_stored_values_but_not_those_of_new_resources() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "made" {}
                 run "more" {
                   command = plan
@@ -148,35 +148,35 @@ class RunsTest {
                 run "after" {}
                 """);
 
-        assertThat(left.err())
+        assertThat(result.err())
                 .contains(
                         "Error: Condition is not known yet",
                         "host.worker[1].address is (known after apply)",
                         "command = apply")
                 .doesNotContain("Never said");
-        assertThat(left.out())
+        assertThat(result.out())
                 .contains("run \"more\"... fail", "run \"after\"... skip", "1 passed, 1 failed, 1 skipped");
-        assertThat(left.exit()).isEqualTo(1);
+        assertThat(result.exit()).isEqualTo(1);
     }
 
     @Test
     void rejects_an_unknown_output_of_a_plan_run_as_a_variable_value() throws IOException {
-        here.write("more.hcl", "variable \"other\" {\n  type = string\n  default = \"\"\n}\n");
+        playground.write("more.hcl", "variable \"other\" {\n  type = string\n  default = \"\"\n}\n");
 
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "planned" { command = plan }
                 run "next" {
                   variables { other = run.planned.first }
                 }
                 """);
 
-        assertThat(left.err()).contains("Value is not known yet", "line 4", "Set command = apply in that run.");
-        assertThat(left.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("Value is not known yet", "line 4", "Set command = apply in that run.");
+        assertThat(result.exit()).isEqualTo(1);
     }
 
     @Test
     void supports_the_options_of_the_plan_command() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "made" {}
                 run "anew" {
                   command = plan
@@ -213,13 +213,13 @@ class RunsTest {
                 }
                 """);
 
-        assertThat(left.err()).isEmpty();
-        assertThat(left.out()).contains("Success! 5 passed, 0 failed.");
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).contains("Success! 5 passed, 0 failed.");
     }
 
     @Test
     void never_shows_a_secret() throws IOException {
-        Left left = here.play("""
+        Left result = playground.runTest("""
                 run "secret" {
                   command = plan
                   assert {
@@ -229,14 +229,14 @@ class RunsTest {
                 }
                 """);
 
-        assertThat(left.err())
+        assertThat(result.err())
                 .contains("var.key is (sensitive value)", "The error message is sensitive and is not shown.")
                 .doesNotContain("hush-hush");
     }
 
     @Test
     void run_variables_override_file_variables_which_override_the_command_line() throws IOException {
-        here.write("tests/one.skeptest.hcl", """
+        playground.write("tests/one.skeptest.hcl", """
                 variables { key = "k" }
                 run "typed" {
                   command = plan
@@ -256,24 +256,24 @@ class RunsTest {
                 }
                 """);
 
-        Left left = here.type("test", "-var", "workers=2", "-var=key=x");
+        Left result = playground.run("test", "-var", "workers=2", "-var=key=x");
 
-        assertThat(left.err()).isEmpty();
-        assertThat(left.out()).contains("2 passed");
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).contains("2 passed");
     }
 
     @Test
     void verbose_shows_the_plan_or_state_of_each_run() throws IOException {
-        here.write("tests/one.skeptest.hcl", """
+        playground.write("tests/one.skeptest.hcl", """
                 variables { key = "k" }
                 run "planned" { command = plan }
                 run "made" {}
                 """);
 
-        Left left = here.type("test", "-verbose");
+        Left result = playground.run("test", "-verbose");
 
-        assertThat(left.out())
+        assertThat(result.out())
                 .containsSubsequence("run \"planned\"... pass", "to add", "run \"made\"... pass", "host.manager");
-        assertThat(left.exit()).isZero();
+        assertThat(result.exit()).isZero();
     }
 }

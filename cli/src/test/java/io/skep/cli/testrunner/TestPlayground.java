@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A topology directory in which tests can write test files and run skep. */
-final class TestPlayground {
+public final class TestPlayground {
 
     /** A topology with two hosts that use a real driver but have unreachable addresses. */
     static final String CLUSTER = """
@@ -62,32 +62,32 @@ final class TestPlayground {
             output "names" { value = [for w in host.worker : w.name] }
             """;
 
-    private final Path folder;
+    private final Path directory;
     private final SimulatedSkep skep;
 
-    TestPlayground(Path folder) {
-        this.folder = folder;
-        this.skep = new SimulatedSkep(folder, new FakePace());
+    public TestPlayground(Path directory) {
+        this.directory = directory;
+        this.skep = new SimulatedSkep(directory, new FakePace());
     }
 
-    TestPlayground cluster() throws IOException {
+    public TestPlayground withCluster() throws IOException {
         return write("main.hcl", CLUSTER);
     }
 
-    TestPlayground write(String name, String text) throws IOException {
-        Path file = folder.resolve(name);
+    public TestPlayground write(String name, String text) throws IOException {
+        Path file = directory.resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
         return this;
     }
 
     /** Writes a test file with the given content and runs it. Sets the one variable that has no default. */
-    Left play(String text) throws IOException {
+    public Left runTest(String text) throws IOException {
         write("tests/one.skeptest.hcl", "variables { key = \"hush-hush\" }\n" + text);
         return skep.type("test");
     }
 
-    Left type(String... words) {
-        return skep.type(words);
+    public Left run(String... args) {
+        return skep.type(args);
     }
 }

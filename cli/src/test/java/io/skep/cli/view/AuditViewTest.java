@@ -2,7 +2,7 @@ package io.skep.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.view.AuditView.Audited;
+import io.skep.cli.view.AuditView.HostResult;
 import io.skep.provision.audit.CisControl;
 import io.skep.provision.audit.ControlResult;
 import io.skep.provision.audit.ControlStatus;
@@ -15,26 +15,26 @@ class AuditViewTest {
 
     private static final ControlResult PASS = new ControlResult(ControlStatus.PASS, "icc is false");
     private static final ControlResult FAIL = new ControlResult(ControlStatus.FAIL, "autolock is off");
-    private static final Audited ALPHA = new Audited(
+    private static final HostResult ALPHA = new HostResult(
             "alpha",
             Optional.of(new HostAudit(List.of(
-                    new HostAudit.Line(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS),
-                    new HostAudit.Line(new CisControl("7.5", "Locked", "", _ -> FAIL), FAIL)))),
+                    new HostAudit.Entry(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS),
+                    new HostAudit.Entry(new CisControl("7.5", "Locked", "", _ -> FAIL), FAIL)))),
             "");
-    private static final Audited SILENT = new Audited("beta", Optional.empty(), "connection refused");
+    private static final HostResult UNREACHABLE = new HostResult("beta", Optional.empty(), "connection refused");
 
     @Test
     void renders_a_table_and_totals_for_each_host() {
-        AuditView text = new AuditView(List.of(ALPHA, SILENT), false);
+        AuditView view = new AuditView(List.of(ALPHA, UNREACHABLE), false);
 
-        assertThat(text.text()).isEqualTo("""
+        assertThat(view.text()).isEqualTo("""
                 CONTROL  RESULT  TITLE   REASON
                 2.2      pass    Apart   icc is false
                 7.5      fail    Locked  autolock is off
                 alpha: 1 pass, 1 fail, 0 not applicable, 0 by hand
 
                 Error: beta is unreachable: connection refused.""");
-        assertThat(text.passes()).isFalse();
+        assertThat(view.passes()).isFalse();
     }
 
     @Test
@@ -47,11 +47,11 @@ class AuditViewTest {
 
     @Test
     void passes_only_if_every_host_is_reachable_and_has_no_failures() {
-        HostAudit good = new HostAudit(List.of(new HostAudit.Line(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS)));
-        Audited gamma = new Audited("gamma", Optional.of(good), "");
+        HostAudit passing = new HostAudit(List.of(new HostAudit.Entry(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS)));
+        HostResult gamma = new HostResult("gamma", Optional.of(passing), "");
 
         assertThat(new AuditView(List.of(gamma), false).passes()).isTrue();
-        assertThat(new AuditView(List.of(gamma, SILENT), false).passes()).isFalse();
+        assertThat(new AuditView(List.of(gamma, UNREACHABLE), false).passes()).isFalse();
         assertThat(new AuditView(List.of(gamma, ALPHA), false).passes()).isFalse();
     }
 
@@ -63,7 +63,7 @@ class AuditViewTest {
 
     @Test
     void renders_the_results_as_json() {
-        assertThat(new AuditView(List.of(ALPHA, SILENT), false).json())
+        assertThat(new AuditView(List.of(ALPHA, UNREACHABLE), false).json())
                 .contains("\"benchmark\":\"CIS Docker Benchmark 1.6\"")
                 .contains(
                         "{\"name\":\"alpha\",\"reached\":true,\"pass\":1,\"fail\":1,\"not_applicable\":0,\"by_hand\":0,\"items\":[")

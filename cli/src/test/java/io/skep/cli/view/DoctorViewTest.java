@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.provision.doctor.Finding;
 import io.skep.provision.doctor.HostInspection;
+import io.skep.provision.doctor.PortProbeResult;
 import io.skep.provision.doctor.SwarmPort;
-import io.skep.provision.doctor.Wire;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class DoctorViewTest {
 
     private static final SwarmPort GOSSIP = new SwarmPort("udp", 7946, false);
-    private static final HostInspection SIGHT = new HostInspection(
+    private static final HostInspection INSPECTION = new HostInspection(
             Duration.ofSeconds(-9),
             2_048_000,
             "6.1",
@@ -28,16 +28,16 @@ class DoctorViewTest {
             true,
             List.of(),
             List.of());
-    private static final DoctorView TOLD = new DoctorView(
-            new TreeMap<>(Map.of("a", SIGHT, "b", SIGHT)),
+    private static final DoctorView VIEW = new DoctorView(
+            new TreeMap<>(Map.of("a", INSPECTION, "b", INSPECTION)),
             List.of(GOSSIP),
-            List.of(new Wire("a", "b", GOSSIP, Wire.State.BLOCKED), new Wire("b", "a", GOSSIP, Wire.State.OPEN)),
+            List.of(new PortProbeResult("a", "b", GOSSIP, PortProbeResult.State.BLOCKED), new PortProbeResult("b", "a", GOSSIP, PortProbeResult.State.OPEN)),
             List.of(new Finding(true, "port", "b", "7946/udp is not reached from a", "Open it")),
             List.of());
 
     @Test
     void renders_hosts_then_ports_then_findings() {
-        assertThat(TOLD.text()).isEqualTo("""
+        assertThat(VIEW.text()).isEqualTo("""
                 HOST  ENGINE  SWARM   KERNEL  FREE     CLOCK  MTU
                 a     28.5.2  active  6.1     2000 MB  -9 s   1500
                 b     28.5.2  active  6.1     2000 MB  -9 s   1500
@@ -58,7 +58,7 @@ class DoctorViewTest {
 
     @Test
     void renders_the_results_as_json() {
-        assertThat(TOLD.json())
+        assertThat(VIEW.json())
                 .contains("{\"from\":\"a\",\"to\":\"b\",\"port\":7946,\"protocol\":\"udp\",\"state\":\"blocked\"}")
                 .contains("{\"severity\":\"error\",\"check\":\"port\",\"host\":\"b\"")
                 .contains("\"clock_skew_milliseconds\":-9000");

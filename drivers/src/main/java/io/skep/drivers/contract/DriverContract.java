@@ -24,7 +24,7 @@ public abstract class DriverContract extends HostContract {
      * Returns a driver on the same backend that throws {@link Killed} right after its {@code mutations}-th change to
      * the backend.
      */
-    protected abstract Driver dyingAfter(int acts);
+    protected abstract Driver dyingAfter(int mutations);
 
     /** Returns the number of the topology's objects in the backend, counting hosts and shared resources. */
     protected abstract int objects() throws Exception;
@@ -39,7 +39,7 @@ public abstract class DriverContract extends HostContract {
     protected abstract Object foreignNow(HostTag tag) throws Exception;
 
     /** Returns whether the next run would find the host or any leftovers of it. */
-    private boolean somethingIsThere() throws Exception {
+    private boolean hasHostOrLeftovers() throws Exception {
         return driver().find(site(), tag()).isPresent()
                 || driver().remains(site(), tag()).isPresent();
     }
@@ -48,26 +48,26 @@ public abstract class DriverContract extends HostContract {
      * Looks up a host that is not in the state, as a plan does. Only in this case may a driver report that it is
      * unavailable.
      */
-    private Optional<Found> neverMade() throws Exception {
+    private Optional<Found> findBeforeCreate() throws Exception {
         try {
             return driver().find(site(), tag());
-        } catch (DriverUnavailableException nothingToFindItBy) {
+        } catch (DriverUnavailableException e) {
             return Optional.empty();
         }
     }
 
     @Test
-    void what_was_created_is_found_by_its_tag_without_any_record() throws Exception {
-        assertThat(neverMade()).isEmpty();
-        Found made = driver().create(site(), tag());
-        assertThat(made.ready()).isTrue();
-        assertThat(made.endpoint()).isPresent();
+    void finds_a_created_host_by_its_tag_without_state() throws Exception {
+        assertThat(findBeforeCreate()).isEmpty();
+        Found created = driver().create(site(), tag());
+        assertThat(created.ready()).isTrue();
+        assertThat(created.endpoint()).isPresent();
         assertThat(driver().remains(site(), sites().tag("beta"))).isEmpty();
-        assertThat(driver().find(site(), tag())).contains(made);
+        assertThat(driver().find(site(), tag())).contains(created);
     }
 
     @Test
-    void creating_twice_gives_the_same_host_and_no_second_one() throws Exception {
+    void create_is_idempotent() throws Exception {
         Found first = driver().create(site(), tag());
         int objects = objects();
         assertThat(driver().create(site(), tag())).isEqualTo(first);
@@ -75,7 +75,7 @@ public abstract class DriverContract extends HostContract {
     }
 
     @Test
-    void destroying_leaves_nothing_and_may_be_done_again() throws Exception {
+    void destroy_removes_everything_and_is_idempotent() throws Exception {
         driver().create(site(), tag());
         driver().create(site(), sites().tag("beta"));
         driver().destroy(site(), tag());
@@ -88,7 +88,7 @@ public abstract class DriverContract extends HostContract {
     }
 
     @Test
-    void something_foreign_of_the_same_name_is_refused_and_never_touched() throws Exception {
+    void rejects_a_foreign_object_with_the_same_name_and_leaves_it_unchanged() throws Exception {
         Object before = foreign(tag());
         assertThatThrownBy(() -> driver().find(site(), tag())).isInstanceOf(ForeignHost.class);
         assertThatThrownBy(() -> driver().create(site(), tag())).isInstanceOf(ForeignHost.class);
@@ -97,48 +97,48 @@ public abstract class DriverContract extends HostContract {
     }
 
     @Test
-    void a_host_of_the_same_topology_name_in_another_lineage_is_foreign() throws Exception {
+    void treats_a_host_from_another_lineage_as_foreign() throws Exception {
         driver().create(site(), tag());
-        Sites others = sites().ofLineage("lineage-2");
-        assertThatThrownBy(() -> driver().create(others.site(settings()), others.tag("alpha")))
+        Sites otherLineage = sites().ofLineage("lineage-2");
+        assertThatThrownBy(() -> driver().create(otherLineage.site(settings()), otherLineage.tag("alpha")))
                 .isInstanceOf(ForeignHost.class)
                 .hasMessageContaining("lineage-1");
-        driver().destroy(others.site(settings()), others.tag("alpha"));
+        driver().destroy(otherLineage.site(settings()), otherLineage.tag("alpha"));
         assertThat(driver().find(site(), tag())).map(Found::ready).contains(true);
     }
 
     @Test
-    void a_create_killed_after_any_of_its_acts_is_completed_by_the_next_without_a_duplicate() throws Exception {
+    void resumes_a_create_killed_at_any_point_without_duplicates() throws Exception {
         driver().create(site(), tag());
         int objects = objects();
         driver().destroy(site(), tag());
-        for (int acts = 1; killed(acts, "create"); acts++) {
-            Found done = driver().create(site(), tag());
-            assertThat(done.ready()).as("after %d mutations", acts).isTrue();
-            assertThat(objects()).as("after %d mutations", acts).isEqualTo(objects);
+        for (int mutations = 1; runUntilKilled(mutations, "create"); mutations++) {
+            Found resumed = driver().create(site(), tag());
+            assertThat(resumed.ready()).as("after %d mutations", mutations).isTrue();
+            assertThat(objects()).as("after %d mutations", mutations).isEqualTo(objects);
             driver().destroy(site(), tag());
-            assertThat(objects()).as("destroyed after %d mutations", acts).isZero();
+            assertThat(objects()).as("destroyed after %d mutations", mutations).isZero();
         }
     }
 
     @Test
-    void a_create_killed_after_any_of_its_acts_is_found_again_and_leaves_nothing_once_destroyed() throws Exception {
-        for (int acts = 1; killed(acts, "create"); acts++) {
-            assertThat(somethingIsThere()).as("after %d mutations", acts).isTrue();
+    void finds_and_destroys_the_leftovers_of_a_create_killed_at_any_point() throws Exception {
+        for (int mutations = 1; runUntilKilled(mutations, "create"); mutations++) {
+            assertThat(hasHostOrLeftovers()).as("after %d mutations", mutations).isTrue();
             driver().destroy(site(), tag());
-            assertThat(objects()).as("after %d mutations", acts).isZero();
+            assertThat(objects()).as("after %d mutations", mutations).isZero();
         }
     }
 
     @Test
-    void a_destroy_killed_after_any_of_its_acts_is_found_again_until_nothing_is_left() throws Exception {
+    void finds_and_destroys_the_leftovers_of_a_destroy_killed_at_any_point() throws Exception {
         boolean killed = true;
-        for (int acts = 1; killed; acts++) {
+        for (int mutations = 1; killed; mutations++) {
             driver().create(site(), tag());
-            killed = killed(acts, "destroy");
-            assertThat(somethingIsThere()).as("after %d mutations", acts).isEqualTo(objects() > 0);
+            killed = runUntilKilled(mutations, "destroy");
+            assertThat(hasHostOrLeftovers()).as("after %d mutations", mutations).isEqualTo(objects() > 0);
             driver().destroy(site(), tag());
-            assertThat(objects()).as("after %d mutations", acts).isZero();
+            assertThat(objects()).as("after %d mutations", mutations).isZero();
         }
     }
 
@@ -146,17 +146,17 @@ public abstract class DriverContract extends HostContract {
      * Runs the operation and returns whether the driver was killed. An operation that needs fewer mutations completes
      * normally.
      */
-    private boolean killed(int acts, String verb) throws Exception {
+    private boolean runUntilKilled(int mutations, String operation) throws Exception {
         try {
-            Driver dying = dyingAfter(acts);
-            if (verb.equals("create")) {
+            Driver dying = dyingAfter(mutations);
+            if (operation.equals("create")) {
                 dying.create(site(), tag());
                 driver().destroy(site(), tag());
             } else {
                 dying.destroy(site(), tag());
             }
             return false;
-        } catch (Killed died) {
+        } catch (Killed e) {
             return true;
         }
     }
@@ -164,8 +164,8 @@ public abstract class DriverContract extends HostContract {
     /** Simulates a process that is killed between two changes to the backend. */
     @SuppressWarnings("serial") // never serialized
     public static final class Killed extends Error {
-        public Killed(String after) {
-            super("killed after: " + after);
+        public Killed(String lastMutation) {
+            super("killed after: " + lastMutation);
         }
     }
 }

@@ -42,7 +42,7 @@ public abstract class HostContract {
     }
 
     @Test
-    void a_host_is_the_same_to_every_run_and_each_act_may_be_done_twice() throws Exception {
+    void every_run_sees_the_same_host_and_operations_are_idempotent() throws Exception {
         Found host = driver().create(site(), tag());
 
         assertThat(host.ready()).isTrue();

@@ -15,21 +15,21 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class Sites {
 
     public final List<String> lines = new CopyOnWriteArrayList<>();
-    private final Path folder;
+    private final Path directory;
     private final Ownership owner;
 
-    public Sites(Path folder, String topology, String lineage) {
-        this.folder = folder;
+    public Sites(Path directory, String topology, String lineage) {
+        this.directory = directory;
         this.owner = new Ownership(topology, lineage);
     }
 
     /** Returns a factory for the same topology name with another lineage, in its own subdirectory. */
     public Sites ofLineage(String lineage) {
-        return new Sites(folder.resolve(lineage), owner.topology(), lineage);
+        return new Sites(directory.resolve(lineage), owner.topology(), lineage);
     }
 
     public Site site(Map<String, ? extends Value> settings) {
-        return new Site(owner, folder, folder.resolve(".skep"), Entries.of(settings), lines::add);
+        return new Site(owner, directory, directory.resolve(".skep"), Entries.of(settings), lines::add);
     }
 
     public HostTag tag(String name) {
@@ -37,6 +37,6 @@ public final class Sites {
     }
 
     public Path ownFolder() {
-        return folder.resolve(".skep");
+        return directory.resolve(".skep");
     }
 }

@@ -7,17 +7,17 @@ final class DigitalOceanApiException extends RemoteException {
     private static final long serialVersionUID = 1L;
 
     private final int status;
-    private final String said;
+    private final String apiMessage;
 
-    DigitalOceanApiException(int status, String said, String message) {
+    DigitalOceanApiException(int status, String apiMessage, String message) {
         super(message, status == 429 || status >= 500);
         this.status = status;
-        this.said = said;
+        this.apiMessage = apiMessage;
     }
 
     /** Returns the error message from DigitalOcean, or an empty string if there was none. */
-    String said() {
-        return said;
+    String apiMessage() {
+        return apiMessage;
     }
 
     int status() {

@@ -21,8 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** A client for one DigitalOcean account, authenticated with the token from the environment. Thread-safe. */
 record DigitalOceanClient(Map<String, String> environment, HttpTransport transport) {
 
-    private static final Duration LONGEST = Duration.ofSeconds(60);
-    private static final int PAGE = 200;
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
+    private static final int PAGE_SIZE = 200;
 
     Optional<String> token() {
         return Optional.ofNullable(environment.get("DIGITALOCEAN_TOKEN"))
@@ -31,24 +31,24 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
     }
 
     JsonNode get(String path) throws RemoteException, InterruptedException {
-        return ask("GET", path, null);
+        return send("GET", path, null);
     }
 
     JsonNode post(String path, Object body) throws RemoteException, InterruptedException {
-        return ask("POST", path, body);
+        return send("POST", path, body);
     }
 
     JsonNode put(String path, Object body) throws RemoteException, InterruptedException {
-        return ask("PUT", path, body);
+        return send("PUT", path, body);
     }
 
     /** Deletes a resource. Succeeds if it is already gone. */
     void delete(String path) throws RemoteException, InterruptedException {
         try {
-            ask("DELETE", path, null);
-        } catch (DigitalOceanApiException refused) {
-            if (refused.status() != 404) {
-                throw refused;
+            send("DELETE", path, null);
+        } catch (DigitalOceanApiException e) {
+            if (e.status() != 404) {
+                throw e;
             }
         }
     }
@@ -57,37 +57,37 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
     Optional<JsonNode> find(String path) throws RemoteException, InterruptedException {
         try {
             return Optional.of(get(path));
-        } catch (DigitalOceanApiException refused) {
-            if (refused.status() == 404) {
+        } catch (DigitalOceanApiException e) {
+            if (e.status() == 404) {
                 return Optional.empty();
             }
-            throw refused;
+            throw e;
         }
     }
 
     /** Returns the items from all pages of a list. */
-    List<JsonNode> list(String path, String name) throws RemoteException, InterruptedException {
-        List<JsonNode> all = new ArrayList<>();
+    List<JsonNode> list(String path, String field) throws RemoteException, InterruptedException {
+        List<JsonNode> items = new ArrayList<>();
         for (int page = 1; ; page++) {
-            JsonNode answer = get(path + (path.contains("?") ? "&" : "?") + "per_page=" + PAGE + "&page=" + page);
-            if (!answer.path(name).isArray()) {
-                throw new RemoteException("DigitalOcean's response to " + path + " has no " + name + " list", false);
+            JsonNode response = get(path + (path.contains("?") ? "&" : "?") + "per_page=" + PAGE_SIZE + "&page=" + page);
+            if (!response.path(field).isArray()) {
+                throw new RemoteException("DigitalOcean's response to " + path + " has no " + field + " list", false);
             }
-            answer.path(name).forEach(all::add);
-            if (answer.path("links").path("pages").path("next").asString("").isEmpty()) {
-                return all;
+            response.path(field).forEach(items::add);
+            if (response.path("links").path("pages").path("next").asString("").isEmpty()) {
+                return items;
             }
         }
     }
 
-    private JsonNode ask(String method, String path, @Nullable Object body)
+    private JsonNode send(String method, String path, @Nullable Object body)
             throws RemoteException, InterruptedException {
         String token = token().orElseThrow(
                         () -> new UserError(
                                 "The digitalocean driver requires DIGITALOCEAN_TOKEN, which is not set. Create a token under API" + " in the control panel, then run `export DIGITALOCEAN_TOKEN=...`."));
         String url = environment.getOrDefault("DIGITALOCEAN_API_URL", "https://api.digitalocean.com");
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + "/v2" + path))
-                .timeout(LONGEST)
+                .timeout(REQUEST_TIMEOUT)
                 .header("Authorization", "Bearer " + token)
                 .header("Content-Type", "application/json")
                 .method(
@@ -95,39 +95,39 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
                         body == null
                                 ? BodyPublishers.noBody()
                                 : BodyPublishers.ofByteArray(JsonMapper.shared().writeValueAsBytes(body)));
-        String asked = method + " " + path.replaceAll("\\?.*", "");
-        HttpResponse<byte[]> answer;
+        String requestLine = method + " " + path.replaceAll("\\?.*", "");
+        HttpResponse<byte[]> response;
         try {
-            answer = transport.send(request.build());
-        } catch (IOException lost) {
-            throw new RemoteException("DigitalOcean did not respond to " + asked + ": " + lost.getMessage(), true);
+            response = transport.send(request.build());
+        } catch (IOException e) {
+            throw new RemoteException("DigitalOcean did not respond to " + requestLine + ": " + e.getMessage(), true);
         }
-        return content(answer, asked);
+        return parseResponse(response, requestLine);
     }
 
-    private static JsonNode content(HttpResponse<byte[]> answer, String asked) throws DigitalOceanApiException {
+    private static JsonNode parseResponse(HttpResponse<byte[]> response, String requestLine) throws DigitalOceanApiException {
         JsonNode content;
         try {
-            content = answer.body().length == 0
+            content = response.body().length == 0
                     ? JsonMapper.shared().createObjectNode()
-                    : JsonMapper.shared().readTree(answer.body());
-        } catch (JacksonException notJson) {
+                    : JsonMapper.shared().readTree(response.body());
+        } catch (JacksonException e) {
             throw new DigitalOceanApiException(
-                    Math.max(answer.statusCode(), 500), "", "The response to " + asked + " is not JSON, so it did not come from the DigitalOcean API");
+                    Math.max(response.statusCode(), 500), "", "The response to " + requestLine + " is not JSON, so it did not come from the DigitalOcean API");
         }
-        int status = answer.statusCode();
+        int status = response.statusCode();
         if (status < 300) {
             return content;
         }
-        String said = content.path("message").asString("no reason given");
+        String apiMessage = content.path("message").asString("no reason given");
         throw new DigitalOceanApiException(
                 status,
-                said,
+                apiMessage,
                 switch (status) {
-                    case 401 -> "DigitalOcean rejected DIGITALOCEAN_TOKEN: " + said;
-                    case 403 -> "The DigitalOcean token does not allow " + asked + ": " + said;
-                    case 429 -> "DigitalOcean is rate limiting this account: " + said + ". Run the command again later";
-                    default -> "DigitalOcean rejected " + asked + " (HTTP " + status + "): " + said;
+                    case 401 -> "DigitalOcean rejected DIGITALOCEAN_TOKEN: " + apiMessage;
+                    case 403 -> "The DigitalOcean token does not allow " + requestLine + ": " + apiMessage;
+                    case 429 -> "DigitalOcean is rate limiting this account: " + apiMessage + ". Run the command again later";
+                    default -> "DigitalOcean rejected " + requestLine + " (HTTP " + status + "): " + apiMessage;
                 });
     }
 }

@@ -32,7 +32,7 @@ import java.util.Optional;
  */
 public final class DigitalOceanDriver implements Driver, PowerControl {
 
-    private final DigitalOceanClient account;
+    private final DigitalOceanClient client;
     private final Droplets droplets;
     private final DropletFirewalls firewalls;
 
@@ -41,10 +41,10 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
         this(System.getenv(), JdkHttpTransport.forCloud(Optional.empty()), Duration.ofSeconds(3));
     }
 
-    DigitalOceanDriver(Map<String, String> environment, HttpTransport transport, Duration pause) {
-        this.account = new DigitalOceanClient(environment, transport);
-        this.droplets = new Droplets(account, RetryPolicy.ofAttempts(300, pause));
-        this.firewalls = new DropletFirewalls(account);
+    DigitalOceanDriver(Map<String, String> environment, HttpTransport transport, Duration pollInterval) {
+        this.client = new DigitalOceanClient(environment, transport);
+        this.droplets = new Droplets(client, RetryPolicy.ofAttempts(300, pollInterval));
+        this.firewalls = new DropletFirewalls(client);
     }
 
     @Override
@@ -64,67 +64,67 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
 
     @Override
     public List<String> problems(Entries settings) {
-        return DropletSettings.problems(settings);
+        return DropletSettings.validate(settings);
     }
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return droplets.of(tag).map(droplet -> found(site, droplet));
+        return droplets.find(tag).map(droplet -> toFound(site, droplet));
     }
 
     @Override
     public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        if (tagIsThere(DropletTags.of(tag))) {
+        if (tagExists(DropletTags.of(tag))) {
             return Optional.of("its tag and firewall");
         }
-        String shared = DropletTags.of(tag.owner());
-        boolean alone = tagIsThere(shared) && droplets.tagged(shared).isEmpty();
-        return alone ? Optional.of("the tag and firewall of its topology") : Optional.empty();
+        String sharedTag = DropletTags.of(tag.owner());
+        boolean orphaned = tagExists(sharedTag) && droplets.findByTag(sharedTag).isEmpty();
+        return orphaned ? Optional.of("the tag and firewall of its topology") : Optional.empty();
     }
 
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        if (account.token().isEmpty()) {
+        if (client.token().isEmpty()) {
             throw new DriverUnavailableException("DIGITALOCEAN_TOKEN is not set.");
         }
-        List<Tagged> ours = new ArrayList<>();
-        for (Droplet droplet : droplets.all()) {
-            DropletTags.read(droplet.tags())
+        List<Tagged> hosts = new ArrayList<>();
+        for (Droplet droplet : droplets.listAll()) {
+            DropletTags.parseHostTag(droplet.tags())
                     .filter(tag -> tag.owner().topology().equals(site.owner().topology()))
-                    .ifPresent(tag -> ours.add(new Tagged(tag, found(site, droplet))));
+                    .ifPresent(tag -> hosts.add(new Tagged(tag, toFound(site, droplet))));
         }
-        return ours;
+        return hosts;
     }
 
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         DropletSettings settings = new DropletSettings(site.settings());
-        Optional<Droplet> there = droplets.of(tag);
-        if (there.isPresent() && !key(site).exists()) {
-            throw new UserError("The SSH key for host " + tag.name() + " is missing from " + key(site).file() + ", and a Droplet's key can only be set at creation. Restore the file, or replace the host with" + " `skep apply -replace='" + tag.address() + "'`.");
+        Optional<Droplet> existing = droplets.find(tag);
+        if (existing.isPresent() && !loginKey(site).exists()) {
+            throw new UserError("The SSH key for host " + tag.name() + " is missing from " + loginKey(site).file() + ", and a Droplet's key can only be set at creation. Restore the file, or replace the host with" + " `skep apply -replace='" + tag.address() + "'`.");
         }
         // The lock keeps a concurrent destroy of the last host from removing the shared resources in between.
         synchronized (this) {
-            key(site).ensure();
-            tag(DropletTags.of(tag.owner()));
+            loginKey(site).ensure();
+            ensureTag(DropletTags.of(tag.owner()));
             firewalls.ensure(tag.owner());
-            tag(DropletTags.of(tag));
-            firewalls.ensure(tag, settings.openings());
+            ensureTag(DropletTags.of(tag));
+            firewalls.ensure(tag, settings.inboundRules());
         }
-        Droplet droplet = IdempotentCreate.by(
-                () -> droplets.of(tag),
-                () -> droplets.create(tag, settings, key(site).ensure()));
-        return found(site, droplets.running(tag, droplet.id()));
+        Droplet droplet = IdempotentCreate.findOrCreate(
+                () -> droplets.find(tag),
+                () -> droplets.create(tag, settings, loginKey(site).ensure()));
+        return toFound(site, droplets.ensureRunning(tag, droplet.id()));
     }
 
     @Override
-    public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        Optional<Droplet> droplet = droplets.of(tag);
+    public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
+        Optional<Droplet> droplet = droplets.find(tag);
         if (droplet.isEmpty()) {
             return;
         }
-        if (wanted == Power.ON) {
-            droplets.running(tag, droplet.get().id());
+        if (desired == Power.ON) {
+            droplets.ensureRunning(tag, droplet.get().id());
         } else {
             droplets.shutDown(tag, droplet.get());
         }
@@ -132,24 +132,24 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        String own = DropletTags.of(tag);
-        for (Droplet droplet : droplets.tagged(own)) {
+        String ownTag = DropletTags.of(tag);
+        for (Droplet droplet : droplets.findByTag(ownTag)) {
             droplets.delete(tag, droplet);
         }
         // Lists have numbered pages, so a thread that reads one while another deletes from it can miss entries.
         synchronized (this) {
-            firewalls.remove(own);
-            for (String name : tags()) {
-                if (name.startsWith(DropletTags.keysOf(tag))) {
-                    account.delete("/tags/" + name);
+            firewalls.remove(ownTag);
+            for (String name : listTags()) {
+                if (name.startsWith(DropletTags.hostKeyTagPrefix(tag))) {
+                    client.delete("/tags/" + name);
                 }
             }
-            account.delete("/tags/" + own);
-            if (nobodyLeft(tag.owner())) {
-                String shared = DropletTags.of(tag.owner());
-                firewalls.remove(shared);
-                account.delete("/tags/" + shared);
-                key(site).remove();
+            client.delete("/tags/" + ownTag);
+            if (hasNoHosts(tag.owner())) {
+                String sharedTag = DropletTags.of(tag.owner());
+                firewalls.remove(sharedTag);
+                client.delete("/tags/" + sharedTag);
+                loginKey(site).remove();
             }
         }
     }
@@ -158,45 +158,45 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
      * Returns whether the topology has no hosts left, including partly created ones. A host's tag is created first and
      * deleted last.
      */
-    private boolean nobodyLeft(Ownership owner) throws RemoteException, InterruptedException {
-        return tags().stream()
-                .flatMap(name -> DropletTags.read(List.of(name)).stream())
+    private boolean hasNoHosts(Ownership owner) throws RemoteException, InterruptedException {
+        return listTags().stream()
+                .flatMap(name -> DropletTags.parseHostTag(List.of(name)).stream())
                 .noneMatch(tag -> tag.owner().equals(owner));
     }
 
-    private List<String> tags() throws RemoteException, InterruptedException {
-        return account.list("/tags", "tags").stream()
+    private List<String> listTags() throws RemoteException, InterruptedException {
+        return client.list("/tags", "tags").stream()
                 .map(tag -> tag.path("name").asString(""))
                 .toList();
     }
 
-    private void tag(String name) throws RemoteException, InterruptedException {
-        IdempotentCreate.by(() -> account.find("/tags/" + name), () -> account.post("/tags", Map.of("name", name)));
+    private void ensureTag(String name) throws RemoteException, InterruptedException {
+        IdempotentCreate.findOrCreate(() -> client.find("/tags/" + name), () -> client.post("/tags", Map.of("name", name)));
     }
 
-    private boolean tagIsThere(String name) throws RemoteException, InterruptedException {
-        return account.find("/tags/" + name).isPresent();
+    private boolean tagExists(String name) throws RemoteException, InterruptedException {
+        return client.find("/tags/" + name).isPresent();
     }
 
-    private static Found found(Site site, Droplet droplet) {
+    private static Found toFound(Site site, Droplet droplet) {
         Optional<Endpoint> endpoint = droplet.address("public")
-                .filter(address -> droplet.runs())
-                .flatMap(address -> DropletTags.key(droplet.tags())
-                        .map(line -> new Endpoint(
+                .filter(address -> droplet.isRunning())
+                .flatMap(address -> DropletTags.parseHostKey(droplet.tags())
+                        .map(hostKey -> new Endpoint(
                                 address,
                                 22,
                                 new DropletSettings(site.settings()).user(),
-                                Optional.of(key(site).file().toAbsolutePath()),
-                                new HostTrust.PublicKey(line))));
+                                Optional.of(loginKey(site).file().toAbsolutePath()),
+                                new HostTrust.PublicKey(hostKey))));
         return new Found(
                 droplet.id(),
-                endpoint.isPresent() && key(site).exists(),
+                endpoint.isPresent() && loginKey(site).exists(),
                 endpoint,
                 endpoint.isPresent() ? droplet.address("private") : Optional.empty(),
-                droplet.settings(new DropletSettings(site.settings())));
+                droplet.observedSettings(new DropletSettings(site.settings())));
     }
 
-    private static LoginKey key(Site site) {
+    private static LoginKey loginKey(Site site) {
         return new LoginKey(site, "digitalocean");
     }
 }

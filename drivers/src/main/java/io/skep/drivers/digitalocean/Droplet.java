@@ -9,35 +9,35 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /** A Droplet as returned by the DigitalOcean API. */
-record Droplet(JsonNode shown) {
+record Droplet(JsonNode json) {
 
     String id() {
-        return shown.path("id").asString("");
+        return json.path("id").asString("");
     }
 
     String name() {
-        return shown.path("name").asString("");
+        return json.path("name").asString("");
     }
 
     /** Returns {@code new}, {@code active}, {@code off} or {@code archive}. */
     String status() {
-        return shown.path("status").asString("");
+        return json.path("status").asString("");
     }
 
-    boolean runs() {
+    boolean isRunning() {
         return status().equals("active");
     }
 
     List<String> tags() {
-        return shown.path("tags").valueStream().map(tag -> tag.asString("")).toList();
+        return json.path("tags").valueStream().map(tag -> tag.asString("")).toList();
     }
 
     /** Returns the IPv4 address on the {@code public} or {@code private} network. */
-    Optional<String> address(String side) {
-        return shown.path("networks")
+    Optional<String> address(String networkType) {
+        return json.path("networks")
                 .path("v4")
                 .valueStream()
-                .filter(network -> network.path("type").asString("").equals(side))
+                .filter(network -> network.path("type").asString("").equals(networkType))
                 .map(network -> network.path("ip_address").asString(""))
                 .findFirst();
     }
@@ -46,14 +46,14 @@ record Droplet(JsonNode shown) {
      * Returns the settings that can be observed, under their names in the topology. Omits an image that no longer has a
      * slug.
      */
-    Entries settings(DropletSettings written) {
+    Entries observedSettings(DropletSettings configured) {
         TreeMap<String, Value> settings = new TreeMap<>();
-        settings.put("region", Values.text(shown.path("region").path("slug").asString("")));
-        settings.put("size", Values.text(shown.path("size_slug").asString("")));
-        JsonNode from = shown.path("image");
-        String image = from.path("id").asString("").equals(written.image())
-                ? written.image()
-                : from.path("slug").asString("");
+        settings.put("region", Values.text(json.path("region").path("slug").asString("")));
+        settings.put("size", Values.text(json.path("size_slug").asString("")));
+        JsonNode imageJson = json.path("image");
+        String image = imageJson.path("id").asString("").equals(configured.image())
+                ? configured.image()
+                : imageJson.path("slug").asString("");
         if (!image.isEmpty()) {
             settings.put("image", Values.text(image));
         }

@@ -1,7 +1,7 @@
 package io.skep.drivers.digitalocean;
 
 import io.skep.drivers.HostTag;
-import io.skep.drivers.digitalocean.DropletSettings.Opening;
+import io.skep.drivers.digitalocean.DropletSettings.InboundRule;
 import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
@@ -15,18 +15,18 @@ import tools.jackson.databind.JsonNode;
  * from the moment it is created. A shared firewall allows traffic among a topology's hosts and all outbound traffic.
  * Each host also has its own firewall for the ports that its settings open.
  */
-record DropletFirewalls(DigitalOceanClient account) {
+record DropletFirewalls(DigitalOceanClient client) {
 
-    private static final String OURS = "skep-";
-    private static final List<String> EVERYBODY = List.of("0.0.0.0/0", "::/0");
+    private static final String NAME_PREFIX = "skep-";
+    private static final List<String> ALL_ADDRESSES = List.of("0.0.0.0/0", "::/0");
 
     void ensure(Ownership owner) throws RemoteException, InterruptedException {
         String tag = DropletTags.of(owner);
         Map<String, Object> members = Map.of("tags", List.of(tag));
-        Map<String, Object> world = Map.of("addresses", EVERYBODY);
+        Map<String, Object> anywhere = Map.of("addresses", ALL_ADDRESSES);
         ensure(
                 Map.of(
-                        "name", name(owner.topology()),
+                        "name", firewallName(owner.topology()),
                         "tags", List.of(tag),
                         "inbound_rules",
                                 List.of(
@@ -36,40 +36,40 @@ record DropletFirewalls(DigitalOceanClient account) {
                                         rule("udp", "4789", "sources", members)),
                         "outbound_rules",
                                 List.of(
-                                        rule("tcp", "0", "destinations", world),
-                                        rule("udp", "0", "destinations", world),
-                                        rule("icmp", "0", "destinations", world))),
+                                        rule("tcp", "0", "destinations", anywhere),
+                                        rule("udp", "0", "destinations", anywhere),
+                                        rule("icmp", "0", "destinations", anywhere))),
                 tag);
     }
 
-    void ensure(HostTag host, List<Opening> openings) throws RemoteException, InterruptedException {
+    void ensure(HostTag host, List<InboundRule> inboundRules) throws RemoteException, InterruptedException {
         String tag = DropletTags.of(host);
-        List<Map<String, Object>> rules = openings.stream()
-                .map(each -> rule(each.protocol(), each.ports(), "sources", Map.of("addresses", each.from())))
+        List<Map<String, Object>> rules = inboundRules.stream()
+                .map(each -> rule(each.protocol(), each.ports(), "sources", Map.of("addresses", each.sources())))
                 .toList();
-        Map<String, Object> wanted = Map.of(
+        Map<String, Object> desired = Map.of(
                 "name",
-                name(host.owner().topology() + "-" + host.name()),
+                firewallName(host.owner().topology() + "-" + host.name()),
                 "tags",
                 List.of(tag),
                 "inbound_rules",
                 rules);
-        Optional<JsonNode> there = of(tag);
-        if (there.isPresent()) {
-            account.put("/firewalls/" + there.get().path("id").asString(""), wanted);
+        Optional<JsonNode> existing = find(tag);
+        if (existing.isPresent()) {
+            client.put("/firewalls/" + existing.get().path("id").asString(""), desired);
         } else {
-            ensure(wanted, tag);
+            ensure(desired, tag);
         }
     }
 
-    private void ensure(Map<String, Object> wanted, String tag) throws RemoteException, InterruptedException {
-        IdempotentCreate.by(() -> of(tag), () -> account.post("/firewalls", wanted).path("firewall"));
+    private void ensure(Map<String, Object> desired, String tag) throws RemoteException, InterruptedException {
+        IdempotentCreate.findOrCreate(() -> find(tag), () -> client.post("/firewalls", desired).path("firewall"));
     }
 
     /** Returns skep's firewall for a tag. Ignores firewalls that the user has attached to the same tag. */
-    Optional<JsonNode> of(String tag) throws RemoteException, InterruptedException {
-        return account.list("/firewalls", "firewalls").stream()
-                .filter(firewall -> firewall.path("name").asString("").startsWith(OURS))
+    Optional<JsonNode> find(String tag) throws RemoteException, InterruptedException {
+        return client.list("/firewalls", "firewalls").stream()
+                .filter(firewall -> firewall.path("name").asString("").startsWith(NAME_PREFIX))
                 .filter(firewall -> firewall.path("tags")
                         .valueStream()
                         .anyMatch(each -> each.asString("").equals(tag)))
@@ -77,17 +77,17 @@ record DropletFirewalls(DigitalOceanClient account) {
     }
 
     void remove(String tag) throws RemoteException, InterruptedException {
-        Optional<JsonNode> there = of(tag);
-        if (there.isPresent()) {
-            account.delete("/firewalls/" + there.get().path("id").asString(""));
+        Optional<JsonNode> existing = find(tag);
+        if (existing.isPresent()) {
+            client.delete("/firewalls/" + existing.get().path("id").asString(""));
         }
     }
 
-    private static Map<String, Object> rule(String protocol, String ports, String side, Map<String, Object> who) {
-        return Map.of("protocol", protocol, "ports", ports, side, who);
+    private static Map<String, Object> rule(String protocol, String ports, String peerField, Map<String, Object> peers) {
+        return Map.of("protocol", protocol, "ports", ports, peerField, peers);
     }
 
-    private static String name(String of) {
-        return OURS + of.replaceAll("[^A-Za-z0-9.-]", "-");
+    private static String firewallName(String suffix) {
+        return NAME_PREFIX + suffix.replaceAll("[^A-Za-z0-9.-]", "-");
     }
 }

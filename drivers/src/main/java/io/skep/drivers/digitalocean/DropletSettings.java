@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Defines the settings of a {@code driver "digitalocean"} block and provides typed access to them. */
-record DropletSettings(Entries written) {
+record DropletSettings(Entries entries) {
     /** Maps Docker Machine's flags to the equivalent settings. */
-    private static final String FLAGS = """
+    private static final String MACHINE_FLAGS = """
             region      region
             size        size
             image       image
@@ -28,24 +28,24 @@ record DropletSettings(Entries written) {
             ssh-user    user
             """;
 
-    static final String USUAL_USER = "skep";
-    private static final String USUAL_SIZE = "s-1vcpu-2gb";
-    private static final String USUAL_IMAGE = "debian-13-x64";
-    private static final Type TEXTS = new Type.ListOf(new Type.Text(), false);
+    static final String DEFAULT_USER = "skep";
+    private static final String DEFAULT_SIZE = "s-1vcpu-2gb";
+    private static final String DEFAULT_IMAGE = "debian-13-x64";
+    private static final Type STRING_LIST = new Type.ListOf(new Type.Text(), false);
     private static final Pattern PORTS = Pattern.compile("(\\d{1,5}(?:-\\d{1,5})?)(?:/(tcp|udp))?");
 
     static final Schema SCHEMA = Schema.of(
                     required("region", new Type.Text(), "Region, such as fra1.").replacing(),
-                    defaulted("size", new Type.Text(), Values.text(USUAL_SIZE), "Size of the Droplet.")
+                    defaulted("size", new Type.Text(), Values.text(DEFAULT_SIZE), "Size of the Droplet.")
                             .replacing(),
-                    defaulted("image", new Type.Text(), Values.text(USUAL_IMAGE), "The image's slug or ID.")
+                    defaulted("image", new Type.Text(), Values.text(DEFAULT_IMAGE), "The image's slug or ID.")
                             .replacing(),
                     optional("vpc", new Type.Text(), "The VPC's ID. Default: the region's default VPC.")
                             .replacing(),
                     defaulted(
                                     "user",
                                     new Type.Text(),
-                                    Values.text(USUAL_USER),
+                                    Values.text(DEFAULT_USER),
                                     "The SSH user; created if the image lacks it.")
                             .replacing(),
                     optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
@@ -57,55 +57,55 @@ record DropletSettings(Entries written) {
                             "user_data",
                             new Type.Text(),
                             "A cloud-config or script for the first boot, in addition to skep's own."),
-                    optional("tags", TEXTS, "Tags, in addition to skep's own.").replacing(),
-                    required("ssh_from", TEXTS, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
+                    optional("tags", STRING_LIST, "Tags, in addition to skep's own.").replacing(),
+                    required("ssh_from", STRING_LIST, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
                     optional(
                             "open_ports",
-                            TEXTS,
+                            STRING_LIST,
                             "Ports open to the internet, such as \"443\", \"53/udp\" or \"30000-30100\"."))
-            .withAliases("digitalocean-", FLAGS);
+            .withAliases("digitalocean-", MACHINE_FLAGS);
 
     /**
      * Ports that the given address ranges may connect to.
      *
      * @param ports a port or a range, such as {@code 22} or {@code 8000-8010}
      */
-    record Opening(String protocol, String ports, List<String> from) {}
+    record InboundRule(String protocol, String ports, List<String> sources) {}
 
-    String text(String name, String usual) {
-        return Values.textOf(written, name).orElse(usual);
+    String text(String name, String defaultValue) {
+        return Values.textOf(entries, name).orElse(defaultValue);
     }
 
     String user() {
-        return text("user", USUAL_USER);
+        return text("user", DEFAULT_USER);
     }
 
     String size() {
-        return text("size", USUAL_SIZE);
+        return text("size", DEFAULT_SIZE);
     }
 
     String image() {
-        return text("image", USUAL_IMAGE);
+        return text("image", DEFAULT_IMAGE);
     }
 
-    Optional<Boolean> truth(String name) {
-        return Values.boolOf(written, name);
+    Optional<Boolean> bool(String name) {
+        return Values.boolOf(entries, name);
     }
 
     /** Returns the rules for inbound traffic from outside the topology. */
-    List<Opening> openings() {
-        List<Opening> openings = new ArrayList<>();
-        openings.add(new Opening("tcp", "22", Values.textsOf(written, "ssh_from")));
-        for (String port : Values.textsOf(written, "open_ports")) {
-            String[] both = port.split("/", 2);
-            openings.add(new Opening(both.length > 1 ? both[1] : "tcp", both[0], List.of("0.0.0.0/0", "::/0")));
+    List<InboundRule> inboundRules() {
+        List<InboundRule> rules = new ArrayList<>();
+        rules.add(new InboundRule("tcp", "22", Values.textsOf(entries, "ssh_from")));
+        for (String port : Values.textsOf(entries, "open_ports")) {
+            String[] parts = port.split("/", 2);
+            rules.add(new InboundRule(parts.length > 1 ? parts[1] : "tcp", parts[0], List.of("0.0.0.0/0", "::/0")));
         }
-        return openings;
+        return rules;
     }
 
-    static List<String> problems(Entries settings) {
+    static List<String> validate(Entries settings) {
         List<String> problems = new ArrayList<>();
-        if (settings.get("ssh_from") instanceof Value.Items(List<Value> from) && from.isEmpty()) {
+        if (settings.get("ssh_from") instanceof Value.Items(List<Value> sources) && sources.isEmpty()) {
             problems.add("No address is allowed to connect by SSH. Add a range, such as ssh_from = [\"198.51.100.7/32\"].");
         }
         for (String port : Values.textsOf(settings, "open_ports")) {

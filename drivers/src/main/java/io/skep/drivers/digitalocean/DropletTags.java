@@ -18,28 +18,28 @@ import java.util.UUID;
  */
 final class DropletTags {
 
-    private static final String ALL = "skep:";
-    private static final String HOST = "skep-host:";
-    private static final String KEY = "skep-key:";
-    private static final int RAW = 32;
+    private static final String TOPOLOGY_PREFIX = "skep:";
+    private static final String HOST_PREFIX = "skep-host:";
+    private static final String KEY_PREFIX = "skep-key:";
+    private static final int KEY_LENGTH = 32;
 
     private DropletTags() {}
 
     /** Returns the tag that all hosts of a topology share. */
     static String of(Ownership owner) {
-        return ALL + written(owner.topology()) + ":" + written(owner.lineage());
+        return TOPOLOGY_PREFIX + encode(owner.topology()) + ":" + encode(owner.lineage());
     }
 
     /** Returns the tag of one host. */
     static String of(HostTag tag) {
-        return HOST + written(tag.owner().topology()) + ":"
-                + written(tag.owner().lineage()) + ":" + written(tag.address().toString()) + ":" + written(tag.name());
+        return HOST_PREFIX + encode(tag.owner().topology()) + ":"
+                + encode(tag.owner().lineage()) + ":" + encode(tag.address().toString()) + ":" + encode(tag.name());
     }
 
     /** Returns the host that a Droplet's tags identify, if any. */
-    static Optional<HostTag> read(Collection<String> tags) {
+    static Optional<HostTag> parseHostTag(Collection<String> tags) {
         for (String tag : tags) {
-            String[] parts = tag.startsWith(HOST) ? tag.substring(HOST.length()).split(":", 4) : new String[0];
+            String[] parts = tag.startsWith(HOST_PREFIX) ? tag.substring(HOST_PREFIX.length()).split(":", 4) : new String[0];
             if (parts.length == 4) {
                 Ownership owner = new Ownership(decode(parts[0]), decode(parts[1]));
                 return Optional.of(new HostTag(owner, Address.parse(decode(parts[2])), decode(parts[3])));
@@ -52,44 +52,44 @@ final class DropletTags {
      * Returns the tag that stores a host's ed25519 public key. Only the last 32 bytes of the key blob are stored,
      * because the rest is constant.
      */
-    static String ofKey(HostTag tag, String publicLine) {
-        byte[] blob = Base64.getDecoder().decode(publicLine.split(" ", 3)[1]);
-        return keysOf(tag) + HexFormat.of().formatHex(blob, blob.length - RAW, blob.length);
+    static String hostKeyTag(HostTag tag, String publicKey) {
+        byte[] blob = Base64.getDecoder().decode(publicKey.split(" ", 3)[1]);
+        return hostKeyTagPrefix(tag) + HexFormat.of().formatHex(blob, blob.length - KEY_LENGTH, blob.length);
     }
 
     /** Returns the prefix of a host's key tags, by which they can be found after the Droplet is gone. */
-    static String keysOf(HostTag tag) {
-        return KEY + UUID.nameUUIDFromBytes(of(tag).getBytes(StandardCharsets.UTF_8)) + ":";
+    static String hostKeyTagPrefix(HostTag tag) {
+        return KEY_PREFIX + UUID.nameUUIDFromBytes(of(tag).getBytes(StandardCharsets.UTF_8)) + ":";
     }
 
-    /** Restores the OpenSSH public key that {@link #ofKey} encoded, without its comment. */
-    static Optional<String> key(Collection<String> tags) {
-        return tags.stream().filter(tag -> tag.startsWith(KEY)).findFirst().map(tag -> {
+    /** Restores the OpenSSH public key that {@link #hostKeyTag} encoded, without its comment. */
+    static Optional<String> parseHostKey(Collection<String> tags) {
+        return tags.stream().filter(tag -> tag.startsWith(KEY_PREFIX)).findFirst().map(tag -> {
             ByteArrayOutputStream blob = new ByteArrayOutputStream();
             blob.writeBytes(new byte[] {0, 0, 0, 11});
             blob.writeBytes("ssh-ed25519".getBytes(StandardCharsets.US_ASCII));
-            blob.writeBytes(new byte[] {0, 0, 0, RAW});
+            blob.writeBytes(new byte[] {0, 0, 0, KEY_LENGTH});
             blob.writeBytes(HexFormat.of().parseHex(tag.substring(tag.lastIndexOf(':') + 1)));
             return "ssh-ed25519 " + Base64.getEncoder().encodeToString(blob.toByteArray());
         });
     }
 
-    private static String written(String text) {
-        StringBuilder written = new StringBuilder();
-        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
-            boolean plain = (each >= 'a' && each <= 'z') || (each >= '0' && each <= '9') || each == '-';
-            written.append(
-                    plain ? String.valueOf((char) each) : "_" + HexFormat.of().toHexDigits(each));
+    private static String encode(String text) {
+        StringBuilder encoded = new StringBuilder();
+        for (byte octet : text.getBytes(StandardCharsets.UTF_8)) {
+            boolean plain = (octet >= 'a' && octet <= 'z') || (octet >= '0' && octet <= '9') || octet == '-';
+            encoded.append(
+                    plain ? String.valueOf((char) octet) : "_" + HexFormat.of().toHexDigits(octet));
         }
-        return written.toString();
+        return encoded.toString();
     }
 
-    private static String decode(String written) {
+    private static String decode(String encoded) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        for (int at = 0; at < written.length(); at++) {
-            boolean plain = written.charAt(at) != '_';
-            text.write(plain ? written.charAt(at) : HexFormat.fromHexDigits(written, at + 1, at + 3));
-            at += plain ? 0 : 2;
+        for (int index = 0; index < encoded.length(); index++) {
+            boolean plain = encoded.charAt(index) != '_';
+            text.write(plain ? encoded.charAt(index) : HexFormat.fromHexDigits(encoded, index + 1, index + 3));
+            index += plain ? 0 : 2;
         }
         return text.toString(StandardCharsets.UTF_8);
     }

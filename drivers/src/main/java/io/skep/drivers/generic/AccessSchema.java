@@ -12,7 +12,7 @@ import java.util.List;
 /** Defines the settings of the generic driver: how to connect to a host and to its jump hosts over SSH. */
 final class AccessSchema {
     /** Maps Docker Machine's flags to the equivalent settings. */
-    private static final String FLAGS = """
+    private static final String MACHINE_FLAG_ALIASES = """
             ip-address  address
             ssh-port    port
             ssh-user    user
@@ -28,7 +28,7 @@ final class AccessSchema {
                         .replacing(),
                 optional("port", new Type.Number(true), "The SSH port. Default: 22."),
                 optional("user", new Type.Text(), "The SSH user: root, or a user who may run sudo. Default: root.")));
-        attributes.addAll(keys());
+        attributes.addAll(keyAttributes());
         attributes.addAll(List.of(
                 optional(
                         "sudo_password",
@@ -44,7 +44,7 @@ final class AccessSchema {
                         "An OpenSSH configuration, such as ~/.ssh/config, for the settings that are not given here.")));
         return new Schema(attributes, List.of())
                 .withBlock("jump", false, true, jump())
-                .withAliases("generic-", FLAGS);
+                .withAliases("generic-", MACHINE_FLAG_ALIASES);
     }
 
     private static Schema jump() {
@@ -53,13 +53,13 @@ final class AccessSchema {
                 optional("address", new Type.Text(), "Name or IP address, as resolved by the previous jump host."),
                 Attribute.defaulted("port", new Type.Number(true), Values.number(22), "The SSH port."),
                 optional("user", new Type.Text(), "The SSH user on the jump host. Default: the host's user.")));
-        attributes.addAll(keys());
+        attributes.addAll(keyAttributes());
         attributes.add(
                 optional("legacy_algorithms", new Type.Bool(), "Whether SHA-1 and CBC are allowed. Default: false."));
         return new Schema(attributes, List.of());
     }
 
-    private static List<Attribute> keys() {
+    private static List<Attribute> keyAttributes() {
         return List.of(
                 optional("key", new Type.Text(), "Private key file. Default: the SSH agent's keys, then ~/.ssh/id_*."),
                 optional(

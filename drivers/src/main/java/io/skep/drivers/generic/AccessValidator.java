@@ -26,82 +26,82 @@ final class AccessValidator {
     private AccessValidator() {}
 
     /** Returns the problems in the settings of a host and of each of its jump hosts. */
-    static List<String> of(Entries settings) {
-        AccessValidator found = new AccessValidator();
-        found.check(settings, "");
+    static List<String> validate(Entries settings) {
+        AccessValidator validator = new AccessValidator();
+        validator.check(settings, "");
         List<Value> jumps = Values.itemsOf(settings, "jump");
         for (int index = 0; index < jumps.size(); index++) {
             if (Values.revealed(jumps.get(index)) instanceof Entries jump) {
-                String where = jumps.size() == 1 ? "jump: " : "jump " + (index + 1) + ": ";
-                found.checkJump(jump, where, index == 0);
-                found.check(jump, where);
+                String prefix = jumps.size() == 1 ? "jump: " : "jump " + (index + 1) + ": ";
+                validator.checkJump(jump, prefix, index == 0);
+                validator.check(jump, prefix);
             }
         }
-        return found.problems;
+        return validator.problems;
     }
 
-    private void check(Entries settings, String where) {
+    private void check(Entries settings, String prefix) {
         Values.textOf(settings, "address")
-                .flatMap(AccessValidator::address)
-                .ifPresent(text -> problems.add(where + text));
-        List<String> trusts = List.of("host_key", "host_fingerprint", "known_hosts").stream()
-                .filter(key -> given(settings, key))
+                .flatMap(AccessValidator::validateAddress)
+                .ifPresent(text -> problems.add(prefix + text));
+        List<String> trustSettings = List.of("host_key", "host_fingerprint", "known_hosts").stream()
+                .filter(key -> isSet(settings, key))
                 .toList();
-        if (trusts.size() > 1) {
-            problems.add(where + "Only one of host_key, host_fingerprint and known_hosts may be set, but the block sets " + String.join(" and ", trusts) + ".");
+        if (trustSettings.size() > 1) {
+            problems.add(prefix + "Only one of host_key, host_fingerprint and known_hosts may be set, but the block sets " + String.join(" and ", trustSettings) + ".");
         }
         Values.textOf(settings, "host_fingerprint")
                 .filter(text -> !FINGERPRINT.matcher(text).matches())
-                .ifPresent(text -> problems.add(where + "host_fingerprint \"" + text + "\" is not a SHA256 fingerprint. Run `ssh-keygen -l -f FILE` to print one."));
+                .ifPresent(text -> problems.add(prefix + "host_fingerprint \"" + text + "\" is not a SHA256 fingerprint. Run `ssh-keygen -l -f FILE` to print one."));
         Values.textOf(settings, "host_key")
                 .filter(text -> !KEY_LINE.matcher(text).matches())
                 .ifPresent(
                         text -> problems.add(
-                                where + "host_key \"" + text + "\" is not a public key. Get it with `ssh-keyscan` or from" + " /etc/ssh/ssh_host_ed25519_key.pub on the host."));
+                                prefix + "host_key \"" + text + "\" is not a public key. Get it with `ssh-keyscan` or from" + " /etc/ssh/ssh_host_ed25519_key.pub on the host."));
         for (String secret : List.of("passphrase", "password", "sudo_password")) {
             if (settings.get(secret) instanceof Value.Text) {
-                problems.add(where + secret + " is in plain text. Use a variable with sensitive = true.");
+                problems.add(prefix + secret + " is in plain text. Use a variable with sensitive = true.");
             }
         }
-        if (given(settings, "certificate") && !given(settings, "key") && where.isEmpty()) {
+        if (isSet(settings, "certificate") && !isSet(settings, "key") && prefix.isEmpty()) {
             problems.add("certificate is set without key. Set key to the private key that the certificate belongs to.");
         }
         Values.longOf(settings, "port")
                 .filter(port -> port < 1 || port > 65535)
-                .ifPresent(port -> problems.add(where + "port " + port + " is not between 1 and 65535."));
+                .ifPresent(port -> problems.add(prefix + "port " + port + " is not between 1 and 65535."));
     }
 
     /**
      * Returns the problem with an address, if any. For ssh or URL syntax with a user or port, suggests the equivalent
      * settings.
      */
-    private static Optional<String> address(String written) {
-        Matcher parts = DESTINATION.matcher(written);
+    private static Optional<String> validateAddress(String address) {
+        Matcher parts = DESTINATION.matcher(address);
         if (!parts.matches()) {
-            return Optional.of("address \"" + written + "\" is not a host name or IP address.");
+            return Optional.of("address \"" + address + "\" is not a host name or IP address.");
         }
         String host = parts.group("bracketed") == null ? parts.group("host") : parts.group("bracketed");
         // A bracketed IPv6 address is accepted because it resolves, and editing it would force replacement of the host.
-        if (written.equals(host) || written.equals("[" + host + "]")) {
+        if (address.equals(host) || address.equals("[" + host + "]")) {
             return Optional.empty();
         }
         return Optional.of(
-                "address \"" + written + "\" must be only a host name or IP address; write address = \"" + host + "\""
+                "address \"" + address + "\" must be only a host name or IP address; write address = \"" + host + "\""
                         + (parts.group("port") == null ? "" : ", port = " + parts.group("port"))
                         + (parts.group("user") == null ? "" : ", user = \"" + parts.group("user") + "\"") + ".");
     }
 
-    private void checkJump(Entries jump, String where, boolean first) {
-        boolean host = given(jump, "host");
-        if (host == given(jump, "address")) {
-            problems.add(where + (host ? "host and address are both set" : "neither host nor address is set") + ". Set host to another host of the topology, or address to any other machine.");
-        } else if (host && !first) {
+    private void checkJump(Entries jump, String prefix, boolean isFirst) {
+        boolean hasHost = isSet(jump, "host");
+        if (hasHost == isSet(jump, "address")) {
+            problems.add(prefix + (hasHost ? "host and address are both set" : "neither host nor address is set") + ". Set host to another host of the topology, or address to any other machine.");
+        } else if (hasHost && !isFirst) {
             problems.add(
-                    where + "only the first jump block can set host, because a host of the topology has its own route.");
+                    prefix + "only the first jump block can set host, because a host of the topology has its own route.");
         }
     }
 
-    private static boolean given(Entries settings, String key) {
+    private static boolean isSet(Entries settings, String key) {
         return !(settings.get(key) instanceof Value.Nothing);
     }
 }

@@ -17,53 +17,53 @@ import java.util.Optional;
  */
 record EndpointResolver(Site site) {
 
-    private static final String KNOWN_HOSTS = "~/.ssh/known_hosts";
+    private static final String DEFAULT_KNOWN_HOSTS = "~/.ssh/known_hosts";
 
     /** Returns the endpoint of the host at {@code address}. */
     Endpoint endpoint(String address) {
         Entries settings = site.settings();
         Endpoint host = endpoint(address, settings, user(settings, "root"), credentials(settings));
-        return way(settings, host).map(host::through).orElse(host);
+        return resolveJumps(settings, host).map(host::through).orElse(host);
     }
 
     /**
      * Returns the last jump host of the chain, if any. A jump host without its own user or credentials inherits the
      * user and keys of the target host.
      */
-    private Optional<Jump> way(Entries settings, Endpoint host) {
-        Optional<Jump> way = Optional.empty();
-        for (Value each : Values.itemsOf(settings, "jump")) {
-            if (Values.revealed(each) instanceof Entries jump) {
-                Optional<Jump> before = way;
-                Optional<Jump> here = Values.textOf(jump, "host")
-                        .<Jump>map(text -> new Jump.OfTopology(address(text)))
+    private Optional<Jump> resolveJumps(Entries settings, Endpoint host) {
+        Optional<Jump> route = Optional.empty();
+        for (Value item : Values.itemsOf(settings, "jump")) {
+            if (Values.revealed(item) instanceof Entries jump) {
+                Optional<Jump> previous = route;
+                Optional<Jump> current = Values.textOf(jump, "host")
+                        .<Jump>map(text -> new Jump.OfTopology(resourceAddress(text)))
                         .or(() -> Values.textOf(jump, "address")
-                                .map(address -> new Jump.Machine(address, behind(before, jump, address, host))));
-                way = here.or(() -> before);
+                                .map(address -> new Jump.Machine(address, jumpEndpoint(previous, jump, address, host))));
+                route = current.or(() -> previous);
             }
         }
-        return way;
+        return route;
     }
 
-    private Endpoint behind(Optional<Jump> before, Entries jump, String address, Endpoint host) {
-        Credentials own = credentials(jump);
-        boolean says = !own.keys().isEmpty()
-                || own.agent().isPresent()
-                || own.password().isPresent();
-        Credentials hosts = host.credentials();
-        Credentials used = says
-                ? own
+    private Endpoint jumpEndpoint(Optional<Jump> previous, Entries jump, String address, Endpoint host) {
+        Credentials jumpCredentials = credentials(jump);
+        boolean hasOwnCredentials = !jumpCredentials.keys().isEmpty()
+                || jumpCredentials.agent().isPresent()
+                || jumpCredentials.password().isPresent();
+        Credentials hostCredentials = host.credentials();
+        Credentials effective = hasOwnCredentials
+                ? jumpCredentials
                 : new Credentials(
-                        hosts.key(),
-                        hosts.certificate(),
-                        hosts.agent(),
-                        hosts.passphrase(),
+                        hostCredentials.key(),
+                        hostCredentials.certificate(),
+                        hostCredentials.agent(),
+                        hostCredentials.passphrase(),
                         Optional.empty(),
                         Optional.empty(),
-                        hosts.extraKeys(),
-                        configured() ? Fallback.ALL : hosts.fallback());
-        Endpoint endpoint = endpoint(address, jump, user(jump, host.user()), used);
-        return before.map(endpoint::through).orElse(endpoint);
+                        hostCredentials.extraKeys(),
+                        usesSshConfig() ? Fallback.ALL : hostCredentials.fallback());
+        Endpoint endpoint = endpoint(address, jump, user(jump, host.user()), effective);
+        return previous.map(endpoint::through).orElse(endpoint);
     }
 
     private Endpoint endpoint(String address, Entries settings, String user, Credentials credentials) {
@@ -77,8 +77,8 @@ record EndpointResolver(Site site) {
                 Values.boolOf(settings, "legacy_algorithms").orElse(false));
     }
 
-    private static String user(Entries settings, String otherwise) {
-        return Values.textOf(settings, "user").orElse(otherwise);
+    private static String user(Entries settings, String defaultUser) {
+        return Values.textOf(settings, "user").orElse(defaultUser);
     }
 
     private Credentials credentials(Entries settings) {
@@ -90,27 +90,27 @@ record EndpointResolver(Site site) {
                 Credentials.secret(settings, "password"),
                 Credentials.secret(settings, "sudo_password"),
                 Values.textsOf(settings, "extra_keys").stream().map(site::path).toList(),
-                Values.boolOf(settings, "identities_only").orElse(!configured()) ? Fallback.NONE : Fallback.AGENT);
+                Values.boolOf(settings, "identities_only").orElse(!usesSshConfig()) ? Fallback.NONE : Fallback.AGENT);
     }
 
     /** Returns whether {@code ssh_config} is set, in which case ssh's defaults apply. */
-    private boolean configured() {
+    private boolean usesSshConfig() {
         return Values.textOf(site.settings(), "ssh_config").isPresent();
     }
 
     private HostTrust trust(Entries settings) {
         Optional<HostTrust> key = Values.textOf(settings, "host_key").map(HostTrust.PublicKey::new);
-        Optional<HostTrust> print = Values.textOf(settings, "host_fingerprint").map(HostTrust.Fingerprint::new);
-        return key.or(() -> print)
+        Optional<HostTrust> fingerprint = Values.textOf(settings, "host_fingerprint").map(HostTrust.Fingerprint::new);
+        return key.or(() -> fingerprint)
                 .orElseGet(() -> new HostTrust.KnownHosts(
-                        site.path(Values.textOf(settings, "known_hosts").orElse(KNOWN_HOSTS))));
+                        site.path(Values.textOf(settings, "known_hosts").orElse(DEFAULT_KNOWN_HOSTS))));
     }
 
     /**
      * Converts a host reference to a resource address. A reference omits the resource type unless it points into a
      * module.
      */
-    private static String address(String reference) {
+    private static String resourceAddress(String reference) {
         return reference.startsWith("module.") ? reference : "host." + reference;
     }
 }

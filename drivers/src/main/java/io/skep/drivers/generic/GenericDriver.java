@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 public final class GenericDriver implements Driver {
 
-    private static final int PATIENCE = 10_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
     private static final Schema SETTINGS = AccessSchema.host();
 
     @Override
@@ -48,14 +48,14 @@ public final class GenericDriver implements Driver {
     public Entries completed(Entries settings, Beside beside) {
         Optional<String> file = Values.textOf(settings, "ssh_config");
         if (file.isPresent()) {
-            LocalUser person = LocalUser.ours(beside.environment());
-            String written = file.get();
-            Path path = written.startsWith("~/") ? person.home().resolve(written.substring(2)) : beside.path(written);
-            return new SshConfigDefaults(path, person).completed(settings);
+            LocalUser localUser = LocalUser.current(beside.environment());
+            String configuredPath = file.get();
+            Path path = configuredPath.startsWith("~/") ? localUser.home().resolve(configuredPath.substring(2)) : beside.path(configuredPath);
+            return new SshConfigDefaults(path, localUser).applyTo(settings);
         }
-        Entries all =
+        Entries withPort =
                 settings.get("port") instanceof Value.Nothing ? settings.with("port", Values.number(22)) : settings;
-        return all.get("user") instanceof Value.Nothing ? all.with("user", Values.text("root")) : all;
+        return withPort.get("user") instanceof Value.Nothing ? withPort.with("user", Values.text("root")) : withPort;
     }
 
     @Override
@@ -89,9 +89,9 @@ public final class GenericDriver implements Driver {
         }
         int port = Values.longOf(site.settings(), "port").orElse(22L).intValue();
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(id, port), PATIENCE);
-        } catch (IOException silent) {
-            throw new RemoteException("cannot connect to " + id + " port " + port, false, silent);
+            socket.connect(new InetSocketAddress(id, port), CONNECT_TIMEOUT_MILLIS);
+        } catch (IOException e) {
+            throw new RemoteException("cannot connect to " + id + " port " + port, false, e);
         }
         return host;
     }
@@ -114,6 +114,6 @@ public final class GenericDriver implements Driver {
 
     @Override
     public List<String> problems(Entries settings) {
-        return AccessValidator.of(settings);
+        return AccessValidator.validate(settings);
     }
 }

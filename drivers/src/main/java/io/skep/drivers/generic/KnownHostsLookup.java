@@ -4,7 +4,7 @@ import io.skep.drivers.generic.sshconfig.SshHostConfig;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.KnownHostsFile;
 import io.skep.plans.remote.KnownHostsFile.Line;
-import io.skep.plans.remote.KnownHostsFile.Mark;
+import io.skep.plans.remote.KnownHostsFile.Marker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,42 +17,42 @@ import java.util.function.Predicate;
 /** Finds a host's key among the several known_hosts files that ssh consults. */
 record KnownHostsLookup(SshHostConfig host) {
 
-    private static final int WITHOUT_PORT = 22;
+    private static final int DEFAULT_PORT = 22;
 
     /**
      * Returns the first file that lists the host. If a file revokes the listed key, returns that file instead, so that
      * the revocation takes effect.
      */
-    Optional<Path> file() {
+    Optional<Path> findFile() {
         Map<Path, List<Line>> files = read(host.hostName(), host.port());
-        List<String> listed = keys(files, line -> line.mark() != Mark.REVOKED);
-        return first(files, line -> line.mark() == Mark.REVOKED && listed.contains(line.key()))
-                .or(() -> first(files, line -> line.mark() != Mark.REVOKED));
+        List<String> listed = keys(files, line -> line.marker() != Marker.REVOKED);
+        return firstFileMatching(files, line -> line.marker() == Marker.REVOKED && listed.contains(line.key()))
+                .or(() -> firstFileMatching(files, line -> line.marker() != Marker.REVOKED));
     }
 
     /** Returns the key listed under the host's {@code HostKeyAlias}, in the format of the {@code host_key} setting. */
-    String keyOf(String alias) {
-        Map<Path, List<Line>> files = read(alias, WITHOUT_PORT);
-        List<String> revoked = keys(files, line -> line.mark() == Mark.REVOKED);
+    String keyForAlias(String alias) {
+        Map<Path, List<Line>> files = read(alias, DEFAULT_PORT);
+        List<String> revoked = keys(files, line -> line.marker() == Marker.REVOKED);
         return files.values().stream()
                 .flatMap(List::stream)
-                .filter(line -> line.mark() == Mark.HOST && !revoked.contains(line.key()))
+                .filter(line -> line.marker() == Marker.HOST && !revoked.contains(line.key()))
                 .map(line -> line.type() + " " + line.key())
                 .findFirst()
-                .orElseThrow(() -> new UserError(host.place("hostkeyalias").orElse(alias) + ": no known_hosts file has a key for the HostKeyAlias " + alias + ". Connect once with ssh, or set host_key in the driver block"));
+                .orElseThrow(() -> new UserError(host.location("hostkeyalias").orElse(alias) + ": no known_hosts file has a key for the HostKeyAlias " + alias + ". Connect once with ssh, or set host_key in the driver block"));
     }
 
-    private static List<String> keys(Map<Path, List<Line>> files, Predicate<Line> wanted) {
+    private static List<String> keys(Map<Path, List<Line>> files, Predicate<Line> predicate) {
         return files.values().stream()
                 .flatMap(List::stream)
-                .filter(wanted)
+                .filter(predicate)
                 .map(Line::key)
                 .toList();
     }
 
-    private static Optional<Path> first(Map<Path, List<Line>> files, Predicate<Line> wanted) {
+    private static Optional<Path> firstFileMatching(Map<Path, List<Line>> files, Predicate<Line> predicate) {
         return files.entrySet().stream()
-                .filter(file -> file.getValue().stream().anyMatch(wanted))
+                .filter(file -> file.getValue().stream().anyMatch(predicate))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
@@ -62,9 +62,9 @@ record KnownHostsLookup(SshHostConfig host) {
         for (Path file : host.allKnownHosts()) {
             try {
                 files.put(
-                        file, Files.isReadable(file) ? KnownHostsFile.read(file).of(name, port) : List.of());
-            } catch (IOException unreadable) {
-                throw new UserError("Cannot read " + file + ": " + unreadable.getMessage(), unreadable);
+                        file, Files.isReadable(file) ? KnownHostsFile.read(file).linesFor(name, port) : List.of());
+            } catch (IOException e) {
+                throw new UserError("Cannot read " + file + ": " + e.getMessage(), e);
             }
         }
         return files;

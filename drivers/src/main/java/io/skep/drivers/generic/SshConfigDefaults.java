@@ -20,11 +20,11 @@ import java.util.Optional;
  * <p>This happens while the topology is loaded, so a plan shows the values from the file and stores them.
  *
  * @param file the OpenSSH configuration file
- * @param person the user who owns the configuration
+ * @param localUser the user who owns the configuration
  */
-public record SshConfigDefaults(Path file, LocalUser person) {
+public record SshConfigDefaults(Path file, LocalUser localUser) {
 
-    private static final int LONGEST_WAY = 16;
+    private static final int MAX_JUMP_DEPTH = 16;
 
     /**
      * Returns the settings with the values from the file added. The {@code address} setting is the host's alias in the
@@ -32,116 +32,116 @@ public record SshConfigDefaults(Path file, LocalUser person) {
      *
      * @throws UserError if the configuration is invalid or unsupported
      */
-    public Entries completed(Entries settings) {
+    public Entries applyTo(Entries settings) {
         Optional<String> alias = Values.textOf(settings, "address");
         if (alias.isEmpty()) {
             return settings;
         }
-        SshDestination typed = new SshDestination(
+        SshDestination destination = new SshDestination(
                 alias.get(),
                 Values.textOf(settings, "user"),
                 Values.longOf(settings, "port").map(Long::intValue));
-        SshHostConfig known = SshHostConfig.of(file, typed, person);
-        Entries all = described(settings, known).with("address", Values.text(known.hostName()));
+        SshHostConfig config = SshHostConfig.of(file, destination, localUser);
+        Entries result = withHostDefaults(settings, config).with("address", Values.text(config.hostName()));
         if (!(settings.get("jump") instanceof Value.Nothing)) {
-            return all;
+            return result;
         }
-        List<Value> jumps = jumps(known, LONGEST_WAY);
-        return jumps.isEmpty() ? all : all.with("jump", new Items(jumps));
+        List<Value> jumps = jumps(config, MAX_JUMP_DEPTH);
+        return jumps.isEmpty() ? result : result.with("jump", new Items(jumps));
     }
 
     /**
      * Returns the jump hosts of a host. Only the first jump host uses its own jump configuration; each later one is
      * reached through its predecessor.
      */
-    private List<Value> jumps(SshHostConfig host, int left) {
-        if (left == 0) {
-            throw new UserError(host.place("proxy").orElse(file.toString()) + ": the jump hosts form a cycle");
+    private List<Value> jumps(SshHostConfig host, int remainingDepth) {
+        if (remainingDepth == 0) {
+            throw new UserError(host.location("proxy").orElse(file.toString()) + ": the jump hosts form a cycle");
         }
         List<Value> jumps = new ArrayList<>();
         for (SshDestination hop : host.jumps()) {
-            SshHostConfig known = SshHostConfig.of(file, hop, person);
+            SshHostConfig config = SshHostConfig.of(file, hop, localUser);
             if (jumps.isEmpty()) {
-                jumps.addAll(jumps(known, left - 1));
+                jumps.addAll(jumps(config, remainingDepth - 1));
             }
-            jumps.add(described(Entries.NONE, known).with("address", Values.text(known.hostName())));
+            jumps.add(withHostDefaults(Entries.NONE, config).with("address", Values.text(config.hostName())));
         }
         return jumps;
     }
 
-    private Entries described(Entries written, SshHostConfig known) {
-        Entries all = filled(written, "user", Optional.of(Values.text(known.user())));
-        all = filled(all, "port", Optional.of(Values.number(known.port())));
-        boolean says = given(written, "key") || given(written, "agent") || given(written, "password");
-        if (!says) {
-            all = withKeys(filled(all, "agent", known.agent().map(this::text)), known);
+    private Entries withHostDefaults(Entries settings, SshHostConfig config) {
+        Entries result = withDefault(settings, "user", Optional.of(Values.text(config.user())));
+        result = withDefault(result, "port", Optional.of(Values.number(config.port())));
+        boolean hasCredentials = isSet(settings, "key") || isSet(settings, "agent") || isSet(settings, "password");
+        if (!hasCredentials) {
+            result = withKeys(withDefault(result, "agent", config.agent().map(this::pathValue)), config);
         }
-        boolean trusts =
-                given(written, "host_key") || given(written, "host_fingerprint") || given(written, "known_hosts");
-        return trusts ? all : withTrust(all, known);
+        boolean hasTrustSetting =
+                isSet(settings, "host_key") || isSet(settings, "host_fingerprint") || isSet(settings, "known_hosts");
+        return hasTrustSetting ? result : withTrust(result, config);
     }
 
-    private Entries withTrust(Entries settings, SshHostConfig known) {
-        KnownHostsLookup trust = new KnownHostsLookup(known);
-        if (known.hostKeyAlias().isPresent()) {
+    private Entries withTrust(Entries settings, SshHostConfig config) {
+        KnownHostsLookup lookup = new KnownHostsLookup(config);
+        if (config.hostKeyAlias().isPresent()) {
             return settings.with(
-                    "host_key", Values.text(trust.keyOf(known.hostKeyAlias().get())));
+                    "host_key", Values.text(lookup.keyForAlias(config.hostKeyAlias().get())));
         }
-        Optional<Path> listing = trust.file();
-        boolean byDefault = known.knownHosts().isEmpty()
-                && listing.equals(Optional.of(person.home().resolve(".ssh/known_hosts")));
-        return byDefault
+        Optional<Path> knownHostsFile = lookup.findFile();
+        boolean isDefaultFile = config.knownHosts().isEmpty()
+                && knownHostsFile.equals(Optional.of(localUser.home().resolve(".ssh/known_hosts")));
+        return isDefaultFile
                 ? settings
-                : filled(settings, "known_hosts", listing.map(this::text).or(() -> one(known.knownHosts())));
+                : withDefault(settings, "known_hosts", knownHostsFile.map(this::pathValue).or(() -> firstExisting(config.knownHosts())));
     }
 
     /**
      * Adds the configured keys and certificate. ssh skips files that do not exist, but a .pub file is enough to select
      * a key in the agent.
      */
-    private Entries withKeys(Entries written, SshHostConfig known) {
-        List<Path> present = known.keys().stream()
+    private Entries withKeys(Entries settings, SshHostConfig config) {
+        List<Path> present = config.keys().stream()
                 .filter(key -> Files.exists(key) || Files.exists(Path.of(key + ".pub")))
                 .toList();
         // If none exists, the first is kept so that a failed login names it.
-        List<Path> keys = present.isEmpty() && known.agent().isEmpty()
-                ? known.keys().stream().limit(1).toList()
+        List<Path> keys = present.isEmpty() && config.agent().isEmpty()
+                ? config.keys().stream().limit(1).toList()
                 : present;
-        Entries all = filled(written, "key", keys.stream().findFirst().map(this::text));
+        Entries result = withDefault(settings, "key", keys.stream().findFirst().map(this::pathValue));
         if (keys.size() > 1) {
-            all = filled(
-                    all,
+            result = withDefault(
+                    result,
                     "extra_keys",
-                    Optional.of(new Items(keys.stream().skip(1).map(this::text).toList())));
+                    Optional.of(new Items(keys.stream().skip(1).map(this::pathValue).toList())));
         }
-        if (!keys.isEmpty() && known.identitiesOnly()) {
-            all = filled(all, "identities_only", Optional.of(Values.bool(true)));
+        if (!keys.isEmpty() && config.identitiesOnly()) {
+            result = withDefault(result, "identities_only", Optional.of(Values.bool(true)));
         }
-        return filled(
-                all,
+        return withDefault(
+                result,
                 "certificate",
-                known.certificates().stream().filter(Files::exists).findFirst().map(this::text));
+                config.certificates().stream().filter(Files::exists).findFirst().map(this::pathValue));
     }
 
     /** Returns the first file that exists, because ssh skips missing ones. Falls back to the first file. */
-    private Optional<Value> one(List<Path> files) {
+    private Optional<Value> firstExisting(List<Path> files) {
         return files.stream()
                 .filter(Files::exists)
                 .findFirst()
                 .or(() -> files.stream().findFirst())
-                .map(this::text);
+                .map(this::pathValue);
     }
 
     /** Formats a path, with a tilde for the home directory so that different users get identical plans. */
-    private Value text(Path path) {
-        return Values.text(path.startsWith(person.home()) ? "~/" + person.home().relativize(path) : path.toString());
+    private Value pathValue(Path path) {
+        return Values.text(path.startsWith(localUser.home()) ? "~/" + localUser.home().relativize(path) : path.toString());
     }
 
-    private static Entries filled(Entries settings, String key, Optional<? extends Value> value) {
-        return value.isEmpty() || given(settings, key) ? settings : settings.with(key, value.get());
+    private static Entries withDefault(Entries settings, String key, Optional<? extends Value> value) {
+        return value.isEmpty() || isSet(settings, key) ? settings : settings.with(key, value.get());
     }
 
-    private static boolean given(Entries settings, String key) {
+    private static boolean isSet(Entries settings, String key) {
         return !(settings.get(key) instanceof Value.Nothing);
     }
 }

@@ -24,13 +24,13 @@ public record AwaitSsh(Address address, String name) implements Step {
     }
 
     @Override
-    public boolean interruptible() {
+    public boolean isInterruptible() {
         return true;
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        world.connect(address);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        context.connect(address);
         return Entries.NONE;
     }
 }

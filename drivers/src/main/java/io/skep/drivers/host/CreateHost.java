@@ -1,18 +1,19 @@
 package io.skep.drivers.host;
 
+import io.skep.drivers.Driver;
+import io.skep.drivers.Found;
+import io.skep.drivers.HostTag;
 import io.skep.drivers.LocalSetup;
-import io.skep.drivers.digitalocean.DigitalOceanDriver;
-import io.skep.drivers.generic.GenericDriver;
-import io.skep.drivers.lab.LabDriver;
-import io.skep.drivers.machine.MachineDriver;
-import io.skep.drivers.openstack.OpenStackDriver;
-import io.skep.drivers.qemu.QemuDriver;
-import io.skep.drivers.simulated.SimulatedDriver;
-import io.skep.drivers.virtualbox.VirtualBoxDriver;
+import io.skep.drivers.Site;
+import io.skep.drivers.registry.Drivers;
+import io.skep.drivers.support.ConcurrencyLimiter;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlannedStep;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.schema.Labels;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -23,18 +24,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-
-import io.skep.drivers.Driver;
-import io.skep.drivers.Found;
-import io.skep.drivers.HostTag;
-import io.skep.drivers.Site;
-import io.skep.drivers.registry.Drivers;
-import io.skep.drivers.support.Turns;
-import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
-import io.skep.plans.remote.RemoteException;
-import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Value.Entries;
 
 /**
  * Creates or adopts a host, or completes one that is incomplete or stopped. Idempotent, because the driver searches for
@@ -53,11 +42,11 @@ public record CreateHost(Address address, String driver, String name, Entries se
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        HostTag tag = new HostTag(world.ownership(), address, name);
-        Driver maker = Drivers.named(driver);
-        Site site = maker.adopts() ? Site.adopting(world, settings) : Site.of(world, settings);
-        Found host = Turns.create(maker, site, tag);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        HostTag tag = new HostTag(context.ownership(), address, name);
+        Driver hostDriver = Drivers.named(driver);
+        Site site = hostDriver.adopts() ? Site.adopting(context, settings) : Site.of(context, settings);
+        Found host = ConcurrencyLimiter.create(hostDriver, site, tag);
         return HostType.outputsOf(site, name, host);
     }
 

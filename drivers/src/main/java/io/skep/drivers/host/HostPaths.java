@@ -38,12 +38,12 @@ public final class HostPaths {
      */
     static Entries portableOutputs(Entries outputs, Path directory, Entries settings) {
         LocalPaths paths = new LocalPaths(directory);
-        Map<String, String> written = new HashMap<>();
+        Map<String, String> configuredSpellings = new HashMap<>();
         mapSettings(settings, path -> {
-            written.put(paths.resolve(path).toString(), path);
+            configuredSpellings.put(paths.resolve(path).toString(), path);
             return path;
         });
-        return LocalPaths.map(outputs, path -> written.getOrDefault(path, paths.portable(path)));
+        return LocalPaths.map(outputs, path -> configuredSpellings.getOrDefault(path, paths.toPortable(path)));
     }
 
     /** Applies a function to every path in a driver's settings, including those of its jump blocks. */
@@ -61,99 +61,99 @@ public final class HostPaths {
      *
      * @param configured the host specs of the current configuration
      */
-    public static State localized(State state, Map<Address, Entries> configured) {
+    public static State localize(State state, Map<Address, Entries> configured) {
         List<ResourceState> hosts = state.resources().values().stream()
-                .filter(each -> each.address().kind().equals(HostType.KIND))
+                .filter(resource -> resource.address().kind().equals(HostType.KIND))
                 .toList();
-        Map<String, String> replaced = new HashMap<>();
+        Map<String, String> replacements = new HashMap<>();
         Map<Address, Entries> access = new HashMap<>();
         for (ResourceState host : hosts) {
             Entries spec = configured.get(host.address());
             if (spec != null && spec.get("driver").equals(host.spec().get("driver"))) {
-                access.put(host.address(), overlaid(accessOf(host.spec()), accessOf(spec), replaced));
+                access.put(host.address(), overlayPaths(accessOf(host.spec()), accessOf(spec), replacements));
             }
         }
         TreeMap<Address, ResourceState> resources = new TreeMap<>(state.resources());
         for (ResourceState host : hosts) {
             // A host that was removed from the configuration gets the same new paths as the hosts that used the same
             // files.
-            Entries own = Optional.ofNullable(access.get(host.address()))
-                    .orElseGet(() -> mapSettings(accessOf(host.spec()), path -> replaced.getOrDefault(path, path)));
-            resources.put(host.address(), with(host, own));
+            Entries hostAccess = Optional.ofNullable(access.get(host.address()))
+                    .orElseGet(() -> mapSettings(accessOf(host.spec()), path -> replacements.getOrDefault(path, path)));
+            resources.put(host.address(), withAccess(host, hostAccess));
         }
         return new State(state.lineage(), state.serial(), state.topology(), resources, state.outputs());
     }
 
-    private static ResourceState with(ResourceState host, Entries access) {
+    private static ResourceState withAccess(ResourceState host, Entries access) {
         Entries before = accessOf(host.spec());
         return new ResourceState(
                 host.address(),
                 access.equals(before) ? host.spec() : host.spec().with(ACCESS, access),
-                outputs(host.outputs(), before, access),
-                host.needs(),
-                host.progress(),
-                host.since());
+                updateOutputs(host.outputs(), before, access),
+                host.dependencies(),
+                host.status(),
+                host.pendingSerial());
     }
 
     /**
      * Overlays the configured paths on the stored ones. Only a path that both sides set is replaced. Adding or removing
      * a setting changes how the host is reached, and the plan shows that.
      */
-    private static Entries overlaid(Entries recorded, Entries configured, Map<String, String> replaced) {
-        Entries result = recorded;
-        for (String name : LocalPaths.NAMES) {
-            if (recorded.get(name) instanceof Text(String before)
+    private static Entries overlayPaths(Entries stored, Entries configured, Map<String, String> replacements) {
+        Entries result = stored;
+        for (String name : LocalPaths.PATH_ATTRIBUTES) {
+            if (stored.get(name) instanceof Text(String before)
                     && configured.get(name) instanceof Text(String after)) {
-                replaced.putIfAbsent(before, after);
+                replacements.putIfAbsent(before, after);
                 result = result.with(name, Values.text(after));
             }
         }
-        if (recorded.get(EXTRA_KEYS) instanceof Items
+        if (stored.get(EXTRA_KEYS) instanceof Items
                 && configured.get(EXTRA_KEYS) instanceof Items(var keys)
                 && keys.stream().allMatch(Text.class::isInstance)) {
             result = result.with(EXTRA_KEYS, new Items(keys));
         }
-        List<Entries> jumps = new ArrayList<>(jumps(recorded));
-        List<Entries> others = jumps(configured);
-        for (int index = 0; index < Math.min(jumps.size(), others.size()); index++) {
-            jumps.set(index, overlaid(jumps.get(index), others.get(index), replaced));
+        List<Entries> jumps = new ArrayList<>(jumps(stored));
+        List<Entries> configuredJumps = jumps(configured);
+        for (int index = 0; index < Math.min(jumps.size(), configuredJumps.size()); index++) {
+            jumps.set(index, overlayPaths(jumps.get(index), configuredJumps.get(index), replacements));
         }
         return withJumps(result, jumps);
     }
 
-    private static Entries outputs(Entries outputs, Entries before, Entries after) {
+    private static Entries updateOutputs(Entries outputs, Entries before, Entries after) {
         Map<Value, Value> inherited = new HashMap<>();
-        Entries host = endpoint(outputs, before, after, inherited);
-        return via(host, jumps(before), jumps(after), inherited);
+        Entries host = updateEndpoint(outputs, before, after, inherited);
+        return updateJumpOutputs(host, jumps(before), jumps(after), inherited);
     }
 
     /** Updates the paths of the jump hosts, which the outputs nest from the last to the first. */
-    private static Entries via(
+    private static Entries updateJumpOutputs(
             Entries outputs, List<Entries> before, List<Entries> after, Map<Value, Value> inherited) {
         if (!(outputs.get("via") instanceof Entries via) || before.isEmpty()) {
             return outputs;
         }
         int last = before.size() - 1;
-        Entries jump = endpoint(via, before.get(last), after.get(last), new HashMap<>(inherited));
-        return outputs.with("via", via(jump, before.subList(0, last), after.subList(0, last), inherited));
+        Entries jump = updateEndpoint(via, before.get(last), after.get(last), new HashMap<>(inherited));
+        return outputs.with("via", updateJumpOutputs(jump, before.subList(0, last), after.subList(0, last), inherited));
     }
 
-    private static Entries endpoint(Entries outputs, Entries before, Entries after, Map<Value, Value> inherited) {
+    private static Entries updateEndpoint(Entries outputs, Entries before, Entries after, Map<Value, Value> inherited) {
         Entries result = outputs;
-        for (String name : LocalPaths.NAMES) {
+        for (String name : LocalPaths.PATH_ATTRIBUTES) {
             if (outputs.get(name) instanceof Text(String path)) {
-                Value now = before.get(name) instanceof Text(String written) && isResolved(path, written)
+                Value updated = before.get(name) instanceof Text(String written) && isResolved(path, written)
                         ? after.get(name)
-                        : inherited.getOrDefault(outputs.get(name), Values.text(migrated(name, path, before)));
-                inherited.put(outputs.get(name), now);
-                result = result.with(name, now);
+                        : inherited.getOrDefault(outputs.get(name), Values.text(migrateDefault(name, path, before)));
+                inherited.put(outputs.get(name), updated);
+                result = result.with(name, updated);
             }
         }
         if (outputs.get(EXTRA_KEYS) instanceof Items keys) {
-            Value now =
+            Value updated =
                     keys.equals(before.get(EXTRA_KEYS)) ? after.get(EXTRA_KEYS) : inherited.getOrDefault(keys, keys);
-            inherited.put(keys, now);
-            result = result.with(EXTRA_KEYS, now);
+            inherited.put(keys, updated);
+            result = result.with(EXTRA_KEYS, updated);
         }
         return result;
     }
@@ -168,7 +168,7 @@ public final class HostPaths {
     }
 
     /** Converts a default path to portable form. Earlier releases stored the defaults as absolute paths too. */
-    private static String migrated(String name, String path, Entries settings) {
+    private static String migrateDefault(String name, String path, Entries settings) {
         if (!(settings.get(name) instanceof Value.Nothing) || !Path.of(path).isAbsolute()) {
             return path;
         }

@@ -26,16 +26,16 @@ record HostSpec(String driver, String name, Entries settings) {
             Attribute.required("driver", new Type.Text(), "The driver that creates, finds and destroys the host.")
                     .replacing(),
             Attribute.required("name", new Type.Text(), "The host's name.").replacing(),
-            Attribute.optional("settings", anything(), "The driver settings that define the machine.")
+            Attribute.optional("settings", anyMapType(), "The driver settings that define the machine.")
                     .replacing(),
-            Attribute.optional("access", anything(), "The driver settings that define how to connect to it."),
+            Attribute.optional("access", anyMapType(), "The driver settings that define how to connect to it."),
             Attribute.defaulted(
                     "ready",
                     new Type.Bool(),
                     Values.bool(true),
                     "Whether the host is running, fully created and in the state."));
 
-    private static Type anything() {
+    private static Type anyMapType() {
         return new Type.MapOf(new Type.Anything(), false);
     }
 
@@ -53,14 +53,14 @@ record HostSpec(String driver, String name, Entries settings) {
      * configuration, so that a corrected key or port takes effect immediately. If the configured access depends on
      * another resource and is not known yet, the stored access is used.
      */
-    static Entries forLooking(RefreshTarget target) {
-        Entries recorded = target.spec();
-        Entries access = target.wanted()
-                .filter(wanted -> wanted.get("driver").equals(recorded.get("driver")))
-                .map(wanted -> Values.entriesOf(wanted, "access"))
-                .filter(wanted -> OpaqueValues.origins(wanted.entries().values()).isEmpty())
-                .orElseGet(() -> Values.entriesOf(recorded, "access"));
-        return Values.entriesOf(recorded, "settings").overlaidWith(access);
+    static Entries settingsForRefresh(RefreshTarget target) {
+        Entries stored = target.spec();
+        Entries access = target.desired()
+                .filter(desired -> desired.get("driver").equals(stored.get("driver")))
+                .map(desired -> Values.entriesOf(desired, "access"))
+                .filter(desired -> OpaqueValues.origins(desired.entries().values()).isEmpty())
+                .orElseGet(() -> Values.entriesOf(stored, "access"));
+        return Values.entriesOf(stored, "settings").overlaidWith(access);
     }
 
     /**

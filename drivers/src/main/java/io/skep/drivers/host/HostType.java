@@ -59,46 +59,46 @@ public final class HostType implements ResourceType {
      * that matches {@link Drivers#schemas}, and may have a {@code name} attribute. Invalid settings are reported to the
      * block's diagnostics.
      */
-    public static Resource resource(EvaluatedBlock item) {
-        return resource(item, false);
+    public static Resource resource(EvaluatedBlock block) {
+        return resource(block, false);
     }
 
     /**
      * Returns the resource that a {@code host} block declares, but as a simulated host, whichever driver the block
      * names.
      */
-    public static Resource simulated(EvaluatedBlock item) {
-        return resource(item, true);
+    public static Resource simulatedResource(EvaluatedBlock block) {
+        return resource(block, true);
     }
 
-    private static Resource resource(EvaluatedBlock item, boolean simulated) {
-        Map.Entry<String, Value> chosen =
-                Values.entriesOf(item.body(), "driver").entries().firstEntry();
-        if (chosen == null) {
-            throw new IllegalArgumentException(item.address() + " has no driver block; the schema must require it");
+    private static Resource resource(EvaluatedBlock block, boolean simulated) {
+        Map.Entry<String, Value> driverBlock =
+                Values.entriesOf(block.body(), "driver").entries().firstEntry();
+        if (driverBlock == null) {
+            throw new IllegalArgumentException(block.address() + " has no driver block; the schema must require it");
         }
-        Entries written = chosen.getValue() instanceof Entries entries ? entries : Entries.NONE;
-        for (String problem : Drivers.named(chosen.getKey()).problems(written)) {
-            item.problems().error("Invalid driver settings", item.address() + ": " + problem, item.place());
+        Entries configured = driverBlock.getValue() instanceof Entries entries ? entries : Entries.NONE;
+        for (String problem : Drivers.named(driverBlock.getKey()).problems(configured)) {
+            block.diagnostics().error("Invalid driver settings", block.address() + ": " + problem, block.range());
         }
-        Entries settings = simulated ? written : completed(item, chosen.getKey(), written);
-        HostSpec spec = simulated && !chosen.getKey().equals(SIMULATED)
-                ? new HostSpec(SIMULATED, nameOf(item), Entries.NONE)
-                : new HostSpec(chosen.getKey(), nameOf(item), settings);
+        Entries settings = simulated ? configured : completeSettings(block, driverBlock.getKey(), configured);
+        HostSpec spec = simulated && !driverBlock.getKey().equals(SIMULATED)
+                ? new HostSpec(SIMULATED, nameOf(block), Entries.NONE)
+                : new HostSpec(driverBlock.getKey(), nameOf(block), settings);
         return new Resource(
-                item.address(), spec.toEntries(true), needs(item), item.place().toString());
+                block.address(), spec.toEntries(true), hostDependencies(block), block.range().toString());
     }
 
-    private static Entries completed(EvaluatedBlock item, String driver, Entries written) {
+    private static Entries completeSettings(EvaluatedBlock block, String driver, Entries configured) {
         try {
-            Entries settings = Drivers.named(driver).completed(written, item.beside());
+            Entries settings = Drivers.named(driver).completed(configured, block.files());
             return PORTABLE_SETTINGS.contains(driver)
                     ? HostPaths.mapSettings(
-                            settings, new LocalPaths(item.beside().path("."))::portable)
+                            settings, new LocalPaths(block.files().path("."))::toPortable)
                     : settings;
-        } catch (UserError wrong) {
-            item.problems().error("Invalid driver settings", item.address() + ": " + wrong.getMessage(), item.place());
-            return written;
+        } catch (UserError e) {
+            block.diagnostics().error("Invalid driver settings", block.address() + ": " + e.getMessage(), block.range());
+            return configured;
         }
     }
 
@@ -106,9 +106,9 @@ public final class HostType implements ResourceType {
      * Returns the block's dependencies on other hosts. Other dependencies are dropped, because a change to the engine's
      * archives or the node's settings must not replace the machine.
      */
-    private static SortedSet<Address> needs(EvaluatedBlock item) {
-        TreeSet<Address> hosts = new TreeSet<>(item.needs());
-        hosts.removeIf(need -> !need.kind().equals(KIND));
+    private static SortedSet<Address> hostDependencies(EvaluatedBlock block) {
+        TreeSet<Address> hosts = new TreeSet<>(block.dependencies());
+        hosts.removeIf(dependency -> !dependency.kind().equals(KIND));
         return hosts;
     }
 
@@ -116,8 +116,8 @@ public final class HostType implements ResourceType {
      * Returns the name of the host that a block declares: its {@code name} attribute, else its {@code for_each} key,
      * else its label.
      */
-    public static String nameOf(EvaluatedBlock item) {
-        return Values.textOf(item.body(), "name").orElse(item.address().label());
+    public static String nameOf(EvaluatedBlock block) {
+        return Values.textOf(block.body(), "name").orElse(block.address().label());
     }
 
     @Override
@@ -131,102 +131,102 @@ public final class HostType implements ResourceType {
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return List.of("address", "id", "name", "port", "private_address", "user");
     }
 
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
         HostSpec spec = HostSpec.of(target.address(), target.spec());
-        HostTag tag = new HostTag(window.ownership(), target.address(), spec.name());
+        HostTag tag = new HostTag(context.ownership(), target.address(), spec.name());
         try {
             Driver driver = Drivers.named(spec.driver());
-            Site site = Site.of(window, HostSpec.forLooking(target));
+            Site site = Site.of(context, HostSpec.settingsForRefresh(target));
             Optional<Found> host = driver.find(site, tag);
-            Optional<String> missing = host.flatMap(Found::endpoint).flatMap(endpoint -> missing(window, endpoint));
+            Optional<String> missing = host.flatMap(Found::endpoint).flatMap(endpoint -> findMissingJumpHost(context, endpoint));
             if (missing.isPresent()) {
-                return target.recorded().isPresent()
+                return target.stored().isPresent()
                         ? new Observed.Unreachable("Host " + spec.name() + " is reached through " + missing.get() + ", which does not exist")
                         : new Observed.Absent();
             }
             return host.isPresent()
-                    ? present(site, spec, host.get(), target.recorded().isPresent(), target.outputs())
+                    ? present(site, spec, host.get(), target.stored().isPresent(), target.outputs())
                     : new Observed.Absent(driver.remains(site, tag).orElse(""));
         } catch (ForeignHost foreign) {
             return new Observed.Foreign(foreign.why());
         } catch (DriverUnavailableException missing) {
-            return target.recorded().isPresent() ? unreachable(spec, missing) : new Observed.Absent();
-        } catch (RemoteException failed) {
-            return unreachable(spec, failed);
+            return target.stored().isPresent() ? unreachable(spec, missing) : new Observed.Absent();
+        } catch (RemoteException e) {
+            return unreachable(spec, e);
         }
     }
 
     /**
      * Returns the jump host of this topology on the route to the endpoint that does not exist, or does not exist yet.
      */
-    private static Optional<String> missing(ReadContext window, Endpoint endpoint) {
+    private static Optional<String> findMissingJumpHost(ReadContext context, Endpoint endpoint) {
         return endpoint.via().flatMap(jump -> switch (jump) {
             case Jump.OfTopology(String host) ->
-                window.seen(Address.parse(host)) instanceof Observed.Absent ? Optional.of(host) : Optional.empty();
-            case Jump.Machine(String _, Endpoint before) -> missing(window, before);
+                context.observed(Address.parse(host)) instanceof Observed.Absent ? Optional.of(host) : Optional.empty();
+            case Jump.Machine(String _, Endpoint before) -> findMissingJumpHost(context, before);
         });
     }
 
     @Override
-    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
         HostSpec spec = HostSpec.of(target.address(), target.spec());
-        HostTag tag = new HostTag(window.ownership(), target.address(), spec.name());
+        HostTag tag = new HostTag(context.ownership(), target.address(), spec.name());
         try {
-            Site site = Site.of(window, HostSpec.forLooking(target));
+            Site site = Site.of(context, HostSpec.settingsForRefresh(target));
             return Optional.of(Drivers.named(spec.driver())
                     .adopt(site, tag, id)
                     .map(host -> present(site, spec, host, true, Entries.NONE))
                     .orElseGet(Observed.Absent::new));
         } catch (ForeignHost foreign) {
             return Optional.of(new Observed.Foreign(foreign.why()));
-        } catch (RemoteException failed) {
-            return Optional.of(unreachable(spec, failed));
+        } catch (RemoteException e) {
+            return Optional.of(unreachable(spec, e));
         }
     }
 
     @Override
-    public Optional<String> bound(Address from, Address to, Entries spec) {
+    public Optional<String> moveRestriction(Address from, Address to, Entries spec) {
         return Drivers.named(HostSpec.of(from, spec).driver()).bound();
     }
 
     @Override
-    public Optional<String> alone(Address address, Entries before, Entries after) {
+    public Optional<String> coexistenceConflict(Address address, Entries before, Entries after) {
         return Optional.of("its engine and its swarm node depend on it, so the old host must be destroyed first");
     }
 
     @Override
-    public List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
-        TaggedHosts marked = TaggedHosts.of(window);
-        List<OwnedResource> owned = marked.hosts().stream().map(TaggedHosts.Host::owned).toList();
-        if (!marked.silent().isEmpty()) {
-            throw new PartialListException(owned, String.join("; ", marked.silent().values()));
+    public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
+        TaggedHosts tagged = TaggedHosts.of(context);
+        List<OwnedResource> owned = tagged.hosts().stream().map(TaggedHosts.Host::toOwnedResource).toList();
+        if (!tagged.failures().isEmpty()) {
+            throw new PartialListException(owned, String.join("; ", tagged.failures().values()));
         }
         return owned;
     }
 
-    private static Observed unreachable(HostSpec spec, RemoteException failed) {
+    private static Observed unreachable(HostSpec spec, RemoteException e) {
         return new Observed.Unreachable(
-                "Cannot refresh host " + spec.name() + " (driver " + spec.driver() + "): " + failed.getMessage());
+                "Cannot refresh host " + spec.name() + " (driver " + spec.driver() + "): " + e.getMessage());
     }
 
     /**
      * Builds the observed state of an existing host. A host that is not in the state is reported as not ready, so that
      * the create step runs again and adds it.
      */
-    private static Observed present(Site site, HostSpec spec, Found host, boolean recorded, Entries known) {
-        HostSpec seen = new HostSpec(spec.driver(), spec.name(), spec.settings().overlaidWith(host.settings()));
+    private static Observed present(Site site, HostSpec spec, Found host, boolean inState, Entries storedOutputs) {
+        HostSpec observed = new HostSpec(spec.driver(), spec.name(), spec.settings().overlaidWith(host.settings()));
         // A missing key says nothing about the host, so it is not drift. MissingKeys refuses the plan.
         boolean ready = host.ready()
                 || (host.endpoint().isPresent()
                         && new LocalPaths(site.folder())
-                                .missingGeneratedKey(known)
+                                .missingGeneratedKey(storedOutputs)
                                 .isPresent());
-        Entries values = seen.toEntries(ready && recorded);
+        Entries values = observed.toEntries(ready && inState);
         if (host.endpoint().isEmpty()) {
             values = values.with(Observed.STOPPED, Values.bool(true));
         }
@@ -247,35 +247,35 @@ public final class HostType implements ResourceType {
         });
         outputs.put("name", Values.text(name));
         outputs.put("id", Values.text(host.id()));
-        Optional<String> reached = host.endpoint().map(Endpoint::address);
+        Optional<String> endpointAddress = host.endpoint().map(Endpoint::address);
         host.privateAddress()
-                .or(() -> reached)
+                .or(() -> endpointAddress)
                 .ifPresent(address -> outputs.put("private_address", Values.text(address)));
         return new Entries(outputs);
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext context) {
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> List.of();
-            case Change.Create create -> List.of(create(create.address(), create.after()));
+            case Change.Create create -> List.of(createStep(create.address(), create.after()));
             case Change.Update update -> {
-                CreateHost create = create(update.address(), update.after());
-                yield startsAgain(update)
+                CreateHost create = createStep(update.address(), update.after());
+                yield restartsHost(update)
                         ? List.of(create, new AwaitSsh(update.address(), create.name()))
                         : List.of(create);
             }
-            case Change.Delete delete -> List.of(destroy(delete.address(), delete.before()));
+            case Change.Delete delete -> List.of(destroyStep(delete.address(), delete.before()));
             case Change.Replace replace -> {
-                List<Step> both = new ArrayList<>();
-                both.add(destroy(replace.address(), replace.before()));
-                both.add(create(replace.address(), replace.after()));
-                yield both;
+                List<Step> steps = new ArrayList<>();
+                steps.add(destroyStep(replace.address(), replace.before()));
+                steps.add(createStep(replace.address(), replace.after()));
+                yield steps;
             }
         };
     }
 
-    private static boolean startsAgain(Change.Update update) {
+    private static boolean restartsHost(Change.Update update) {
         HostSpec spec = HostSpec.of(update.address(), update.after());
         List<String> restartedBy = Drivers.named(spec.driver()).restartedBy();
         return update.differences().stream()
@@ -284,18 +284,18 @@ public final class HostType implements ResourceType {
                         || restartedBy.stream().anyMatch(setting -> path.endsWith("[\"" + setting + "\"]")));
     }
 
-    private static CreateHost create(Address address, Entries after) {
+    private static CreateHost createStep(Address address, Entries after) {
         HostSpec spec = HostSpec.of(address, after);
         return new CreateHost(address, spec.driver(), spec.name(), spec.settings());
     }
 
-    private static Step destroy(Address address, Entries before) {
+    private static Step destroyStep(Address address, Entries before) {
         HostSpec spec = HostSpec.of(address, before);
         return new DestroyHost(address, spec.driver(), spec.name(), spec.settings());
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
+    public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
                 "CreateHost", CreateHost.class,
                 "DestroyHost", DestroyHost.class,

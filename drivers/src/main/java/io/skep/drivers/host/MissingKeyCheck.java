@@ -50,31 +50,31 @@ public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
         Optional<Path> generated = paths.missingGeneratedKey(host.outputs());
         if (change instanceof Change.Delete && cleanedUp) {
             Optional<String> problem = generated
-                    .map(GeneratedKeys::missing)
+                    .map(GeneratedKeys::missingKeyMessage)
                     .or(() -> missingOwnKey(host.outputs()).map(key -> "SSH key " + key + " does not exist"));
             if (problem.isPresent()) {
                 throw new UserError("Cannot log in to " + host.address() + ": " + problem.get()
                         + ". Nothing was changed. To destroy it without logging in, add -forget-unreachable.");
             }
-        } else if (generated.isPresent() && remains(host, change)) {
-            throw new UserError("Cannot log in to " + host.address() + ": " + GeneratedKeys.missing(generated.get())
+        } else if (generated.isPresent() && willRemain(host, change)) {
+            throw new UserError("Cannot log in to " + host.address() + ": " + GeneratedKeys.missingKeyMessage(generated.get())
                     + ". Nothing was changed. If the key is lost, see docs/guides/teams.md.");
         }
     }
 
     /** A driver deletes its key with the last host, so an interrupted destroy can leave a host without one. */
-    private static boolean remains(ResourceState host, Change change) {
+    private static boolean willRemain(ResourceState host, Change change) {
         return switch (change) {
             case Change.NoOp _, Change.Update _ -> true;
-            case Change.Create create -> create.resumed() && host.progress() != ResourceStatus.REMOVING;
+            case Change.Create create -> create.resumed() && host.status() != ResourceStatus.REMOVING;
             case Change.Replace _, Change.Delete _, Change.Forget _ -> false;
         };
     }
 
     private Optional<Path> missingOwnKey(Entries outputs) {
-        boolean alternative = hasAgent
+        boolean hasOtherCredentials = hasAgent
                 || Stream.of("agent", "password", LocalPaths.EXTRA_KEYS)
                         .anyMatch(name -> !(outputs.get(name) instanceof Value.Nothing));
-        return Values.textOf(outputs, "key").map(paths::resolve).filter(key -> !alternative && Files.notExists(key));
+        return Values.textOf(outputs, "key").map(paths::resolve).filter(key -> !hasOtherCredentials && Files.notExists(key));
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.drivers.host;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
@@ -16,24 +17,24 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.Locale;
 
 /** Powers a host in the state off or on at the user's request. It never recreates a host that no longer exists. */
-public record PowerHost(Address address, String driver, String name, Entries settings, Power wanted) implements Step {
+public record PowerHost(Address address, String driver, String name, Entries settings, @JsonProperty("wanted") Power desired) implements Step {
 
     /**
      * Returns the step for a host's stored spec.
      *
      * @throws UserError if the driver does not support the power state; the message suggests an alternative
      */
-    public static PowerHost of(Address address, Entries recorded, Power wanted) {
-        HostSpec spec = HostSpec.of(address, recorded);
-        if (!powered(spec.driver(), spec.name()).powers(spec.settings()).contains(wanted)) {
-            throw new UserError("Host " + spec.name() + " cannot be " + (wanted == Power.OFF ? "stopped" : wanted.name().toLowerCase(Locale.ROOT)) + ": the " + spec.driver() + " driver does not support that for this host. To move its tasks to other nodes, run `skep drain " + spec.name() + "`.");
+    public static PowerHost of(Address address, Entries storedSpec, Power desired) {
+        HostSpec spec = HostSpec.of(address, storedSpec);
+        if (!powerControl(spec.driver(), spec.name()).supportedPowerStates(spec.settings()).contains(desired)) {
+            throw new UserError("Host " + spec.name() + " cannot be " + (desired == Power.OFF ? "stopped" : desired.name().toLowerCase(Locale.ROOT)) + ": the " + spec.driver() + " driver does not support that for this host. To move its tasks to other nodes, run `skep drain " + spec.name() + "`.");
         }
-        return new PowerHost(address, spec.driver(), spec.name(), spec.settings(), wanted);
+        return new PowerHost(address, spec.driver(), spec.name(), spec.settings(), desired);
     }
 
-    private static PowerControl powered(String driver, String name) {
-        if (Drivers.named(driver) instanceof PowerControl powered) {
-            return powered;
+    private static PowerControl powerControl(String driver, String name) {
+        if (Drivers.named(driver) instanceof PowerControl powerControl) {
+            return powerControl;
         }
         throw new UserError("skep cannot power host " + name + " off or on: the " + driver + " driver does not support it. Use the tools that manage the machine. Run `skep drain " + name + "` before you power it off, and `skep activate " + name + "` after it is back on.");
     }
@@ -45,7 +46,7 @@ public record PowerHost(Address address, String driver, String name, Entries set
 
     @Override
     public String title() {
-        return switch (wanted) {
+        return switch (desired) {
             case OFF -> "Stop host " + name + " (" + driver + ")";
             case KILLED -> "Kill host " + name + " (" + driver + ")";
             case SAVED -> "Save host " + name + " (" + driver + ")";
@@ -54,23 +55,23 @@ public record PowerHost(Address address, String driver, String name, Entries set
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        HostTag tag = new HostTag(world.ownership(), address, name);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        HostTag tag = new HostTag(context.ownership(), address, name);
         // Leave secrets unresolved, as DestroyHost does: this step does not need them.
-        Site site = new Site(world.ownership(), world.folder(), world.ownFolder(), settings, world::say);
-        Driver finder = Drivers.named(driver);
-        if (finder.find(site, tag).isEmpty()) {
+        Site site = new Site(context.ownership(), context.directory(), context.dataDirectory(), settings, context::progress);
+        Driver hostDriver = Drivers.named(driver);
+        if (hostDriver.find(site, tag).isEmpty()) {
             throw new UserError("Host " + name + " no longer exists. Run `skep apply` to recreate it.");
         }
-        powered(driver, name).power(site, tag, wanted);
-        return switch (wanted) {
+        powerControl(driver, name).setPower(site, tag, desired);
+        return switch (desired) {
             case OFF, KILLED, SAVED -> Entries.NONE;
-            case ON -> HostType.outputsOf(site, name, started(finder, site, tag));
+            case ON -> HostType.outputsOf(site, name, requireReady(hostDriver, site, tag));
         };
     }
 
-    private Found started(Driver finder, Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return finder.find(site, tag)
+    private Found requireReady(Driver hostDriver, Site site, HostTag tag) throws RemoteException, InterruptedException {
+        return hostDriver.find(site, tag)
                 .filter(Found::ready)
                 .orElseThrow(() -> new RemoteException("Host " + name + " was started but is not ready", true));
     }

@@ -23,10 +23,10 @@ import java.util.function.Predicate;
  * All hosts tagged with a topology's name, whichever state they belong to. Used to find orphans. Only drivers that are
  * already loaded and can list their hosts are queried.
  *
- * @param silent by driver name, the reason why a driver could not be queried, or could be queried only in part
- * @param closed the drivers that are unavailable on this machine, such as clouds without credentials
+ * @param failures by driver name, the reason why a driver could not be queried, or could be queried only in part
+ * @param unavailableDrivers the drivers that are unavailable on this machine, such as clouds without credentials
  */
-public record TaggedHosts(List<Host> hosts, SortedMap<String, String> silent, SortedSet<String> closed) {
+public record TaggedHosts(List<Host> hosts, SortedMap<String, String> failures, SortedSet<String> unavailableDrivers) {
 
     /** A host and the driver that created it. */
     public record Host(String driver, Tagged tagged, Entries outputs) {
@@ -37,7 +37,7 @@ public record TaggedHosts(List<Host> hosts, SortedMap<String, String> silent, So
         }
 
         /** Returns the host as a resource that is not in the state. */
-        public OwnedResource owned() {
+        public OwnedResource toOwnedResource() {
             HostTag tag = tagged.tag();
             HostSpec spec = new HostSpec(driver, tag.name(), tagged.host().settings());
             return new OwnedResource(tag.address(), tag.owner(), spec.toEntries(true), outputs);
@@ -49,21 +49,21 @@ public record TaggedHosts(List<Host> hosts, SortedMap<String, String> silent, So
     }
 
     /** Queries the drivers sequentially. Read-only. */
-    public static TaggedHosts of(ReadContext window) throws InterruptedException {
-        return of(window, _ -> true);
+    public static TaggedHosts of(ReadContext context) throws InterruptedException {
+        return of(context, _ -> true);
     }
 
     /** Queries only the drivers whose names match. */
-    public static TaggedHosts of(ReadContext window, Predicate<String> drivers) throws InterruptedException {
+    public static TaggedHosts of(ReadContext context, Predicate<String> driverFilter) throws InterruptedException {
         List<Host> hosts = new ArrayList<>();
-        TreeMap<String, String> silent = new TreeMap<>();
-        TreeSet<String> closed = new TreeSet<>();
+        TreeMap<String, String> failures = new TreeMap<>();
+        TreeSet<String> unavailableDrivers = new TreeSet<>();
         for (Driver driver : Drivers.all()) {
-            if (!drivers.test(driver.name())) {
+            if (!driverFilter.test(driver.name())) {
                 continue;
             }
-            List<String> unasked = new ArrayList<>();
-            Site site = new Site(window.ownership(), window.folder(), window.ownFolder(), Entries.NONE, unasked::add);
+            List<String> errors = new ArrayList<>();
+            Site site = new Site(context.ownership(), context.directory(), context.dataDirectory(), Entries.NONE, errors::add);
             try {
                 for (Tagged tagged : driver.ours(site)) {
                     hosts.add(new Host(
@@ -71,15 +71,15 @@ public record TaggedHosts(List<Host> hosts, SortedMap<String, String> silent, So
                             tagged,
                             HostType.outputsOf(site, tagged.tag().name(), tagged.host())));
                 }
-            } catch (DriverUnavailableException missing) {
-                closed.add(driver.name());
-            } catch (RemoteException | UserError failed) {
-                unasked.add(String.valueOf(failed.getMessage()));
+            } catch (DriverUnavailableException e) {
+                unavailableDrivers.add(driver.name());
+            } catch (RemoteException | UserError e) {
+                errors.add(String.valueOf(e.getMessage()));
             }
-            if (!unasked.isEmpty()) {
-                silent.put(driver.name(), String.join("; ", unasked));
+            if (!errors.isEmpty()) {
+                failures.put(driver.name(), String.join("; ", errors));
             }
         }
-        return new TaggedHosts(hosts, silent, closed);
+        return new TaggedHosts(hosts, failures, unavailableDrivers);
     }
 }

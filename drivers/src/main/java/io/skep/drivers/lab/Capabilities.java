@@ -15,7 +15,7 @@ import java.util.Map;
 final class Capabilities {
 
     private final DockerCli docker;
-    private final Map<DockerEndpoint, List<String>> known = new HashMap<>();
+    private final Map<DockerEndpoint, List<String>> cache = new HashMap<>();
 
     Capabilities(DockerCli docker) {
         this.docker = docker;
@@ -26,33 +26,33 @@ final class Capabilities {
      * engine is probed once.
      */
     synchronized List<String> grantedBy(DockerEndpoint engine, String image) throws RemoteException, InterruptedException {
-        List<String> granted = known.get(engine);
+        List<String> granted = cache.get(engine);
         if (granted == null) {
-            granted = engine.here() ? ofThisMachine() : grantedOf(LinuxCapabilities.NAMES, image);
-            known.put(engine, granted);
+            granted = engine.isLocal() ? ofThisMachine() : probe(LinuxCapabilities.NAMES, image);
+            cache.put(engine, granted);
         }
         return granted;
     }
 
     /** Returns the grantable subset of the capabilities, by bisecting each set that the engine rejects. */
-    private List<String> grantedOf(List<String> names, String image) throws RemoteException, InterruptedException {
-        if (docker.run(LabCommands.tryCapabilities(image, names)).ok()) {
+    private List<String> probe(List<String> names, String image) throws RemoteException, InterruptedException {
+        if (docker.run(LabCommands.probeCapabilities(image, names)).isSuccess()) {
             return names;
         }
         if (names.size() == 1) {
             return List.of();
         }
         int half = names.size() / 2;
-        List<String> granted = new ArrayList<>(grantedOf(names.subList(0, half), image));
-        granted.addAll(grantedOf(names.subList(half, names.size()), image));
+        List<String> granted = new ArrayList<>(probe(names.subList(0, half), image));
+        granted.addAll(probe(names.subList(half, names.size()), image));
         return granted;
     }
 
     private static List<String> ofThisMachine() throws RemoteException {
         try {
-            return LinuxCapabilities.ofThisMachine();
-        } catch (IOException failed) {
-            throw new RemoteException("cannot read the Linux capabilities of this machine", false, failed);
+            return LinuxCapabilities.boundingSet();
+        } catch (IOException e) {
+            throw new RemoteException("cannot read the Linux capabilities of this machine", false, e);
         }
     }
 }

@@ -13,19 +13,19 @@ interface DockerCli {
     CommandResult run(DockerCommand command) throws RemoteException, InterruptedException;
 
     /** Runs a command and returns its stripped standard output. Throws if the command fails. */
-    default String need(DockerCommand command) throws RemoteException, InterruptedException {
-        CommandResult output = run(command);
-        if (!output.ok()) {
+    default String runChecked(DockerCommand command) throws RemoteException, InterruptedException {
+        CommandResult result = run(command);
+        if (!result.isSuccess()) {
             throw new RemoteException(
-                    "docker " + command.words().getFirst() + " failed: " + DockerCli.reason(output), false);
+                    "docker " + command.args().getFirst() + " failed: " + DockerCli.failureReason(result), false);
         }
-        return output.out().strip();
+        return result.stdout().strip();
     }
 
     /** Returns a short description of why a command failed. */
-    static String reason(CommandResult output) {
-        String said = (output.err().isBlank() ? output.out() : output.err()).strip();
-        String last = said.isEmpty() ? "exit status " + output.exit() : said;
-        return last.length() <= 300 ? last : "..." + last.substring(last.length() - 300);
+    static String failureReason(CommandResult result) {
+        String text = (result.stderr().isBlank() ? result.stdout() : result.stderr()).strip();
+        String message = text.isEmpty() ? "exit status " + result.exitCode() : text;
+        return message.length() <= 300 ? message : "..." + message.substring(message.length() - 300);
     }
 }

@@ -9,42 +9,42 @@ import java.util.Optional;
 /**
  * An immutable invocation of the docker CLI. Secrets belong in {@code input}, never in the arguments.
  *
- * @param words the arguments after {@code docker}
+ * @param args the arguments after {@code docker}
  * @param input the standard input, which is never displayed
- * @param limit the time after which the command is aborted
+ * @param timeout the time after which the command is aborted
  */
-record DockerCommand(List<String> words, Optional<byte[]> input, Duration limit) {
+record DockerCommand(List<String> args, Optional<byte[]> input, Duration timeout) {
 
-    private static final Duration USUAL = Duration.ofMinutes(2);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
 
     DockerCommand {
-        words = List.copyOf(words);
+        args = List.copyOf(args);
     }
 
-    static DockerCommand of(String... words) {
-        return new DockerCommand(List.of(words), Optional.empty(), USUAL);
-    }
-
-    /** Returns a copy with the given arguments appended. */
-    DockerCommand with(String... more) {
-        return with(List.of(more));
+    static DockerCommand of(String... args) {
+        return new DockerCommand(List.of(args), Optional.empty(), DEFAULT_TIMEOUT);
     }
 
     /** Returns a copy with the given arguments appended. */
-    DockerCommand with(List<String> more) {
-        List<String> all = new ArrayList<>(words);
-        all.addAll(more);
-        return new DockerCommand(all, input, limit);
+    DockerCommand with(String... extraArgs) {
+        return with(List.of(extraArgs));
+    }
+
+    /** Returns a copy with the given arguments appended. */
+    DockerCommand with(List<String> extraArgs) {
+        List<String> all = new ArrayList<>(args);
+        all.addAll(extraArgs);
+        return new DockerCommand(all, input, timeout);
     }
 
     /** Returns a copy with the given standard input. */
-    DockerCommand fed(byte[] bytes) {
-        return new DockerCommand(words, Optional.of(bytes), limit);
+    DockerCommand withInput(byte[] bytes) {
+        return new DockerCommand(args, Optional.of(bytes), timeout);
     }
 
     /** Returns the command line, quoted for a shell. */
     @Override
     public String toString() {
-        return "docker " + Command.quoted(words);
+        return "docker " + Command.quoteAll(args);
     }
 }

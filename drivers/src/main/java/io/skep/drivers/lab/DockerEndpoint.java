@@ -15,13 +15,13 @@ record DockerEndpoint(String url) {
     private static final String UNIX = "unix://";
 
     static DockerEndpoint of(DockerCli docker) throws RemoteException, InterruptedException {
-        return new DockerEndpoint(docker.need(LabCommands.engine()));
+        return new DockerEndpoint(docker.runChecked(LabCommands.engineEndpoint()));
     }
 
     /**
      * Returns whether the engine runs directly on this Linux machine, so that its containers' addresses are reachable.
      */
-    boolean here() {
+    boolean isLocal() {
         return url.startsWith(UNIX)
                 && System.getProperty("os.name").equals("Linux")
                 && !url.contains(".docker/desktop");
@@ -37,13 +37,13 @@ record DockerEndpoint(String url) {
      * Returns whether the engine is local and is stopped or not installed. Call this only after a request to it has
      * failed.
      */
-    boolean stopped() {
-        return here() && silent(Path.of(url.substring(UNIX.length())));
+    boolean isStopped() {
+        return isLocal() && isMissingOrWritable(Path.of(url.substring(UNIX.length())));
     }
 
     // A writable socket that does not respond has no engine behind it. A socket that is not writable is a permission
     // problem instead.
-    private static boolean silent(Path socket) {
+    private static boolean isMissingOrWritable(Path socket) {
         return !Files.exists(socket) || Files.isWritable(socket);
     }
 }

@@ -15,13 +15,13 @@ final class DockerProcess implements DockerCli {
 
     @Override
     public CommandResult run(DockerCommand command) throws RemoteException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of("docker"));
-        words.addAll(command.words());
+        List<String> args = new ArrayList<>(List.of("docker"));
+        args.addAll(command.args());
         try {
-            LocalProcess docker = LocalProcess.quiet(words, command.limit());
-            return command.input().map(docker::fed).orElse(docker).run();
-        } catch (IOException missing) {
-            throw new DriverUnavailableException("Cannot run the docker command (" + missing.getMessage() + "). To install it, run: sudo apt-get install docker.io");
+            LocalProcess docker = LocalProcess.quiet(args, command.timeout());
+            return command.input().map(docker::withInput).orElse(docker).run();
+        } catch (IOException e) {
+            throw new DriverUnavailableException("Cannot run the docker command (" + e.getMessage() + "). To install it, run: sudo apt-get install docker.io");
         }
     }
 }

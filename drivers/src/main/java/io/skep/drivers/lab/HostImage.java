@@ -26,11 +26,11 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class HostImage {
 
-    private static final Duration LIMIT = Duration.ofMinutes(20);
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(20);
 
     private final DockerCli docker;
     private final LocalMachine machine;
-    private final ReentrantLock one = new ReentrantLock();
+    private final ReentrantLock buildLock = new ReentrantLock();
 
     HostImage(DockerCli docker, LocalMachine machine) {
         this.docker = docker;
@@ -43,7 +43,7 @@ final class HostImage {
      */
     static String name(String suite, LabKernel kernel) {
         String kind = kernel == LabKernel.OWN ? suite + "-own" : suite;
-        return "skep-host:" + kind + "-" + hash(recipe()).substring(0, 12);
+        return "skep-host:" + kind + "-" + hash(buildScript()).substring(0, 12);
     }
 
     /**
@@ -51,7 +51,7 @@ final class HostImage {
      */
     static String nameWithEngine(String suite, LabKernel kernel) {
         return name(suite, kernel) + "-engine-"
-                + hash(withEngine(suite, kernel)).substring(0, 4);
+                + hash(engineDockerfile(suite, kernel)).substring(0, 4);
     }
 
     /**
@@ -59,28 +59,28 @@ final class HostImage {
      * the build.
      */
     String ensure(LabSettings settings, Site site) throws RemoteException, InterruptedException {
-        String plain = name(settings.suite(), settings.kernel());
-        boolean engine = settings.withEngine().orElse(false);
-        String image = engine ? nameWithEngine(settings.suite(), settings.kernel()) : plain;
-        if (present(image)) {
+        String baseImage = name(settings.suite(), settings.kernel());
+        boolean withEngine = settings.withEngine().orElse(false);
+        String image = withEngine ? nameWithEngine(settings.suite(), settings.kernel()) : baseImage;
+        if (exists(image)) {
             return image;
         }
-        one.lockInterruptibly();
+        buildLock.lockInterruptibly();
         try {
-            if (!present(plain)) {
-                make(plain, settings, site);
+            if (!exists(baseImage)) {
+                buildBaseImage(baseImage, settings, site);
             }
-            if (!present(image)) {
+            if (!exists(image)) {
                 site.say("Building the host image " + image + " with Docker Engine preinstalled");
-                docker.need(LabCommands.build(image, withEngine(settings.suite(), settings.kernel())));
+                docker.runChecked(LabCommands.build(image, engineDockerfile(settings.suite(), settings.kernel())));
             }
             return image;
         } finally {
-            one.unlock();
+            buildLock.unlock();
         }
     }
 
-    private static byte[] withEngine(String suite, LabKernel kernel) {
+    private static byte[] engineDockerfile(String suite, LabKernel kernel) {
         return """
                 FROM %s
                 RUN DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-download --no-install-recommends %s
@@ -88,12 +88,12 @@ final class HostImage {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private boolean present(String image) throws RemoteException, InterruptedException {
-        return !docker.need(LabCommands.hasImage(image)).isEmpty();
+    private boolean exists(String image) throws RemoteException, InterruptedException {
+        return !docker.runChecked(LabCommands.findImage(image)).isEmpty();
     }
 
-    private void make(String image, LabSettings settings, Site site) throws RemoteException, InterruptedException {
-        if (lacksBuilder(settings)) {
+    private void buildBaseImage(String image, LabSettings settings, Site site) throws RemoteException, InterruptedException {
+        if (isBuilderMissing(settings)) {
             throw new DriverUnavailableException("mmdebstrap, which builds the host image, is not installed."
                     + " Run: sudo apt-get install mmdebstrap debian-archive-keyring");
         }
@@ -102,57 +102,57 @@ final class HostImage {
         try {
             Path script = Files.createTempFile("skep-host-image", ".sh");
             try {
-                Files.write(script, recipe());
-                List<String> words = List.of(
+                Files.write(script, buildScript());
+                List<String> args = List.of(
                         "bash",
                         script.toString(),
                         image,
                         settings.suite(),
                         from,
-                        settings.kernel().word());
-                CommandResult output = LocalProcess.quiet(words, LIMIT).run();
-                if (!output.ok()) {
-                    throw new UserError("Cannot build the host image for " + settings.system() + (settings.kernel() == LabKernel.OWN ? " with its own kernel" : "") + " from " + (from.equals("packages") ? "Debian packages" : "an image") + ": " + DockerCli.reason(output));
+                        settings.kernel().keyword());
+                CommandResult output = LocalProcess.quiet(args, BUILD_TIMEOUT).run();
+                if (!output.isSuccess()) {
+                    throw new UserError("Cannot build the host image for " + settings.system() + (settings.kernel() == LabKernel.OWN ? " with its own kernel" : "") + " from " + (from.equals("packages") ? "Debian packages" : "an image") + ": " + DockerCli.failureReason(output));
                 }
             } finally {
                 Files.deleteIfExists(script);
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot run the script that builds the host image", failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot run the script that builds the host image", e);
         }
         site.say("Built the host image " + image);
     }
 
     boolean hasBaseImage(LabSettings settings) throws RemoteException, InterruptedException {
-        return present(name(settings.suite(), settings.kernel()));
+        return exists(name(settings.suite(), settings.kernel()));
     }
 
     /** Returns whether building this image needs mmdebstrap and mmdebstrap is not installed. */
-    boolean lacksBuilder(LabSettings settings) {
-        return source(settings).equals("packages") && !machine.has("mmdebstrap");
+    boolean isBuilderMissing(LabSettings settings) {
+        return source(settings).equals("packages") && !machine.hasProgram("mmdebstrap");
     }
 
     /** Returns what to build the image from. For root the default is packages, because that needs no registry. */
     private String source(LabSettings settings) {
-        return settings.from().orElse(machine.root() ? "packages" : "image");
+        return settings.from().orElse(machine.isRoot() ? "packages" : "image");
     }
 
-    private static byte[] recipe() {
+    private static byte[] buildScript() {
         try (InputStream stream = HostImage.class.getResourceAsStream("host-image.sh")) {
             if (stream == null) {
                 throw new IllegalStateException("the resource host-image.sh is missing");
             }
             return stream.readAllBytes();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read host-image.sh", failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read host-image.sh", e);
         }
     }
 
     private static String hash(byte[] bytes) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java runtime does not support SHA-256", missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java runtime does not support SHA-256", e);
         }
     }
 }

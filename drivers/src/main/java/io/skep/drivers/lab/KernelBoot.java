@@ -14,45 +14,45 @@ import java.time.Duration;
  */
 record KernelBoot(DockerCli docker, Site site) {
 
-    static final String RUNS = "skep: the host's own kernel runs";
-    static final String REFUSED = "skep: the host's own kernel cannot start: ";
+    static final String BOOTED_LINE = "skep: the host's own kernel runs";
+    static final String FAILED_PREFIX = "skep: the host's own kernel cannot start: ";
 
-    private static final Duration LIMIT = Duration.ofMinutes(3);
-    private static final Duration PAUSE = Duration.ofMillis(250);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     /** Waits until the kernel is running. Fails with the reason from the host's log if it does not boot. */
-    void await(LabHost started, HostTag tag) throws RemoteException, InterruptedException {
+    void await(LabHost host, HostTag tag) throws RemoteException, InterruptedException {
         site.say("Booting the kernel of host " + tag.name());
-        Backoff backoff = RetryPolicy.ofTimeout(LIMIT, PAUSE).start();
-        String said = said(started);
-        while (!said.contains(RUNS)) {
-            LabHost now = LabHost.read(docker.need(LabCommands.facts(started.id())));
-            if (said.contains(REFUSED) || !now.running() || !now.started().equals(started.started())) {
+        Backoff backoff = RetryPolicy.ofTimeout(TIMEOUT, POLL_INTERVAL).start();
+        String log = readLog(host);
+        while (!log.contains(BOOTED_LINE)) {
+            LabHost current = LabHost.parse(docker.runChecked(LabCommands.inspect(host.id())));
+            if (log.contains(FAILED_PREFIX) || !current.isRunning() || !current.startedAt().equals(host.startedAt())) {
                 throw new RemoteException(
-                        "The kernel of host " + tag.name() + " did not boot: " + reason(said), false);
+                        "The kernel of host " + tag.name() + " did not boot: " + failureReason(log), false);
             }
             if (!backoff.awaitNext()) {
                 throw new RemoteException(
-                        "The kernel of host " + tag.name() + " did not boot within " + LIMIT.toMinutes() + " minutes. Last output: " + reason(said),
+                        "The kernel of host " + tag.name() + " did not boot within " + TIMEOUT.toMinutes() + " minutes. Last output: " + failureReason(log),
                         true);
             }
-            said = said(started);
+            log = readLog(host);
         }
     }
 
-    private String said(LabHost host) throws RemoteException, InterruptedException {
-        CommandResult output = docker.run(LabCommands.linesSince(host.started(), host.id()));
-        return output.out() + output.err();
+    private String readLog(LabHost host) throws RemoteException, InterruptedException {
+        CommandResult output = docker.run(LabCommands.logsSince(host.startedAt(), host.id()));
+        return output.stdout() + output.stderr();
     }
 
-    private static String reason(String said) {
-        int at = said.lastIndexOf(REFUSED);
-        return DockerCli.reason(
-                at < 0
-                        ? new CommandResult(1, said, "")
+    private static String failureReason(String log) {
+        int index = log.lastIndexOf(FAILED_PREFIX);
+        return DockerCli.failureReason(
+                index < 0
+                        ? new CommandResult(1, log, "")
                         : new CommandResult(
                                 1,
-                                said.substring(at + REFUSED.length())
+                                log.substring(index + FAILED_PREFIX.length())
                                         .lines()
                                         .findFirst()
                                         .orElse(""),

@@ -19,10 +19,10 @@ final class LabCommands {
     static final String MEMORY_VARIABLE = "SKEP_MEMORY";
     static final String DISK_VARIABLE = "SKEP_DISK";
 
-    private static final String MARKS = "{{.ID}}\t{{.Label \"" + Ownership.TOPOLOGY_LABEL + "\"}}\t{{.Label \""
+    private static final String LABELS_FORMAT = "{{.ID}}\t{{.Label \"" + Ownership.TOPOLOGY_LABEL + "\"}}\t{{.Label \""
             + Ownership.LINEAGE_LABEL + "\"}}\t{{.Label \"" + Ownership.ADDRESS_LABEL + "\"}}\t";
 
-    private static final String FACTS = """
+    private static final String INSPECT_FORMAT = """
             id={{.Id}}
             status={{.State.Status}}
             started={{.State.StartedAt}}
@@ -39,28 +39,28 @@ final class LabCommands {
     private LabCommands() {}
 
     /** Prints the engine's endpoint without contacting the engine. */
-    static DockerCommand engine() {
+    static DockerCommand engineEndpoint() {
         return DockerCommand.of("context", "inspect", "--format", "{{.Endpoints.docker.Host}}");
     }
 
     /** Lists all containers with their ownership labels. Succeeds with no output if there are none. */
-    static DockerCommand containers() {
-        return DockerCommand.of("ps", "--all", "--no-trunc", "--format", MARKS + "{{.Names}}");
+    static DockerCommand listContainers() {
+        return DockerCommand.of("ps", "--all", "--no-trunc", "--format", LABELS_FORMAT + "{{.Names}}");
     }
 
     /** Lists the networks whose name contains the given text, with their ownership labels. */
-    static DockerCommand networks(String name) {
+    static DockerCommand listNetworks(String name) {
         return DockerCommand.of(
-                "network", "ls", "--no-trunc", "--filter", "name=" + name, "--format", MARKS + "{{.Name}}");
+                "network", "ls", "--no-trunc", "--filter", "name=" + name, "--format", LABELS_FORMAT + "{{.Name}}");
     }
 
-    static DockerCommand subnet(String network) {
+    static DockerCommand inspectSubnet(String network) {
         return DockerCommand.of("network", "inspect", "--format", "{{range .IPAM.Config}}{{.Subnet}}{{end}}", network);
     }
 
     static DockerCommand createNetwork(String name, HostTag tag, Optional<String> subnet) {
         DockerCommand command =
-                DockerCommand.of("network", "create", "--driver", "bridge").with(labels(tag, Map.of()));
+                DockerCommand.of("network", "create", "--driver", "bridge").with(labelFlags(tag, Map.of()));
         return subnet.map(range -> command.with("--subnet", range))
                 .orElse(command)
                 .with(name);
@@ -80,63 +80,63 @@ final class LabCommands {
     }
 
     /** Inspects a container, printing one {@code key=value} property per line. */
-    static DockerCommand facts(String id) {
-        return DockerCommand.of("inspect", "--type", "container", "--format", FACTS, id);
+    static DockerCommand inspect(String id) {
+        return DockerCommand.of("inspect", "--type", "container", "--format", INSPECT_FORMAT, id);
     }
 
     /**
      * Creates the container without starting it. The container runs as long as its systemd does, and restarts when the
      * host reboots.
      */
-    static DockerCommand create(Plan plan) {
-        List<String> words =
-                new ArrayList<>(List.of("create", "--name", plan.container, "--hostname", plan.tag.name()));
-        TreeMap<String, String> told = new TreeMap<>();
-        told.put(HOST_KEY_LABEL, plan.hostKey);
-        told.put(SYSTEM_LABEL, plan.settings.system());
-        plan.settings.withEngine().ifPresent(with -> told.put(WITH_ENGINE_LABEL, with.toString()));
-        words.addAll(labels(plan.tag, told));
-        words.addAll(List.of("--network", plan.network, "--restart", "unless-stopped"));
-        words.addAll(
-                switch (plan.settings.kernel()) {
-                    case SHARED -> systemd();
-                    case OWN -> kernel();
+    static DockerCommand create(ContainerSpec spec) {
+        List<String> args =
+                new ArrayList<>(List.of("create", "--name", spec.container, "--hostname", spec.tag.name()));
+        TreeMap<String, String> extraLabels = new TreeMap<>();
+        extraLabels.put(HOST_KEY_LABEL, spec.hostKey);
+        extraLabels.put(SYSTEM_LABEL, spec.settings.system());
+        spec.settings.withEngine().ifPresent(withEngine -> extraLabels.put(WITH_ENGINE_LABEL, withEngine.toString()));
+        args.addAll(labelFlags(spec.tag, extraLabels));
+        args.addAll(List.of("--network", spec.network, "--restart", "unless-stopped"));
+        args.addAll(
+                switch (spec.settings.kernel()) {
+                    case SHARED -> systemdFlags();
+                    case OWN -> ownKernelFlags();
                 });
-        words.addAll(List.of("--tmpfs", "/run:exec", "--tmpfs", "/run/lock", "--tmpfs", "/tmp:exec"));
+        args.addAll(List.of("--tmpfs", "/run:exec", "--tmpfs", "/run/lock", "--tmpfs", "/tmp:exec"));
         for (String kind : List.of("seccomp", "apparmor", "systempaths")) {
-            words.addAll(List.of("--security-opt", kind + "=unconfined"));
+            args.addAll(List.of("--security-opt", kind + "=unconfined"));
         }
-        words.addAll(List.of("--device-cgroup-rule", "a *:* rwm"));
-        plan.capabilities.forEach(name -> words.addAll(List.of("--cap-add", name)));
-        words.addAll(
-                switch (plan.settings.kernel()) {
-                    case SHARED -> storage(plan.settings);
-                    case OWN -> disks(plan.settings);
+        args.addAll(List.of("--device-cgroup-rule", "a *:* rwm"));
+        spec.capabilities.forEach(name -> args.addAll(List.of("--cap-add", name)));
+        args.addAll(
+                switch (spec.settings.kernel()) {
+                    case SHARED -> storageFlags(spec.settings);
+                    case OWN -> diskFlags(spec.settings);
                 });
-        words.addAll(limits(plan.settings));
-        if (plan.publishSsh) {
-            words.addAll(List.of("--publish", "22"));
+        args.addAll(resourceFlags(spec.settings));
+        if (spec.publishSsh) {
+            args.addAll(List.of("--publish", "22"));
         }
-        words.add(plan.image);
-        return new DockerCommand(words, Optional.empty(), Duration.ofMinutes(2));
+        args.add(spec.image);
+        return new DockerCommand(args, Optional.empty(), Duration.ofMinutes(2));
     }
 
     /**
      * Returns the flags for systemd, which mounts its own cgroups on an empty directory. This machine's cgroups are
      * never bind-mounted into the host.
      */
-    private static List<String> systemd() {
+    private static List<String> systemdFlags() {
         return List.of(
                 "--stop-signal", "SIGRTMIN+3", "--cgroupns", "private", "--tmpfs", "/sys/fs/cgroup:rw,exec,mode=755");
     }
 
     /** Returns the flags for a host with its own kernel, which needs several seconds to shut down gracefully. */
-    private static List<String> kernel() {
+    private static List<String> ownKernelFlags() {
         return List.of("--stop-signal", "SIGTERM", "--stop-timeout", "60");
     }
 
     /** The parameters of a host's container. {@code hostKey} is the public key line. */
-    record Plan(
+    record ContainerSpec(
             HostTag tag,
             LabSettings settings,
             String container,
@@ -150,49 +150,49 @@ final class LabCommands {
      * Returns the storage flags. An engine cannot keep its data on a container's own layers. /opt is a volume too,
      * because users often move the data there.
      */
-    private static List<String> storage(LabSettings settings) {
-        List<String> words = new ArrayList<>();
+    private static List<String> storageFlags(LabSettings settings) {
+        List<String> args = new ArrayList<>();
         settings.disk()
                 .ifPresentOrElse(
-                        size -> words.addAll(List.of("--tmpfs", "/var/lib/docker:exec,dev,suid,size=" + size)),
-                        () -> words.addAll(List.of("--volume", "/var/lib/docker")));
-        words.addAll(List.of("--volume", "/var/lib/containerd", "--volume", "/opt"));
-        return words;
+                        size -> args.addAll(List.of("--tmpfs", "/var/lib/docker:exec,dev,suid,size=" + size)),
+                        () -> args.addAll(List.of("--volume", "/var/lib/docker")));
+        args.addAll(List.of("--volume", "/var/lib/containerd", "--volume", "/opt"));
+        return args;
     }
 
     /**
      * Returns the flags for a host with its own kernel. Its disks are files in a volume. It gets this machine's name
      * servers, because those are the ones that it can query.
      */
-    private static List<String> disks(LabSettings settings) {
-        List<String> words = new ArrayList<>(List.of(
+    private static List<String> diskFlags(LabSettings settings) {
+        List<String> args = new ArrayList<>(List.of(
                 "--volume",
                 "/var/lib/skep-disks",
                 "--volume",
                 "/etc/resolv.conf:/etc/skep-machine-resolv.conf:ro",
                 "--env",
-                KERNEL_VARIABLE + "=" + settings.kernel().word()));
-        settings.memory().ifPresent(bytes -> words.addAll(List.of("--env", MEMORY_VARIABLE + "=" + bytes)));
-        settings.disk().ifPresent(bytes -> words.addAll(List.of("--env", DISK_VARIABLE + "=" + bytes)));
-        return words;
+                KERNEL_VARIABLE + "=" + settings.kernel().keyword()));
+        settings.memory().ifPresent(bytes -> args.addAll(List.of("--env", MEMORY_VARIABLE + "=" + bytes)));
+        settings.disk().ifPresent(bytes -> args.addAll(List.of("--env", DISK_VARIABLE + "=" + bytes)));
+        return args;
     }
 
-    private static List<String> limits(LabSettings settings) {
-        List<String> words = new ArrayList<>();
+    private static List<String> resourceFlags(LabSettings settings) {
+        List<String> args = new ArrayList<>();
         // A host's own kernel takes its memory from the container, on top of what the container itself needs, so the
         // container gets no limit.
         settings.memory()
                 .filter(_ -> settings.kernel() == LabKernel.SHARED)
-                .ifPresent(bytes -> words.addAll(List.of("--memory", Long.toString(bytes))));
-        settings.cpus().ifPresent(number -> words.addAll(List.of("--cpus", number.toPlainString())));
-        settings.address().ifPresent(address -> words.addAll(List.of("--ip", address)));
-        settings.publish().forEach(port -> words.addAll(List.of("--publish", port)));
-        return words;
+                .ifPresent(bytes -> args.addAll(List.of("--memory", Long.toString(bytes))));
+        settings.cpus().ifPresent(number -> args.addAll(List.of("--cpus", number.toPlainString())));
+        settings.address().ifPresent(address -> args.addAll(List.of("--ip", address)));
+        settings.publishedPorts().forEach(port -> args.addAll(List.of("--publish", port)));
+        return args;
     }
 
     /** Extracts a tar archive from standard input into a container, which need not be running. */
-    static DockerCommand unpack(String id, byte[] tar) {
-        return DockerCommand.of("cp", "-", id + ":/").fed(tar);
+    static DockerCommand extractTar(String id, byte[] tar) {
+        return DockerCommand.of("cp", "-", id + ":/").withInput(tar);
     }
 
     static DockerCommand start(String id) {
@@ -219,13 +219,13 @@ final class LabCommands {
         return DockerCommand.of("unpause", id);
     }
 
-    static DockerCommand lastLines(String id) {
+    static DockerCommand tailLogs(String id) {
         return DockerCommand.of("logs", "--tail", "10", id);
     }
 
     /** Prints the container's logs since the given timestamp, which is that of its last start. */
-    static DockerCommand linesSince(String moment, String id) {
-        return DockerCommand.of("logs", "--since", moment, id);
+    static DockerCommand logsSince(String timestamp, String id) {
+        return DockerCommand.of("logs", "--since", timestamp, id);
     }
 
     /** Removes a container, running or not, with its anonymous volumes. */
@@ -233,18 +233,18 @@ final class LabCommands {
         return DockerCommand.of("rm", "--force", "--volumes", id);
     }
 
-    static DockerCommand hasImage(String name) {
+    static DockerCommand findImage(String name) {
         return DockerCommand.of("image", "ls", "--quiet", name);
     }
 
     /** Builds an image from a Dockerfile on standard input, without a build context or network. */
     static DockerCommand build(String name, byte[] dockerfile) {
-        List<String> words = List.of("build", "--quiet", "--force-rm", "--network", "none", "--tag", name, "-");
-        return new DockerCommand(words, Optional.of(dockerfile), Duration.ofMinutes(10));
+        List<String> args = List.of("build", "--quiet", "--force-rm", "--network", "none", "--tag", name, "-");
+        return new DockerCommand(args, Optional.of(dockerfile), Duration.ofMinutes(10));
     }
 
     /** Runs a container that succeeds only if the engine grants the capabilities. */
-    static DockerCommand tryCapabilities(String image, List<String> capabilities) {
+    static DockerCommand probeCapabilities(String image, List<String> capabilities) {
         DockerCommand command = DockerCommand.of("run", "--rm", "--network", "none");
         for (String name : capabilities) {
             command = command.with("--cap-add", name);
@@ -252,13 +252,13 @@ final class LabCommands {
         return command.with(image, "/bin/true");
     }
 
-    private static List<String> labels(HostTag tag, Map<String, String> more) {
-        TreeMap<String, String> labels = new TreeMap<>(more);
+    private static List<String> labelFlags(HostTag tag, Map<String, String> extraLabels) {
+        TreeMap<String, String> labels = new TreeMap<>(extraLabels);
         labels.put(Ownership.TOPOLOGY_LABEL, tag.owner().topology());
         labels.put(Ownership.LINEAGE_LABEL, tag.owner().lineage());
         labels.put(Ownership.ADDRESS_LABEL, tag.address().toString());
-        List<String> words = new ArrayList<>();
-        labels.forEach((key, value) -> words.addAll(List.of("--label", key + "=" + value)));
-        return words;
+        List<String> args = new ArrayList<>();
+        labels.forEach((key, value) -> args.addAll(List.of("--label", key + "=" + value)));
+        return args;
     }
 }

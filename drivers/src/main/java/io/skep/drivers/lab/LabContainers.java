@@ -11,35 +11,35 @@ import java.util.Optional;
 record LabContainers(List<LabeledObject> all) {
 
     static LabContainers list(DockerCli docker) throws RemoteException, InterruptedException {
-        return new LabContainers(LabeledObject.read(docker.need(LabCommands.containers())));
+        return new LabContainers(LabeledObject.parseAll(docker.runChecked(LabCommands.listContainers())));
     }
 
     /** Finds a host's container by its labels, regardless of its name. */
-    Optional<LabeledObject> of(HostTag tag) {
-        return all.stream().filter(container -> container.is(tag)).findFirst();
+    Optional<LabeledObject> find(HostTag tag) {
+        return all.stream().filter(container -> container.matches(tag)).findFirst();
     }
 
     /** Throws {@link ForeignHost} if another container has the name that the host's container would have. */
-    void refuseForeign(HostTag tag) {
+    void checkNameAvailable(HostTag tag) {
         String name = nameFor(tag);
         for (LabeledObject container : all) {
-            if (container.name().equals(name) && !container.is(tag)) {
-                throw new ForeignHost("A container named " + name + " already exists, and " + container.whose() + ". Remove it with `docker rm -f " + name + "`, or rename this topology with skep { name = \"...\" }.");
+            if (container.name().equals(name) && !container.matches(tag)) {
+                throw new ForeignHost("A container named " + name + " already exists, and " + container.describeOwner() + ". Remove it with `docker rm -f " + name + "`, or rename this topology with skep { name = \"...\" }.");
             }
         }
     }
 
-    boolean noneOf(Ownership owner) {
+    boolean hasNoneOwnedBy(Ownership owner) {
         return all.stream().noneMatch(container -> container.belongsTo(owner));
     }
 
     /** Returns the name of a host's container: {@code <topology>-<host>}. */
     static String nameFor(HostTag tag) {
-        return nameable(tag.owner().topology()) + "-" + nameable(tag.name());
+        return sanitizeName(tag.owner().topology()) + "-" + sanitizeName(tag.name());
     }
 
     /** Replaces the characters that Docker does not allow in a name with dashes. */
-    static String nameable(String name) {
+    static String sanitizeName(String name) {
         return name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceFirst("^[^A-Za-z0-9]+", "");
     }
 }

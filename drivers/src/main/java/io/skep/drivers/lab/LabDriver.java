@@ -27,28 +27,28 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class LabDriver implements Driver, PowerControl {
 
     /** Identifies a group of hosts that share a network and an SSH key. */
-    private record Place(Ownership owner, Path ownFolder) {}
+    private record TopologyKey(Ownership owner, Path dataDirectory) {}
 
     private final DockerCli docker;
-    private final SshReadiness greeting;
+    private final SshReadiness sshReadiness;
     private final LocalMachine machine;
     private final HostImage images;
     private final Capabilities capabilities;
-    private final Map<Place, SharedLabResources> shared = new ConcurrentHashMap<>();
-    private volatile Optional<DockerEndpoint> known = Optional.empty();
+    private final Map<TopologyKey, SharedLabResources> shared = new ConcurrentHashMap<>();
+    private volatile Optional<DockerEndpoint> cachedEngine = Optional.empty();
 
     /** Creates a driver for the engine that this machine's docker CLI uses. */
     public LabDriver() {
-        this(new DockerProcess(), SshReadiness.REAL);
+        this(new DockerProcess(), SshReadiness.DEFAULT);
     }
 
-    LabDriver(DockerCli docker, SshReadiness greeting) {
-        this(docker, greeting, LocalMachine.current());
+    LabDriver(DockerCli docker, SshReadiness sshReadiness) {
+        this(docker, sshReadiness, LocalMachine.current());
     }
 
-    LabDriver(DockerCli docker, SshReadiness greeting, LocalMachine machine) {
+    LabDriver(DockerCli docker, SshReadiness sshReadiness, LocalMachine machine) {
         this.docker = docker;
-        this.greeting = greeting;
+        this.sshReadiness = sshReadiness;
         this.machine = machine;
         this.images = new HostImage(docker, machine);
         this.capabilities = new Capabilities(docker);
@@ -66,18 +66,18 @@ public final class LabDriver implements Driver, PowerControl {
 
     @Override
     public List<String> problems(Entries settings) {
-        return LabSettings.problems(settings);
+        return LabSettings.validate(settings);
     }
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
         DockerEndpoint engine = engine();
-        LabContainers containers = containers(engine);
-        Optional<LabeledObject> container = containers.of(tag);
+        LabContainers containers = listContainers(engine);
+        Optional<LabeledObject> container = containers.find(tag);
         if (container.isPresent()) {
-            return Optional.of(facts(container.get().id()).found(engine, loginKey(site)));
+            return Optional.of(inspect(container.get().id()).toFound(engine, loginKey(site)));
         }
-        containers.refuseForeign(tag);
+        containers.checkNameAvailable(tag);
         return Optional.empty();
     }
 
@@ -87,47 +87,47 @@ public final class LabDriver implements Driver, PowerControl {
      */
     @Override
     public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        if (!containers(engine()).noneOf(tag.owner())) {
+        if (!listContainers(engine()).hasNoneOwnedBy(tag.owner())) {
             return Optional.empty();
         }
-        return commons(site).find().map(network -> "its network " + network.name());
+        return sharedResources(site).findNetwork().map(network -> "its network " + network.name());
     }
 
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         DockerEndpoint engine = engine();
-        List<Tagged> ours = new ArrayList<>();
-        for (LabeledObject container : containers(engine).all()) {
+        List<Tagged> hosts = new ArrayList<>();
+        for (LabeledObject container : listContainers(engine).all()) {
             Optional<HostTag> tag = container
                     .hostTag()
-                    .filter(its -> its.owner().topology().equals(site.owner().topology()));
+                    .filter(hostTag -> hostTag.owner().topology().equals(site.owner().topology()));
             if (tag.isPresent()) {
-                ours.add(new Tagged(tag.get(), facts(container.id()).found(engine, loginKey(site))));
+                hosts.add(new Tagged(tag.get(), inspect(container.id()).toFound(engine, loginKey(site))));
             }
         }
-        return ours;
+        return hosts;
     }
 
     /** Only root can install anything. For other users, {@link #create} fails with the command to run. */
     @Override
     public List<LocalSetup> localSetup(Entries settings) throws InterruptedException {
-        if (!machine.root()) {
+        if (!machine.isRoot()) {
             return List.of();
         }
         LabSettings lab = LabSettings.of(settings);
         List<LocalSetup> needed = new ArrayList<>();
         boolean hasImage = false;
         try {
-            containers(engine());
+            listContainers(engine());
             hasImage = images.hasBaseImage(lab);
         } catch (DriverUnavailableException missing) {
             needed.add(
-                    machine.has("docker") && machine.has("dockerd") ? LabSetup.START_ENGINE : LabSetup.INSTALL_ENGINE);
+                    machine.hasProgram("docker") && machine.hasProgram("dockerd") ? LabSetup.START_ENGINE : LabSetup.INSTALL_ENGINE);
         } catch (RemoteException unreachable) {
             // Installing nothing here would help. Create reports the failure for each host.
             return List.of();
         }
-        if (!hasImage && images.lacksBuilder(lab)) {
+        if (!hasImage && images.isBuilderMissing(lab)) {
             needed.add(LabSetup.INSTALL_IMAGE_BUILDER);
         }
         return needed;
@@ -137,56 +137,56 @@ public final class LabDriver implements Driver, PowerControl {
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         DockerEndpoint engine = engine();
         LabSettings settings = LabSettings.of(site.settings());
-        LabContainers containers = containers(engine);
-        containers.refuseForeign(tag);
-        Optional<LabHost> there = Optional.empty();
-        Optional<LabeledObject> container = containers.of(tag);
+        LabContainers containers = listContainers(engine);
+        containers.checkNameAvailable(tag);
+        Optional<LabHost> existing = Optional.empty();
+        Optional<LabeledObject> container = containers.find(tag);
         if (container.isPresent()) {
-            there = Optional.of(facts(container.get().id()));
+            existing = Optional.of(inspect(container.get().id()));
         }
-        if (there.filter(LabHost::abandoned).isPresent()) {
-            docker.need(LabCommands.remove(there.get().id()));
-            there = Optional.empty();
+        if (existing.filter(LabHost::isAbandoned).isPresent()) {
+            docker.runChecked(LabCommands.remove(existing.get().id()));
+            existing = Optional.empty();
         }
-        String id = there.isPresent()
-                ? revive(there.get(), site, tag, settings)
-                : new LabHostCreator(docker, engine, images, capabilities, commons(site)).make(site, tag, settings);
-        LabHost host = running(id, tag);
+        String id = existing.isPresent()
+                ? restore(existing.get(), site, tag, settings)
+                : new LabHostCreator(docker, engine, images, capabilities, sharedResources(site)).create(site, tag, settings);
+        LabHost host = requireRunning(id, tag);
         if (host.kernel() == LabKernel.OWN) {
             new KernelBoot(docker, site).await(host, tag);
         }
-        Found found = host.found(engine, loginKey(site));
+        Found found = host.toFound(engine, loginKey(site));
         if (host.kernel() == LabKernel.OWN && found.endpoint().isPresent()) {
             // On a busy machine, a host with its own kernel takes minutes to boot. Other lab hosts take a second.
-            greeting.await(tag.name(), found.endpoint().get());
+            sshReadiness.await(tag.name(), found.endpoint().get());
         }
         return found;
     }
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        LabContainers containers = containers(engine());
-        Optional<LabeledObject> container = containers.of(tag);
+        LabContainers containers = listContainers(engine());
+        Optional<LabeledObject> container = containers.find(tag);
         if (container.isPresent()) {
-            commons(site).leave(container.get().id());
-        } else if (containers.noneOf(tag.owner())) {
-            commons(site).tidy();
+            sharedResources(site).removeHost(container.get().id());
+        } else if (containers.hasNoneOwnedBy(tag.owner())) {
+            sharedResources(site).removeIfUnused();
         }
     }
 
     @Override
-    public Set<Power> powers(Entries settings) {
+    public Set<Power> supportedPowerStates(Entries settings) {
         return Set.of(Power.OFF, Power.KILLED, Power.ON);
     }
 
     @Override
-    public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        switch (wanted) {
+    public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
+        switch (desired) {
             case OFF, KILLED, SAVED -> {
-                Optional<LabeledObject> container = containers(engine()).of(tag);
+                Optional<LabeledObject> container = listContainers(engine()).find(tag);
                 if (container.isPresent()) {
                     String id = container.get().id();
-                    docker.need(wanted == Power.KILLED ? LabCommands.kill(id) : LabCommands.stop(id));
+                    docker.runChecked(desired == Power.KILLED ? LabCommands.kill(id) : LabCommands.stop(id));
                 }
             }
             case ON -> create(site, tag);
@@ -196,65 +196,65 @@ public final class LabDriver implements Driver, PowerControl {
     /**
      * Makes an existing host usable again: authorizes a new SSH key, starts the container and reconnects it, as needed.
      */
-    private String revive(LabHost host, Site site, HostTag tag, LabSettings settings)
+    private String restore(LabHost host, Site site, HostTag tag, LabSettings settings)
             throws RemoteException, InterruptedException {
-        if (commons(site).keyIsNew()) {
-            LabHostCreator.authorize(docker, host.id(), commons(site).publicKey());
+        if (sharedResources(site).isKeyNew()) {
+            LabHostCreator.authorize(docker, host.id(), sharedResources(site).publicKey());
         }
         if (host.status().equals("paused")) {
-            docker.need(LabCommands.unpause(host.id()));
-        } else if (!host.running()) {
-            docker.need(LabCommands.start(host.id()));
+            docker.runChecked(LabCommands.unpause(host.id()));
+        } else if (!host.isRunning()) {
+            docker.runChecked(LabCommands.start(host.id()));
         }
-        if (facts(host.id()).offNetwork()) {
-            commons(site).rejoin(tag, settings.subnet(), host.id());
+        if (inspect(host.id()).isDisconnected()) {
+            sharedResources(site).reconnect(tag, settings.subnet(), host.id());
             if (host.kernel() == LabKernel.OWN) {
                 // The host's kernel still uses the old network interface, so it must reboot.
-                docker.need(LabCommands.restart(host.id()));
+                docker.runChecked(LabCommands.restart(host.id()));
             }
         }
         return host.id();
     }
 
-    private LabHost running(String id, HostTag tag) throws RemoteException, InterruptedException {
-        LabHost host = facts(id);
-        if (!host.running()) {
-            CommandResult lines = docker.run(LabCommands.lastLines(id));
+    private LabHost requireRunning(String id, HostTag tag) throws RemoteException, InterruptedException {
+        LabHost host = inspect(id);
+        if (!host.isRunning()) {
+            CommandResult logs = docker.run(LabCommands.tailLogs(id));
             throw new RemoteException(
-                    "The container of host " + tag.name() + " is " + host.status() + " immediately after starting. Last log lines: " + DockerCli.reason(lines),
+                    "The container of host " + tag.name() + " is " + host.status() + " immediately after starting. Last log lines: " + DockerCli.failureReason(logs),
                     false);
         }
         return host;
     }
 
-    private LabHost facts(String id) throws RemoteException, InterruptedException {
-        return LabHost.read(docker.need(LabCommands.facts(id)));
+    private LabHost inspect(String id) throws RemoteException, InterruptedException {
+        return LabHost.parse(docker.runChecked(LabCommands.inspect(id)));
     }
 
     /** Returns the engine's endpoint. It is cached, because every docker command starts a process. */
     private DockerEndpoint engine() throws RemoteException, InterruptedException {
-        if (known.isEmpty()) {
-            known = Optional.of(DockerEndpoint.of(docker));
+        if (cachedEngine.isEmpty()) {
+            cachedEngine = Optional.of(DockerEndpoint.of(docker));
         }
-        return known.orElseThrow();
+        return cachedEngine.orElseThrow();
     }
 
-    private LabContainers containers(DockerEndpoint engine) throws RemoteException, InterruptedException {
+    private LabContainers listContainers(DockerEndpoint engine) throws RemoteException, InterruptedException {
         try {
             return LabContainers.list(docker);
         } catch (DriverUnavailableException missing) {
             throw missing;
-        } catch (RemoteException failed) {
-            if (engine.stopped()) {
-                throw new DriverUnavailableException("Cannot connect to Docker Engine at " + engine.url() + ": " + failed.getMessage() + "\nStart it (sudo systemctl start docker) or install it (sudo apt-get install docker.io).");
+        } catch (RemoteException e) {
+            if (engine.isStopped()) {
+                throw new DriverUnavailableException("Cannot connect to Docker Engine at " + engine.url() + ": " + e.getMessage() + "\nStart it (sudo systemctl start docker) or install it (sudo apt-get install docker.io).");
             }
-            throw failed;
+            throw e;
         }
     }
 
-    private SharedLabResources commons(Site site) {
-        Place place = new Place(site.owner(), site.ownFolder());
-        return shared.computeIfAbsent(place, key -> new SharedLabResources(docker, site.owner(), loginKey(site)));
+    private SharedLabResources sharedResources(Site site) {
+        TopologyKey topologyKey = new TopologyKey(site.owner(), site.ownFolder());
+        return shared.computeIfAbsent(topologyKey, key -> new SharedLabResources(docker, site.owner(), loginKey(site)));
     }
 
     private static LoginKey loginKey(Site site) {

@@ -16,12 +16,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The properties of one container, parsed from the output of {@link LabCommands#facts}. */
-record LabHost(Map<String, String> facts) {
+/** The properties of one container, parsed from the output of {@link LabCommands#inspect}. */
+record LabHost(Map<String, String> properties) {
 
     private static final Pattern SIZE = Pattern.compile("size=(\\d+)");
 
-    static LabHost read(String lines) {
+    static LabHost parse(String lines) {
         return new LabHost(lines.lines()
                 .map(line -> line.split("=", 2))
                 .filter(pair -> pair.length == 2)
@@ -29,7 +29,7 @@ record LabHost(Map<String, String> facts) {
     }
 
     String id() {
-        return fact("id");
+        return property("id");
     }
 
     /**
@@ -37,10 +37,10 @@ record LabHost(Map<String, String> facts) {
      * exited} or {@code dead}.
      */
     String status() {
-        return fact("status");
+        return property("status");
     }
 
-    boolean running() {
+    boolean isRunning() {
         return status().equals("running");
     }
 
@@ -48,77 +48,77 @@ record LabHost(Map<String, String> facts) {
      * Returns whether the container can never become a usable host. If it was never started, its private host key may
      * be lost.
      */
-    boolean abandoned() {
+    boolean isAbandoned() {
         return status().equals("created") || status().equals("dead") || status().equals("removing");
     }
 
     LabKernel kernel() {
-        return LabKernel.of(fact(LabCommands.KERNEL_VARIABLE));
+        return LabKernel.of(property(LabCommands.KERNEL_VARIABLE));
     }
 
     /** Returns when the container was last started, in the engine's format. */
-    String started() {
-        return fact("started");
+    String startedAt() {
+        return property("started");
     }
 
     /** Returns whether the container is running without an IP address. */
-    boolean offNetwork() {
-        return running() && fact("address").isEmpty();
+    boolean isDisconnected() {
+        return isRunning() && property("address").isEmpty();
     }
 
-    Found found(DockerEndpoint engine, LoginKey key) {
-        String own = fact("address");
-        boolean reachable = running()
-                && !own.isEmpty()
-                && (engine.here() || !fact("ssh-port").isEmpty());
+    Found toFound(DockerEndpoint engine, LoginKey key) {
+        String containerAddress = property("address");
+        boolean reachable = isRunning()
+                && !containerAddress.isEmpty()
+                && (engine.isLocal() || !property("ssh-port").isEmpty());
         Optional<Endpoint> endpoint = reachable ? Optional.of(endpoint(engine, key)) : Optional.empty();
-        Optional<String> privately = reachable && !engine.here() ? Optional.of(own) : Optional.empty();
-        return new Found(id(), reachable && key.exists(), endpoint, privately, settings());
+        Optional<String> privateAddress = reachable && !engine.isLocal() ? Optional.of(containerAddress) : Optional.empty();
+        return new Found(id(), reachable && key.exists(), endpoint, privateAddress, settings());
     }
 
     private Endpoint endpoint(DockerEndpoint engine, LoginKey key) {
         return new Endpoint(
-                engine.here() ? fact("address") : engine.host(),
-                engine.here() ? 22 : Integer.parseInt(fact("ssh-port")),
+                engine.isLocal() ? property("address") : engine.host(),
+                engine.isLocal() ? 22 : Integer.parseInt(property("ssh-port")),
                 "root",
                 Optional.of(key.file().toAbsolutePath()),
-                new HostTrust.PublicKey(fact("host-key")));
+                new HostTrust.PublicKey(property("host-key")));
     }
 
     private Entries settings() {
         TreeMap<String, Value> settings = new TreeMap<>();
-        settings.put("system", Values.text(fact("system")));
-        if (!fact("with-engine").isEmpty()) {
-            settings.put("with_engine", Values.bool(fact("with-engine").equals("true")));
+        settings.put("system", Values.text(property("system")));
+        if (!property("with-engine").isEmpty()) {
+            settings.put("with_engine", Values.bool(property("with-engine").equals("true")));
         }
-        settings.put("kernel", Values.text(kernel().word()));
+        settings.put("kernel", Values.text(kernel().keyword()));
         if (kernel() == LabKernel.OWN) {
-            sizes().forEach((setting, variable) -> {
-                if (!fact(variable).isEmpty()) {
-                    settings.put(setting, new Numeric(new BigDecimal(fact(variable))));
+            sizeVariables().forEach((setting, variable) -> {
+                if (!property(variable).isEmpty()) {
+                    settings.put(setting, new Numeric(new BigDecimal(property(variable))));
                 }
             });
         }
-        BigDecimal memory = new BigDecimal(fact("memory"));
+        BigDecimal memory = new BigDecimal(property("memory"));
         if (memory.signum() > 0) {
             settings.put("memory", new Numeric(memory));
         }
-        BigDecimal cpus = new BigDecimal(fact("nano-cpus")).movePointLeft(9);
+        BigDecimal cpus = new BigDecimal(property("nano-cpus")).movePointLeft(9);
         if (cpus.signum() > 0) {
             settings.put("cpus", new Numeric(cpus));
         }
-        Matcher size = SIZE.matcher(fact("disk"));
+        Matcher size = SIZE.matcher(property("disk"));
         if (size.find()) {
             settings.put("disk", new Numeric(new BigDecimal(size.group(1))));
         }
         return new Entries(settings);
     }
 
-    private static Map<String, String> sizes() {
+    private static Map<String, String> sizeVariables() {
         return Map.of("memory", LabCommands.MEMORY_VARIABLE, "disk", LabCommands.DISK_VARIABLE);
     }
 
-    private String fact(String name) {
-        return facts.getOrDefault(name, "");
+    private String property(String name) {
+        return properties.getOrDefault(name, "");
     }
 }

@@ -12,24 +12,24 @@ enum LabKernel {
     /** User-mode Linux inside the container, which gives the host its own clock, disk and network modules. */
     OWN("own");
 
-    private final String word;
+    private final String keyword;
 
-    LabKernel(String word) {
-        this.word = word;
+    LabKernel(String keyword) {
+        this.keyword = keyword;
     }
 
     /** Returns the value as written in the configuration, such as {@code own} in {@code kernel = "own"}. */
-    String word() {
-        return word;
+    String keyword() {
+        return keyword;
     }
 
     /** Returns all valid configuration values. */
-    static List<String> words() {
-        return Arrays.stream(values()).map(LabKernel::word).toList();
+    static List<String> keywords() {
+        return Arrays.stream(values()).map(LabKernel::keyword).toList();
     }
 
     /** Parses a configuration value. Anything other than {@code own} means {@link #SHARED}. */
-    static LabKernel of(String word) {
-        return word.equals(OWN.word) ? OWN : SHARED;
+    static LabKernel of(String keyword) {
+        return keyword.equals(OWN.keyword) ? OWN : SHARED;
     }
 }

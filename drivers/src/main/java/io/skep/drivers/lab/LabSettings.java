@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param cpus the CPU limit, such as {@code 1.5}
  * @param disk the size of {@code /var/lib/docker} in bytes, which is then a tmpfs, or a block device if the host has
  *     its own kernel
- * @param publish the ports to publish on the engine's machine, such as {@code 8080:80}
+ * @param publishedPorts the ports to publish on the engine's machine, such as {@code 8080:80}
  * @param subnet the subnet of the topology's network
  * @param address a fixed address in that subnet
  */
@@ -36,14 +36,14 @@ record LabSettings(
         Optional<Long> memory,
         Optional<BigDecimal> cpus,
         Optional<Long> disk,
-        List<String> publish,
+        List<String> publishedPorts,
         Optional<String> subnet,
         Optional<String> address) {
 
     static final String BOOKWORM = "debian:bookworm";
     static final String TRIXIE = "debian:trixie";
 
-    private static final long LEAST_MEMORY = 256L << 20;
+    private static final long MIN_OWN_KERNEL_MEMORY = 256L << 20;
 
     static final Schema SCHEMA = Schema.of(
             Attribute.defaulted(
@@ -59,8 +59,8 @@ record LabSettings(
                     .replacing(),
             Attribute.defaulted(
                             "kernel",
-                            new Type.OneOf(LabKernel.words()),
-                            Values.text(LabKernel.SHARED.word()),
+                            new Type.OneOf(LabKernel.keywords()),
+                            Values.text(LabKernel.SHARED.keyword()),
                             "Whether the host shares this machine's kernel, or boots its own (user-mode Linux).")
                     .replacing(),
             Attribute.optional("memory", new Type.Size(), "Memory limit. Default with its own kernel: 512m.")
@@ -105,7 +105,7 @@ record LabSettings(
         return system.substring(system.indexOf(':') + 1);
     }
 
-    static List<String> problems(Entries settings) {
+    static List<String> validate(Entries settings) {
         List<String> problems = new ArrayList<>();
         if (LabKernel.of(Values.textOf(settings, "kernel").orElse("")) == LabKernel.OWN) {
             if (Values.textOf(settings, "system")
@@ -114,7 +114,7 @@ record LabSettings(
                 problems.add(
                         "kernel = \"own\" requires Debian trixie, which packages that kernel. Set system = \"" + TRIXIE + "\".");
             }
-            if (Values.longOf(settings, "memory").orElse(LEAST_MEMORY) < LEAST_MEMORY) {
+            if (Values.longOf(settings, "memory").orElse(MIN_OWN_KERNEL_MEMORY) < MIN_OWN_KERNEL_MEMORY) {
                 problems.add("kernel = \"own\" requires memory = \"256m\" or more.");
             }
         }

@@ -22,7 +22,7 @@ enum LabSetup implements LocalSetup {
     INSTALL_IMAGE_BUILDER(
             "image-builder", "Install mmdebstrap (apt-get install mmdebstrap), which builds the host image");
 
-    private static final Duration LIMIT = Duration.ofMinutes(15);
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
     private final String argument;
     private final String description;
@@ -44,12 +44,12 @@ enum LabSetup implements LocalSetup {
         List<String> command = List.of("sh", script.toString(), argument);
         try {
             CommandResult output =
-                    new LocalProcess(command, Optional.empty(), Optional.empty(), LIMIT, _ -> {}, progress).run();
-            if (!output.ok()) {
-                throw new UserError("Cannot set up the lab on this machine: " + DockerCli.reason(output));
+                    new LocalProcess(command, Optional.empty(), Optional.empty(), TIMEOUT, _ -> {}, progress).run();
+            if (!output.isSuccess()) {
+                throw new UserError("Cannot set up the lab on this machine: " + DockerCli.failureReason(output));
             }
-        } catch (IOException failed) {
-            throw new UserError("Cannot run " + script + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UserError("Cannot run " + script + ": " + e.getMessage(), e);
         }
     }
 }

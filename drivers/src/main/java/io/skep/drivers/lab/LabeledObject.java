@@ -9,12 +9,12 @@ import java.util.Optional;
 /** A container or network with its ownership labels. A missing label is an empty string. */
 record LabeledObject(String id, String topology, String lineage, String address, String name) {
 
-    /** Parses the output of {@link LabCommands#containers} or {@link LabCommands#networks}. */
-    static List<LabeledObject> read(String lines) {
+    /** Parses the output of {@link LabCommands#listContainers} or {@link LabCommands#listNetworks}. */
+    static List<LabeledObject> parseAll(String lines) {
         return lines.lines()
                 .filter(line -> !line.isBlank())
                 .map(line -> line.split("\t", -1))
-                .map(part -> new LabeledObject(part[0], part[1], part[2], part[3], part[4]))
+                .map(columns -> new LabeledObject(columns[0], columns[1], columns[2], columns[3], columns[4]))
                 .toList();
     }
 
@@ -22,7 +22,7 @@ record LabeledObject(String id, String topology, String lineage, String address,
         return topology.equals(owner.topology()) && lineage.equals(owner.lineage());
     }
 
-    boolean is(HostTag tag) {
+    boolean matches(HostTag tag) {
         return belongsTo(tag.owner()) && address.equals(tag.address().toString());
     }
 
@@ -31,20 +31,20 @@ record LabeledObject(String id, String topology, String lineage, String address,
      * the topology name.
      */
     Optional<HostTag> hostTag() {
-        String prefix = LabContainers.nameable(topology) + "-";
+        String prefix = LabContainers.sanitizeName(topology) + "-";
         if (topology.isEmpty() || lineage.isEmpty() || !name.startsWith(prefix)) {
             return Optional.empty();
         }
         try {
             return Optional.of(new HostTag(
                     new Ownership(topology, lineage), Address.parse(address), name.substring(prefix.length())));
-        } catch (IllegalArgumentException othersMark) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     /** Describes the apparent owner, as a clause for an error message. */
-    String whose() {
+    String describeOwner() {
         if (topology.isEmpty()) {
             return "skep did not create it";
         }

@@ -9,10 +9,10 @@ import java.util.Optional;
 /**
  * What the lab needs to know about the machine that runs skep.
  *
- * @param root whether skep runs as root, which installing packages and running mmdebstrap require
+ * @param isRoot whether skep runs as root, which installing packages and running mmdebstrap require
  * @param path the directories in which programs are searched
  */
-record LocalMachine(boolean root, List<Path> path) {
+record LocalMachine(boolean isRoot, List<Path> path) {
 
     static LocalMachine current() {
         String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
@@ -21,7 +21,7 @@ record LocalMachine(boolean root, List<Path> path) {
                 List.of(path.split(File.pathSeparator)).stream().map(Path::of).toList());
     }
 
-    boolean has(String program) {
+    boolean hasProgram(String program) {
         return path.stream().anyMatch(directory -> Files.isExecutable(directory.resolve(program)));
     }
 }

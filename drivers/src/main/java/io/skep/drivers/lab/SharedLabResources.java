@@ -22,17 +22,17 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 final class SharedLabResources {
 
     /** Creates a host's container, which must appear in the container list when the call returns. */
-    interface Arrival {
-        String make(String network, String publicKey) throws RemoteException, InterruptedException;
+    interface ContainerFactory {
+        String create(String network, String publicKey) throws RemoteException, InterruptedException;
     }
 
     private final DockerCli docker;
     private final Ownership owner;
     private final LoginKey key;
     // Adding or removing a host takes the read lock. Removing the shared resources takes the write lock.
-    private final ReentrantReadWriteLock gate = new ReentrantReadWriteLock();
-    private final Set<String> leaving = new HashSet<>();
-    private boolean generated;
+    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+    private final Set<String> removing = new HashSet<>();
+    private boolean keyGenerated;
 
     SharedLabResources(DockerCli docker, Ownership owner, LoginKey key) {
         this.docker = docker;
@@ -42,47 +42,47 @@ final class SharedLabResources {
 
     /** Returns the name of a topology's network. */
     static String networkName(Ownership owner) {
-        return "skep-" + LabContainers.nameable(owner.topology());
+        return "skep-" + LabContainers.sanitizeName(owner.topology());
     }
 
     /** Reconnects a container that was disconnected from the network. */
-    void rejoin(HostTag tag, Optional<String> subnet, String id) throws RemoteException, InterruptedException {
-        docker.need(LabCommands.connect(network(tag, subnet), id));
+    void reconnect(HostTag tag, Optional<String> subnet, String id) throws RemoteException, InterruptedException {
+        docker.runChecked(LabCommands.connect(ensureNetwork(tag, subnet), id));
     }
 
     /** Creates any missing shared resources, then the container. Returns the container's ID. */
-    String arrive(HostTag tag, Optional<String> subnet, Arrival arrival) throws RemoteException, InterruptedException {
-        gate.readLock().lockInterruptibly();
+    String addHost(HostTag tag, Optional<String> subnet, ContainerFactory factory) throws RemoteException, InterruptedException {
+        lock.readLock().lockInterruptibly();
         try {
-            return arrival.make(network(tag, subnet), publicKey());
+            return factory.create(ensureNetwork(tag, subnet), publicKey());
         } finally {
-            gate.readLock().unlock();
+            lock.readLock().unlock();
         }
     }
 
     /** Returns the public SSH key, and generates the key pair if it does not exist. */
     synchronized String publicKey() {
-        generated |= !key.exists();
+        keyGenerated |= !key.exists();
         return key.ensure();
     }
 
     /** Returns whether existing hosts cannot know the SSH key, because it is missing or this process generated it. */
-    synchronized boolean keyIsNew() {
-        return generated || !key.exists();
+    synchronized boolean isKeyNew() {
+        return keyGenerated || !key.exists();
     }
 
     // Synchronized because concurrent requests can make Docker create two networks with the same name.
-    private synchronized String network(HostTag tag, Optional<String> subnet)
+    private synchronized String ensureNetwork(HostTag tag, Optional<String> subnet)
             throws RemoteException, InterruptedException {
-        Optional<LabeledObject> there = find();
-        if (there.isEmpty()) {
-            return docker.need(LabCommands.createNetwork(networkName(owner), tag, subnet));
+        Optional<LabeledObject> existing = findNetwork();
+        if (existing.isEmpty()) {
+            return docker.runChecked(LabCommands.createNetwork(networkName(owner), tag, subnet));
         }
-        String id = there.get().id();
+        String id = existing.get().id();
         if (subnet.isPresent()) {
-            String has = docker.need(LabCommands.subnet(id));
-            if (!has.equals(subnet.get())) {
-                throw new UserError("The network of topology \"" + owner.topology() + "\" has the subnet " + has + ", but " + tag.address() + " is configured with " + subnet.get() + ". Use the same subnet for all lab hosts of the topology.");
+            String actualSubnet = docker.runChecked(LabCommands.inspectSubnet(id));
+            if (!actualSubnet.equals(subnet.get())) {
+                throw new UserError("The network of topology \"" + owner.topology() + "\" has the subnet " + actualSubnet + ", but " + tag.address() + " is configured with " + subnet.get() + ". Use the same subnet for all lab hosts of the topology.");
             }
         }
         return id;
@@ -92,88 +92,88 @@ final class SharedLabResources {
      * Returns the topology's network if it exists. Throws {@link ForeignHost} if a network with another owner has its
      * name.
      */
-    Optional<LabeledObject> find() throws RemoteException, InterruptedException {
-        Optional<LabeledObject> network = named();
+    Optional<LabeledObject> findNetwork() throws RemoteException, InterruptedException {
+        Optional<LabeledObject> network = findNetworkByName();
         if (network.isPresent() && !network.get().belongsTo(owner)) {
-            throw new ForeignHost("A network named " + networkName(owner) + " already exists, and " + network.get().whose() + ". Remove it, or rename this topology with skep { name = \"...\" }.");
+            throw new ForeignHost("A network named " + networkName(owner) + " already exists, and " + network.get().describeOwner() + ". Remove it, or rename this topology with skep { name = \"...\" }.");
         }
         return network;
     }
 
-    private Optional<LabeledObject> named() throws RemoteException, InterruptedException {
+    private Optional<LabeledObject> findNetworkByName() throws RemoteException, InterruptedException {
         String name = networkName(owner);
         // The engine's name filter also matches substrings.
-        return LabeledObject.read(docker.need(LabCommands.networks(name))).stream()
+        return LabeledObject.parseAll(docker.runChecked(LabCommands.listNetworks(name))).stream()
                 .filter(network -> network.name().equals(name))
                 .findFirst();
     }
 
     /** Removes a container. If it is the last one, removes the shared resources first. */
-    void leave(String id) throws RemoteException, InterruptedException {
-        gate.readLock().lockInterruptibly();
+    void removeHost(String id) throws RemoteException, InterruptedException {
+        lock.readLock().lockInterruptibly();
         try {
-            if (othersStay(id)) {
-                docker.need(LabCommands.remove(id));
+            if (beginRemovalUnlessLast(id)) {
+                docker.runChecked(LabCommands.remove(id));
                 return;
             }
         } finally {
-            left(id);
-            gate.readLock().unlock();
+            endRemoval(id);
+            lock.readLock().unlock();
         }
-        leaveLast(id);
+        removeLastHost(id);
     }
 
     /** Removes the shared resources if no host remains. */
-    void tidy() throws RemoteException, InterruptedException {
-        gate.writeLock().lockInterruptibly();
+    void removeIfUnused() throws RemoteException, InterruptedException {
+        lock.writeLock().lockInterruptibly();
         try {
-            if (hosts().isEmpty()) {
+            if (listHosts().isEmpty()) {
                 removeShared(Optional.empty());
             }
         } finally {
-            gate.writeLock().unlock();
+            lock.writeLock().unlock();
         }
     }
 
-    private void leaveLast(String id) throws RemoteException, InterruptedException {
-        gate.writeLock().lockInterruptibly();
+    private void removeLastHost(String id) throws RemoteException, InterruptedException {
+        lock.writeLock().lockInterruptibly();
         try {
             // Another host may have been created while this thread waited for the lock.
-            if (hosts().stream().allMatch(host -> host.id().equals(id))) {
+            if (listHosts().stream().allMatch(host -> host.id().equals(id))) {
                 removeShared(Optional.of(id));
             }
-            docker.need(LabCommands.remove(id));
+            docker.runChecked(LabCommands.remove(id));
         } finally {
-            gate.writeLock().unlock();
+            lock.writeLock().unlock();
         }
     }
 
-    private void removeShared(Optional<String> last) throws RemoteException, InterruptedException {
-        Optional<LabeledObject> network = named().filter(each -> each.belongsTo(owner));
+    private void removeShared(Optional<String> lastContainerId) throws RemoteException, InterruptedException {
+        Optional<LabeledObject> network = findNetworkByName().filter(candidate -> candidate.belongsTo(owner));
         if (network.isPresent()) {
-            if (last.isPresent()) {
-                docker.run(LabCommands.disconnect(network.get().id(), last.get()));
+            if (lastContainerId.isPresent()) {
+                docker.run(LabCommands.disconnect(network.get().id(), lastContainerId.get()));
             }
-            docker.need(LabCommands.removeNetwork(network.get().id()));
+            docker.runChecked(LabCommands.removeNetwork(network.get().id()));
         }
         key.remove();
     }
 
-    private synchronized boolean othersStay(String id) throws RemoteException, InterruptedException {
-        boolean stay =
-                hosts().stream().map(LabeledObject::id).anyMatch(other -> !other.equals(id) && !leaving.contains(other));
-        if (stay) {
-            leaving.add(id);
+    private synchronized boolean beginRemovalUnlessLast(String id) throws RemoteException, InterruptedException {
+        boolean othersRemain =
+                listHosts().stream().map(LabeledObject::id).anyMatch(other -> !other.equals(id) && !removing.contains(other));
+        if (othersRemain) {
+            removing.add(id);
         }
-        return stay;
+        return othersRemain;
     }
 
-    private synchronized void left(String id) {
-        leaving.remove(id);
+    private synchronized void endRemoval(String id) {
+        removing.remove(id);
     }
 
-    private List<LabeledObject> hosts() throws RemoteException, InterruptedException {
-        return LabeledObject.read(docker.need(LabCommands.containers())).stream()
+    private List<LabeledObject> listHosts() throws RemoteException, InterruptedException {
+        return LabeledObject.parseAll(docker.runChecked(LabCommands.listContainers())).stream()
                 .filter(container -> container.belongsTo(owner))
                 .toList();
     }

@@ -9,33 +9,33 @@ import java.nio.charset.StandardCharsets;
  */
 final class TarArchive {
 
-    private static final int BLOCK = 512;
+    private static final int BLOCK_SIZE = 512;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
     /** Adds a directory. {@code path} must not end with a slash. */
-    TarArchive folder(String path, int mode) {
-        header(path + "/", mode, 0, '5');
+    TarArchive addDirectory(String path, int mode) {
+        writeHeader(path + "/", mode, 0, '5');
         return this;
     }
 
-    TarArchive file(String path, int mode, byte[] content) {
-        header(path, mode, content.length, '0');
+    TarArchive addFile(String path, int mode, byte[] content) {
+        writeHeader(path, mode, content.length, '0');
         out.writeBytes(content);
-        out.writeBytes(new byte[(BLOCK - content.length % BLOCK) % BLOCK]);
+        out.writeBytes(new byte[(BLOCK_SIZE - content.length % BLOCK_SIZE) % BLOCK_SIZE]);
         return this;
     }
 
     /** Returns the finished archive. */
-    byte[] bytes() {
-        ByteArrayOutputStream whole = new ByteArrayOutputStream();
-        whole.writeBytes(out.toByteArray());
-        whole.writeBytes(new byte[2 * BLOCK]);
-        return whole.toByteArray();
+    byte[] toBytes() {
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        archive.writeBytes(out.toByteArray());
+        archive.writeBytes(new byte[2 * BLOCK_SIZE]);
+        return archive.toByteArray();
     }
 
-    private void header(String path, int mode, int size, char type) {
-        byte[] header = new byte[BLOCK];
+    private void writeHeader(String path, int mode, int size, char type) {
+        byte[] header = new byte[BLOCK_SIZE];
         put(header, 0, path);
         put(header, 100, octal(mode, 7));
         put(header, 108, octal(0, 7));
@@ -46,17 +46,17 @@ final class TarArchive {
         header[156] = (byte) type;
         put(header, 257, "ustar");
         put(header, 263, "00");
-        int sum = 0;
-        for (byte each : header) {
-            sum += each & 0xff;
+        int checksum = 0;
+        for (byte headerByte : header) {
+            checksum += headerByte & 0xff;
         }
-        put(header, 148, octal(sum, 6) + "\0 ");
+        put(header, 148, octal(checksum, 6) + "\0 ");
         out.writeBytes(header);
     }
 
-    private static void put(byte[] header, int at, String text) {
+    private static void put(byte[] header, int offset, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-        System.arraycopy(bytes, 0, header, at, bytes.length);
+        System.arraycopy(bytes, 0, header, offset, bytes.length);
     }
 
     private static String octal(long number, int digits) {

@@ -16,19 +16,19 @@ interface HostKeyScanner {
     HostKeyScanner REAL = (address, port) -> await(address, port, Duration.ofMinutes(10));
 
     /** Returns the public host key, such as {@code ssh-ed25519 AAAA...}. */
-    String learn(String address, int port) throws RemoteException, InterruptedException;
+    String fetch(String address, int port) throws RemoteException, InterruptedException;
 
-    private static String await(String address, int port, Duration limit) throws RemoteException, InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+    private static String await(String address, int port, Duration timeout) throws RemoteException, InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             Optional<String> key =
-                    best(scan(List.of("ssh-keyscan", "-T", "10", "-p", Integer.toString(port), address)));
+                    preferredKey(scan(List.of("ssh-keyscan", "-T", "10", "-p", Integer.toString(port), address)));
             if (key.isPresent()) {
                 return key.get();
             }
-            if (System.nanoTime() > end) {
+            if (System.nanoTime() > deadline) {
                 throw new RemoteException(
-                        "No SSH server responded at " + address + ":" + port + " within " + limit.toMinutes() + " minutes. Check that this computer can reach that port.",
+                        "No SSH server responded at " + address + ":" + port + " within " + timeout.toMinutes() + " minutes. Check that this computer can reach that port.",
                         false);
             }
             Thread.sleep(1000);
@@ -36,19 +36,19 @@ interface HostKeyScanner {
     }
 
     /** Returns the key of the type that OpenSSH prefers from the output of ssh-keyscan. */
-    static Optional<String> best(String said) {
+    static Optional<String> preferredKey(String output) {
         return Stream.of(" ssh-ed25519 ", " ecdsa-sha2-nistp256 ", " ssh-rsa ")
-                .flatMap(type -> said.lines()
+                .flatMap(type -> output.lines()
                         .filter(line -> !line.startsWith("#") && line.contains(type))
                         .map(line -> line.substring(line.indexOf(type)).strip()))
                 .findFirst();
     }
 
-    private static String scan(List<String> words) throws InterruptedException {
+    private static String scan(List<String> args) throws InterruptedException {
         try {
-            return LocalProcess.quiet(words, Duration.ofMinutes(1)).run().out();
-        } catch (IOException missing) {
-            throw new UserError("Cannot run ssh-keyscan (" + missing.getMessage() + "). To install it, run: apt-get install openssh-client");
+            return LocalProcess.quiet(args, Duration.ofMinutes(1)).run().stdout();
+        } catch (IOException e) {
+            throw new UserError("Cannot run ssh-keyscan (" + e.getMessage() + "). To install it, run: apt-get install openssh-client");
         }
     }
 }

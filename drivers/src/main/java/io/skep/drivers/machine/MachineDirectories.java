@@ -15,25 +15,25 @@ import java.util.Optional;
 /**
  * The directories of all of a user's plugin-managed machines, across all topologies.
  *
- * @param store the storage path, as plugins call it; they expect machines in its {@code machines} subdirectory
+ * @param storagePath the storage path, as plugins call it; they expect machines in its {@code machines} subdirectory
  */
-record MachineDirectories(Path store) {
+record MachineDirectories(Path storagePath) {
 
-    private static final int LONGEST = 63;
+    private static final int MAX_NAME_LENGTH = 63;
 
     /**
      * Returns the path of a host's directory. The directory name is also the machine's name, so it must be a valid host
      * name.
      */
-    Path of(HostTag tag) {
+    Path pathOf(HostTag tag) {
         String name = (tag.owner().topology() + "-" + tag.name())
                 .replaceAll("[^A-Za-z0-9]+", "-")
                 .replaceAll("^-|-$", "");
-        return store.resolve("machines")
+        return storagePath.resolve("machines")
                 .resolve(
-                        name.length() <= LONGEST
+                        name.length() <= MAX_NAME_LENGTH
                                 ? name
-                                : name.substring(0, LONGEST - 9) + "-" + "%08x".formatted(name.hashCode()));
+                                : name.substring(0, MAX_NAME_LENGTH - 9) + "-" + "%08x".formatted(name.hashCode()));
     }
 
     /**
@@ -44,37 +44,37 @@ record MachineDirectories(Path store) {
      *     another computer
      */
     Optional<MachineDirectory> find(HostTag tag) throws DriverUnavailableException {
-        Path path = of(tag);
+        Path path = pathOf(tag);
         if (!Files.exists(path)) {
             throw new DriverUnavailableException("This computer has no data for machine " + path.getFileName() + ". Plugins keep their data on the computer that created the machine, so copy the directory " + path + " from there");
         }
         if (MachineDirectory.isEmpty(path)) {
             return Optional.empty();
         }
-        MachineDirectory folder = MachineDirectory.read(path);
-        Optional<HostTag> its = folder.tag();
-        if (its.equals(Optional.of(tag))) {
-            return Optional.of(folder);
+        MachineDirectory directory = MachineDirectory.read(path);
+        Optional<HostTag> storedTag = directory.tag();
+        if (storedTag.equals(Optional.of(tag))) {
+            return Optional.of(directory);
         }
-        String whose = its.map(other -> "it belongs to " + other.address() + " of topology \"" + other.owner().topology() + "\" with lineage " + other.owner().lineage() + ". It is the only record of that machine. Destroy the machine first (see `skep orphans`), or")
+        String ownerAndAdvice = storedTag.map(other -> "it belongs to " + other.address() + " of topology \"" + other.owner().topology() + "\" with lineage " + other.owner().lineage() + ". It is the only record of that machine. Destroy the machine first (see `skep orphans`), or")
                 .orElse("skep did not create it. Remove it, or");
-        throw new ForeignHost("The directory " + path + " already exists, and " + whose + " rename this topology with skep { name = \"...\" }.");
+        throw new ForeignHost("The directory " + path + " already exists, and " + ownerAndAdvice + " rename this topology with skep { name = \"...\" }.");
     }
 
     /** Creates a host's directory if it does not exist. An empty directory records that there is no machine. */
-    void begin(HostTag tag) {
-        Path path = of(tag);
+    void createEmpty(HostTag tag) {
+        Path path = pathOf(tag);
         try {
             // Restrict the directory to its owner, because plugins write arbitrary files there next to their keys.
             Files.createDirectories(
                     path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        } catch (IOException failed) {
-            throw new UserError("Cannot create " + path + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UserError("Cannot create " + path + ": " + e.getMessage(), e);
         }
     }
 
     /** Returns the directories of all existing machines. */
     List<MachineDirectory> all() {
-        return MachineDirectory.in(store.resolve("machines"));
+        return MachineDirectory.listAll(storagePath.resolve("machines"));
     }
 }

@@ -28,9 +28,9 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class MachineDriver implements Driver, PowerControl {
 
     private final Plugins plugins;
-    private final HostKeyScanner keys;
+    private final HostKeyScanner hostKeyScanner;
     private final Map<String, String> environment;
-    private final MachineDirectories folders;
+    private final MachineDirectories directories;
     private final Map<String, List<PluginFlag>> flags = new ConcurrentHashMap<>();
 
     /**
@@ -45,11 +45,11 @@ public final class MachineDriver implements Driver, PowerControl {
                 LocalPaths.home().resolve(".local/share/skep/machine"));
     }
 
-    MachineDriver(Plugins plugins, HostKeyScanner keys, Map<String, String> environment, Path store) {
+    MachineDriver(Plugins plugins, HostKeyScanner hostKeyScanner, Map<String, String> environment, Path storagePath) {
         this.plugins = plugins;
-        this.keys = keys;
+        this.hostKeyScanner = hostKeyScanner;
         this.environment = environment;
-        this.folders = new MachineDirectories(store);
+        this.directories = new MachineDirectories(storagePath);
     }
 
     @Override
@@ -67,92 +67,92 @@ public final class MachineDriver implements Driver, PowerControl {
      * topology must not require it.
      */
     @Override
-    public List<String> problems(Entries written) {
-        MachineSettings settings = new MachineSettings(written);
-        Optional<String> plugin = settings.plugin().filter(plugins::has);
+    public List<String> problems(Entries configured) {
+        MachineSettings settings = new MachineSettings(configured);
+        Optional<String> plugin = settings.plugin().filter(plugins::isInstalled);
         try {
-            return plugin.isEmpty() ? List.of() : settings.problems(flags(plugin.get()));
-        } catch (RemoteException broken) {
-            return List.of(broken.getMessage() + ".");
-        } catch (InterruptedException stopped) {
+            return plugin.isEmpty() ? List.of() : settings.validate(flags(plugin.get()));
+        } catch (RemoteException e) {
+            return List.of(e.getMessage() + ".");
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return List.of("skep was interrupted while it queried the plugin for its options.");
         }
     }
 
     private List<PluginFlag> flags(String name) throws RemoteException, InterruptedException {
-        List<PluginFlag> known = flags.get(name);
-        if (known != null) {
-            return known;
+        List<PluginFlag> cached = flags.get(name);
+        if (cached != null) {
+            return cached;
         }
         try (Plugin plugin = plugins.start(name, line -> {})) {
-            List<PluginFlag> told = plugin.flags();
-            flags.put(name, told);
-            return told;
+            List<PluginFlag> reported = plugin.flags();
+            flags.put(name, reported);
+            return reported;
         }
     }
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<MachineDirectory> folder = folders.find(tag);
-        return folder.isEmpty()
+        Optional<MachineDirectory> directory = directories.find(tag);
+        return directory.isEmpty()
                 ? Optional.empty()
-                : Optional.of(machine(site, folder.get()).found());
+                : Optional.of(machine(site, directory.get()).observe());
     }
 
-    private PluginManagedMachine machine(Site site, MachineDirectory folder) {
-        return new PluginManagedMachine(plugins, keys, site, folder);
+    private PluginManagedMachine machine(Site site, MachineDirectory directory) {
+        return new PluginManagedMachine(plugins, hostKeyScanner, site, directory);
     }
 
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        List<Tagged> ours = new ArrayList<>();
-        for (MachineDirectory folder : folders.all()) {
-            HostTag tag = folder.tag().orElseThrow();
+        List<Tagged> hosts = new ArrayList<>();
+        for (MachineDirectory directory : directories.all()) {
+            HostTag tag = directory.tag().orElseThrow();
             if (tag.owner().topology().equals(site.owner().topology())) {
-                ours.add(new Tagged(tag, machine(site, folder).listed()));
+                hosts.add(new Tagged(tag, machine(site, directory).observeForListing()));
             }
         }
-        return ours;
+        return hosts;
     }
 
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<MachineDirectory> there = known(tag);
-        if (there.isPresent() && MachineMetadata.made(there.get())) {
-            return machine(site, there.get()).up();
+        Optional<MachineDirectory> existing = findLocal(tag);
+        if (existing.isPresent() && MachineMetadata.isCreated(existing.get())) {
+            return machine(site, existing.get()).start();
         }
-        if (there.isPresent()) {
-            machine(site, there.get()).remove();
+        if (existing.isPresent()) {
+            machine(site, existing.get()).remove();
         }
-        folders.begin(tag);
+        directories.createEmpty(tag);
         MachineSettings settings = new MachineSettings(site.settings());
         String plugin = settings.plugin().orElseThrow();
-        List<String> problems = settings.problems(flags(plugin));
+        List<String> problems = settings.validate(flags(plugin));
         if (!problems.isEmpty()) {
             throw new UserError(String.join(" ", problems));
         }
-        Entries options = settings.sent(flags(plugin), environment);
-        return machine(site, new PluginMachineCreator(plugins, folders, plugin, options).make(site, tag))
-                .up();
+        Entries options = settings.resolveOptions(flags(plugin), environment);
+        return machine(site, new PluginMachineCreator(plugins, directories, plugin, options).create(site, tag))
+                .start();
     }
 
     @Override
-    public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        MachineDirectory folder = folders.find(tag)
-                .filter(MachineMetadata::made)
+    public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
+        MachineDirectory directory = directories.find(tag)
+                .filter(MachineMetadata::isCreated)
                 .orElseThrow(() -> new RemoteException(
                         "The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.", false));
-        switch (wanted) {
-            case OFF, KILLED, SAVED -> machine(site, folder).down();
-            case ON -> machine(site, folder).up();
+        switch (desired) {
+            case OFF, KILLED, SAVED -> machine(site, directory).stop();
+            case ON -> machine(site, directory).start();
         }
     }
 
-    private Optional<MachineDirectory> known(HostTag tag) {
+    private Optional<MachineDirectory> findLocal(HostTag tag) {
         try {
-            return folders.find(tag);
-        } catch (DriverUnavailableException neverMadeHere) {
+            return directories.find(tag);
+        } catch (DriverUnavailableException e) {
             return Optional.empty();
         }
     }
@@ -160,11 +160,11 @@ public final class MachineDriver implements Driver, PowerControl {
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
         try {
-            Optional<MachineDirectory> folder = folders.find(tag);
-            if (folder.isPresent()) {
-                machine(site, folder.get()).remove();
+            Optional<MachineDirectory> directory = directories.find(tag);
+            if (directory.isPresent()) {
+                machine(site, directory.get()).remove();
             }
-        } catch (ForeignHost others) {
+        } catch (ForeignHost e) {
             // The directory belongs to something else, so this host does not exist.
         }
     }

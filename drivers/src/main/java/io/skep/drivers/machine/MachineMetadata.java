@@ -18,14 +18,14 @@ final class MachineMetadata {
     static final String PROCESS = "process";
 
     /** Set when the plugin has finished creating the machine. A machine without it is removed and recreated. */
-    static final String MADE = "made";
+    static final String CREATED = "made";
 
     static final String HOST_KEY = "host_key";
 
     private MachineMetadata() {}
 
     /** Returns whether the machine was fully created. */
-    static boolean made(MachineDirectory folder) {
-        return Values.boolOf(folder.marks(), MADE).orElse(false);
+    static boolean isCreated(MachineDirectory directory) {
+        return Values.boolOf(directory.metadata(), CREATED).orElse(false);
     }
 }

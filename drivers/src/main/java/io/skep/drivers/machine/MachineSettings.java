@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Typed access to the settings of a {@code driver "machine" {}} block. */
-record MachineSettings(Entries written) {
+record MachineSettings(Entries entries) {
 
     static final String PLUGIN = "plugin";
     private static final String OPTIONS = "options";
@@ -32,43 +32,43 @@ record MachineSettings(Entries written) {
                     .replacing());
 
     /** The flags that Docker Machine passes to every plugin in addition to the plugin's own. Some plugins read them. */
-    private static final List<PluginFlag> SHARED = List.of(
-            shared("engine-install-url", PluginFlag.Kind.TEXT, Values.text("https://get.docker.com")),
-            shared("swarm-master", PluginFlag.Kind.TRUTH, Values.bool(false)),
-            shared("swarm-host", PluginFlag.Kind.TEXT, Values.text("tcp://0.0.0.0:3376")),
-            shared("swarm-discovery", PluginFlag.Kind.TEXT, Values.text("")));
+    private static final List<PluginFlag> COMMON_FLAGS = List.of(
+            commonFlag("engine-install-url", PluginFlag.Kind.STRING, Values.text("https://get.docker.com")),
+            commonFlag("swarm-master", PluginFlag.Kind.BOOL, Values.bool(false)),
+            commonFlag("swarm-host", PluginFlag.Kind.STRING, Values.text("tcp://0.0.0.0:3376")),
+            commonFlag("swarm-discovery", PluginFlag.Kind.STRING, Values.text("")));
 
-    private static PluginFlag shared(String name, PluginFlag.Kind kind, Value usual) {
-        return new PluginFlag(name, kind, List.of(), usual, "");
+    private static PluginFlag commonFlag(String name, PluginFlag.Kind kind, Value defaultValue) {
+        return new PluginFlag(name, kind, List.of(), defaultValue, "");
     }
 
     Optional<String> plugin() {
-        return Values.textOf(written, PLUGIN);
+        return Values.textOf(entries, PLUGIN);
     }
 
     private Entries options() {
-        return Values.entriesOf(written, OPTIONS);
+        return Values.entriesOf(entries, OPTIONS);
     }
 
     /**
      * Validates the options against the plugin's flags and returns each problem as a full sentence. Secrets and unknown
      * values are checked during apply.
      */
-    List<String> problems(List<PluginFlag> flags) {
+    List<String> validate(List<PluginFlag> flags) {
         List<String> problems = new ArrayList<>();
         options().entries().forEach((name, value) -> {
             Optional<PluginFlag> flag =
-                    flags.stream().filter(each -> each.name().equals(name)).findFirst();
+                    flags.stream().filter(candidate -> candidate.name().equals(name)).findFirst();
             if (flag.isEmpty()) {
                 String hint = NameSuggester.hint(
                                 name, flags.stream().map(PluginFlag::name).toList())
-                        .map(words -> " " + words)
+                        .map(suggestion -> " " + suggestion)
                         .orElse("");
                 problems.add("The plugin " + plugin().orElse("") + " has no option \"" + name + "\"." + hint);
-            } else if (!OpaqueValues.hasLater(value)
-                    && flag.get().read(Values.revealed(value)).isEmpty()) {
+            } else if (!OpaqueValues.containsUnknown(value)
+                    && flag.get().convert(Values.revealed(value)).isEmpty()) {
                 problems.add(
-                        "The option \"" + name + "\" must be " + flag.get().kind().words() + ".");
+                        "The option \"" + name + "\" must be " + flag.get().kind().description() + ".");
             }
         });
         return problems;
@@ -78,15 +78,15 @@ record MachineSettings(Entries written) {
      * Returns the value of every flag to send to the plugin: the configured value, else the environment's, else the
      * default.
      */
-    Entries sent(List<PluginFlag> flags, Map<String, String> environment) {
-        TreeMap<String, Value> sent = new TreeMap<>();
-        SHARED.forEach(flag -> sent.put(flag.name(), flag.sent(flag.usual())));
+    Entries resolveOptions(List<PluginFlag> flags, Map<String, String> environment) {
+        TreeMap<String, Value> resolved = new TreeMap<>();
+        COMMON_FLAGS.forEach(flag -> resolved.put(flag.name(), flag.encode(flag.defaultValue())));
         for (PluginFlag flag : flags) {
-            Value value = flag.read(Values.revealed(options().get(flag.name())))
-                    .or(() -> flag.from(environment))
-                    .orElse(flag.usual());
-            sent.put(flag.name(), flag.sent(value));
+            Value value = flag.convert(Values.revealed(options().get(flag.name())))
+                    .or(() -> flag.fromEnvironment(environment))
+                    .orElse(flag.defaultValue());
+            resolved.put(flag.name(), flag.encode(value));
         }
-        return new Entries(sent);
+        return new Entries(resolved);
     }
 }

@@ -25,30 +25,30 @@ public interface Plugin extends AutoCloseable {
     void configure(Entries options) throws RemoteException;
 
     /** Runs the plugin's pre-create check. */
-    void check() throws RemoteException;
+    void preCreateCheck() throws RemoteException;
 
     /** Creates the machine. {@code configListener} is called on another thread whenever the plugin's config changes. */
-    void create(Consumer<String> learned) throws RemoteException;
+    void create(Consumer<String> configListener) throws RemoteException;
 
     /**
      * Creates the machine, and removes it immediately if creation fails. At that moment the plugin knows best what the
      * failure left behind.
      *
-     * @param removed runs once the incomplete machine has been removed
+     * @param onRemoved runs once the incomplete machine has been removed
      */
-    default void createOrRemove(Consumer<String> learned, Runnable removed) throws RemoteException {
+    default void createOrRemove(Consumer<String> configListener, Runnable onRemoved) throws RemoteException {
         try {
-            create(learned);
-        } catch (RemoteException failed) {
+            create(configListener);
+        } catch (RemoteException createFailure) {
             try {
                 // Save the config first: the removal may fail, and the last saved config can be a second old or more.
-                learned.accept(config());
+                configListener.accept(config());
                 remove();
-                removed.run();
-            } catch (RemoteException more) {
-                failed.addSuppressed(more);
+                onRemoved.run();
+            } catch (RemoteException removeFailure) {
+                createFailure.addSuppressed(removeFailure);
             }
-            throw failed;
+            throw createFailure;
         }
     }
 
@@ -79,7 +79,7 @@ public interface Plugin extends AutoCloseable {
     /** Returns the machine's IP address. */
     String address() throws RemoteException;
 
-    /** Returns values that uniquely identify the plugin process, for {@link Plugins#ended}. */
+    /** Returns values that uniquely identify the plugin process, for {@link Plugins#terminateOrphan}. */
     Entries process();
 
     /** Terminates the plugin process. The machine is not affected. */

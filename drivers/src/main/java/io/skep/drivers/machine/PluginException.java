@@ -4,15 +4,15 @@ package io.skep.drivers.machine;
 final class PluginException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final String words;
+    private final String pluginMessage;
 
-    PluginException(String words) {
-        super(words);
-        this.words = words;
+    PluginException(String pluginMessage) {
+        super(pluginMessage);
+        this.pluginMessage = pluginMessage;
     }
 
     /** Returns the plugin's error message. */
-    String words() {
-        return words;
+    String pluginMessage() {
+        return pluginMessage;
     }
 }

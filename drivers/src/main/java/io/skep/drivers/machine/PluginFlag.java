@@ -16,33 +16,33 @@ import java.util.Optional;
 /**
  * An option of a plugin, which Docker Machine users know as {@code --name}.
  *
- * @param variables the environment variables that supply the value if it is not configured; the first one that is set
+ * @param environmentVariables the environment variables that supply the value if it is not configured; the first one that is set
  *     wins
- * @param usual the default value
+ * @param defaultValue the default value
  * @param usage the plugin's help text
  */
-public record PluginFlag(String name, Kind kind, List<String> variables, Value usual, String usage) {
+public record PluginFlag(String name, Kind kind, List<String> environmentVariables, Value defaultValue, String usage) {
     public PluginFlag {
-        variables = List.copyOf(variables);
+        environmentVariables = List.copyOf(environmentVariables);
     }
 
     /** The type of a flag's value. {@code goType} is the name of the type in Go. */
     public enum Kind {
-        TEXT("string", "a string"),
-        WHOLE("int", "a whole number"),
-        TRUTH("bool", "true or false"),
-        TEXTS("[]string", "a list of strings");
+        STRING("string", "a string"),
+        INT("int", "a whole number"),
+        BOOL("bool", "true or false"),
+        STRING_LIST("[]string", "a list of strings");
 
-        private final String type;
-        private final String words;
+        private final String goType;
+        private final String description;
 
-        Kind(String type, String words) {
-            this.type = type;
-            this.words = words;
+        Kind(String type, String description) {
+            this.goType = type;
+            this.description = description;
         }
 
-        String words() {
-            return words;
+        String description() {
+            return description;
         }
     }
 
@@ -50,93 +50,93 @@ public record PluginFlag(String name, Kind kind, List<String> variables, Value u
      * Parses a plugin's description of a flag. Returns empty for a flag type that Docker Machine does not support
      * either.
      */
-    static Optional<PluginFlag> of(Value sent) {
-        GobInterfaceValue named = GobInterfaceValue.of(sent);
-        Entries fields = (Entries) named.value();
-        return kind(named.type())
+    static Optional<PluginFlag> of(Value encoded) {
+        GobInterfaceValue typed = GobInterfaceValue.of(encoded);
+        Entries fields = (Entries) typed.value();
+        return kind(typed.type())
                 .map(kind -> new PluginFlag(
                         Values.textOf(fields, "Name").orElse(""),
                         kind,
                         List.of(Values.textOf(fields, "EnvVar").orElse("").split("[, ]+")),
-                        fields.get("Value") instanceof Value.Nothing ? zero(kind) : fields.get("Value"),
+                        fields.get("Value") instanceof Value.Nothing ? zeroValue(kind) : fields.get("Value"),
                         Values.textOf(fields, "Usage").orElse("")));
     }
 
     private static Optional<Kind> kind(String type) {
         return switch (type.substring(type.lastIndexOf('.') + 1)) {
-            case "StringFlag" -> Optional.of(Kind.TEXT);
-            case "IntFlag" -> Optional.of(Kind.WHOLE);
-            case "BoolFlag" -> Optional.of(Kind.TRUTH);
-            case "StringSliceFlag" -> Optional.of(Kind.TEXTS);
+            case "StringFlag" -> Optional.of(Kind.STRING);
+            case "IntFlag" -> Optional.of(Kind.INT);
+            case "BoolFlag" -> Optional.of(Kind.BOOL);
+            case "StringSliceFlag" -> Optional.of(Kind.STRING_LIST);
             default -> Optional.empty();
         };
     }
 
-    private static Value zero(Kind kind) {
+    private static Value zeroValue(Kind kind) {
         return switch (kind) {
-            case TEXT -> Values.text("");
-            case WHOLE -> Values.number(0);
-            case TRUTH -> Values.bool(false);
-            case TEXTS -> Values.texts(List.of());
+            case STRING -> Values.text("");
+            case INT -> Values.number(0);
+            case BOOL -> Values.bool(false);
+            case STRING_LIST -> Values.texts(List.of());
         };
     }
 
     /** Converts a configured value to this flag's type. Returns empty if it cannot be converted. */
-    public Optional<Value> read(Value written) {
+    public Optional<Value> convert(Value value) {
         return switch (kind) {
-            case TEXT -> text(written);
-            case WHOLE -> whole(written);
-            case TRUTH ->
-                switch (written) {
-                    case Bool _ -> Optional.of(written);
+            case STRING -> toText(value);
+            case INT -> toInteger(value);
+            case BOOL ->
+                switch (value) {
+                    case Bool _ -> Optional.of(value);
                     case Text(String text)
                     when text.matches("(?i)true|1|false|0") -> Optional.of(Values.bool(text.matches("(?i)true|1")));
                     default -> Optional.empty();
                 };
-            case TEXTS ->
-                switch (written) {
+            case STRING_LIST ->
+                switch (value) {
                     case Items(List<Value> items)
-                    when items.stream().allMatch(item -> text(item).isPresent()) ->
+                    when items.stream().allMatch(item -> toText(item).isPresent()) ->
                         Optional.of(new Items(items.stream()
-                                .flatMap(item -> text(item).stream())
+                                .flatMap(item -> toText(item).stream())
                                 .toList()));
                     case Unique unique -> Optional.of(Values.texts(List.copyOf(unique.members())));
-                    default -> text(written).map(one -> new Items(List.of(one)));
+                    default -> toText(value).map(item -> new Items(List.of(item)));
                 };
         };
     }
 
-    private static Optional<Value> text(Value written) {
-        return switch (written) {
-            case Text _ -> Optional.of(written);
+    private static Optional<Value> toText(Value value) {
+        return switch (value) {
+            case Text _ -> Optional.of(value);
             case Numeric number -> Optional.of(Values.text(number.plain()));
-            case Bool(boolean truth) -> Optional.of(Values.text(Boolean.toString(truth)));
+            case Bool(boolean bool) -> Optional.of(Values.text(Boolean.toString(bool)));
             default -> Optional.empty();
         };
     }
 
-    private static Optional<Value> whole(Value written) {
-        return switch (written) {
-            case Numeric number when number.whole().isPresent() -> Optional.of(written);
+    private static Optional<Value> toInteger(Value value) {
+        return switch (value) {
+            case Numeric number when number.whole().isPresent() -> Optional.of(value);
             case Text(String text) when text.matches("-?\\d{1,18}") -> Optional.of(Values.number(Long.parseLong(text)));
             default -> Optional.empty();
         };
     }
 
     /** Returns the flag's value from the environment. A list is comma-separated. */
-    public Optional<Value> from(Map<String, String> environment) {
-        return variables.stream()
+    public Optional<Value> fromEnvironment(Map<String, String> environment) {
+        return environmentVariables.stream()
                 .map(variable -> environment.getOrDefault(variable, ""))
                 .filter(text -> !text.isEmpty())
                 .findFirst()
-                .flatMap(text -> read(
-                        kind == Kind.TEXTS
+                .flatMap(text -> convert(
+                        kind == Kind.STRING_LIST
                                 ? Values.texts(List.of(text.strip().split("\\s*,\\s*")))
                                 : Values.text(text)));
     }
 
     /** Encodes a value of this flag for sending to the plugin. */
-    public Value sent(Value value) {
-        return new GobInterfaceValue(kind.type, value).toEntries();
+    public Value encode(Value value) {
+        return new GobInterfaceValue(kind.goType, value).toEntries();
     }
 }

@@ -13,49 +13,49 @@ import java.util.function.Consumer;
 final class PluginHeartbeat implements AutoCloseable {
 
     private final RpcConnection connection;
-    private final PluginOutput said;
-    private final Consumer<String> lines;
+    private final PluginOutput output;
+    private final Consumer<String> progress;
     private final Thread thread;
-    private Optional<Consumer<String>> learning = Optional.empty();
-    private String known = "";
+    private Optional<Consumer<String>> configListener = Optional.empty();
+    private String lastConfig = "";
 
-    PluginHeartbeat(String name, RpcConnection connection, PluginOutput said, Consumer<String> lines) {
+    PluginHeartbeat(String name, RpcConnection connection, PluginOutput output, Consumer<String> progress) {
         this.connection = connection;
-        this.said = said;
-        this.lines = lines;
-        this.thread = Thread.ofVirtual().name("plugin " + name).start(this::beat);
+        this.output = output;
+        this.progress = progress;
+        this.thread = Thread.ofVirtual().name("plugin " + name).start(this::runLoop);
     }
 
     /**
      * Sets or clears the listener that receives the plugin's config whenever it changes. The previous listener is not
      * called after this returns.
      */
-    synchronized void tell(Optional<Consumer<String>> learned) {
-        learning = learned;
+    synchronized void setConfigListener(Optional<Consumer<String>> listener) {
+        configListener = listener;
     }
 
-    private void beat() {
+    private void runLoop() {
         try {
             while (true) {
                 connection.call(RunningPlugin.SERVICE + "Heartbeat");
-                passOn();
-                learn();
+                forwardOutput();
+                pollConfig();
                 Thread.sleep(1000);
             }
-        } catch (InterruptedException | IOException | PluginException over) {
+        } catch (InterruptedException | IOException | PluginException e) {
             // This object was closed or the plugin exited. A caller that is waiting for the plugin gets the error from
             // its own call.
         }
     }
 
-    private synchronized void learn() throws IOException, PluginException {
-        if (learning.isPresent()) {
+    private synchronized void pollConfig() throws IOException, PluginException {
+        if (configListener.isPresent()) {
             String config = RunningPlugin.text(connection.call(RunningPlugin.SERVICE + "GetConfigRaw"));
-            if (!config.equals(known)) {
+            if (!config.equals(lastConfig)) {
                 try {
-                    learning.get().accept(config);
-                    known = config;
-                } catch (UncheckedIOException notWritten) {
+                    configListener.get().accept(config);
+                    lastConfig = config;
+                } catch (UncheckedIOException e) {
                     // Retried in a second. The caller that waits for the machine also saves the config at the end, and
                     // fails if it cannot.
                 }
@@ -67,9 +67,9 @@ final class PluginHeartbeat implements AutoCloseable {
      * Forwards new output. Synchronized so that {@link #close} waits until the heartbeat thread has forwarded the lines
      * that it has read.
      */
-    private synchronized void passOn() throws IOException {
-        List<String> more = said.next();
-        more.forEach(lines);
+    private synchronized void forwardOutput() throws IOException {
+        List<String> newLines = output.readNewLines();
+        newLines.forEach(progress);
     }
 
     /** Stops the heartbeat thread and forwards the plugin's remaining output. */
@@ -78,8 +78,8 @@ final class PluginHeartbeat implements AutoCloseable {
         thread.interrupt();
         try {
             connection.close();
-            passOn();
-        } catch (IOException gone) {
+            forwardOutput();
+        } catch (IOException e) {
             // There is no more output to forward.
         }
     }

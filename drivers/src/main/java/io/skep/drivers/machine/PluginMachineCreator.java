@@ -15,31 +15,31 @@ import java.util.Map;
  * @param plugin the plugin's name
  * @param options the value of every flag to send to the plugin
  */
-record PluginMachineCreator(Plugins plugins, MachineDirectories folders, String plugin, Entries options) {
+record PluginMachineCreator(Plugins plugins, MachineDirectories directories, String plugin, Entries options) {
 
     /**
      * Creates the machine and returns its directory. The plugin's config is saved before creation starts and whenever
      * it changes.
      */
-    MachineDirectory make(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        MachineDirectory folder =
-                MachineDirectory.make(folders.of(tag), tag, Entries.NONE.with(MachineMetadata.PLUGIN, Values.text(plugin)));
+    MachineDirectory create(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        MachineDirectory directory =
+                MachineDirectory.create(directories.pathOf(tag), tag, Entries.NONE.with(MachineMetadata.PLUGIN, Values.text(plugin)));
         try (Plugin running = plugins.start(plugin, site::say)) {
-            running.load(JsonEncoder.of(Entries.of(Map.of(
-                    "MachineName", Values.text(folder.name()),
-                    "StorePath", Values.text(folders.store().toString())))));
+            running.load(JsonEncoder.encode(Entries.of(Map.of(
+                    "MachineName", Values.text(directory.name()),
+                    "StorePath", Values.text(directories.storagePath().toString())))));
             running.configure(options);
-            running.check();
-            MachineDirectory begun = folder.marked(Entries.of(Map.of(
+            running.preCreateCheck();
+            MachineDirectory inProgress = directory.saveMetadata(Entries.of(Map.of(
                     MachineMetadata.CONFIG, Values.text(running.config()), MachineMetadata.PROCESS, running.process())));
             running.createOrRemove(
-                    config -> begun.marked(Entries.NONE.with(MachineMetadata.CONFIG, Values.text(config))), begun::empty);
-            return begun.marked(Entries.of(Map.of(
+                    config -> inProgress.saveMetadata(Entries.NONE.with(MachineMetadata.CONFIG, Values.text(config))), inProgress::clear);
+            return inProgress.saveMetadata(Entries.of(Map.of(
                     MachineMetadata.CONFIG,
                     Values.text(running.config()),
                     MachineMetadata.PROCESS,
                     Entries.NONE,
-                    MachineMetadata.MADE,
+                    MachineMetadata.CREATED,
                     Values.bool(true))));
         }
     }

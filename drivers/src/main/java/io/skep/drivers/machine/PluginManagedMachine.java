@@ -15,17 +15,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Operations on a machine that a plugin created or started to create. */
-record PluginManagedMachine(Plugins plugins, HostKeyScanner keys, Site site, MachineDirectory folder) {
+record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site site, MachineDirectory directory) {
 
-    private static final int PATIENCE = 600;
+    private static final int TIMEOUT_SECONDS = 600;
 
     /** Returns the machine's current state. */
-    Found found() throws RemoteException, InterruptedException {
-        if (!MachineMetadata.made(folder)) {
-            return seen(Optional.empty());
+    Found observe() throws RemoteException, InterruptedException {
+        if (!MachineMetadata.isCreated(directory)) {
+            return toFound(Optional.empty());
         }
-        try (Plugin plugin = loaded()) {
-            return found(plugin);
+        try (Plugin plugin = startPlugin()) {
+            return observe(plugin);
         }
     }
 
@@ -33,87 +33,87 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner keys, Site site, Mac
      * Returns the machine's state for a listing. If its plugin fails, the machine is reported as existing but
      * unreachable, so that it does not hide the others.
      */
-    Found listed() throws InterruptedException {
+    Found observeForListing() throws InterruptedException {
         try {
-            return found();
-        } catch (RemoteException silent) {
-            return seen(Optional.empty());
+            return observe();
+        } catch (RemoteException e) {
+            return toFound(Optional.empty());
         }
     }
 
-    private Found found(Plugin plugin) throws RemoteException {
+    private Found observe(Plugin plugin) throws RemoteException {
         if (plugin.power() != Power.RUNNING
-                || folder.mark(MachineMetadata.HOST_KEY).isEmpty()) {
-            return seen(Optional.empty());
+                || directory.metadataValue(MachineMetadata.HOST_KEY).isEmpty()) {
+            return toFound(Optional.empty());
         }
         Login login = plugin.login();
-        return seen(Optional.of(new Endpoint(
+        return toFound(Optional.of(new Endpoint(
                 login.address(),
                 login.port(),
                 login.user(),
                 Optional.of(login.key()).filter(key -> !key.isEmpty()).map(Path::of),
-                new HostTrust.PublicKey(folder.mark(MachineMetadata.HOST_KEY)))));
+                new HostTrust.PublicKey(directory.metadataValue(MachineMetadata.HOST_KEY)))));
     }
 
-    private Found seen(Optional<Endpoint> endpoint) {
+    private Found toFound(Optional<Endpoint> endpoint) {
         Entries settings =
-                Entries.NONE.with(MachineSettings.PLUGIN, folder.marks().get(MachineMetadata.PLUGIN));
-        return new Found(folder.name(), endpoint.isPresent(), endpoint, Optional.empty(), settings);
+                Entries.NONE.with(MachineSettings.PLUGIN, directory.metadata().get(MachineMetadata.PLUGIN));
+        return new Found(directory.name(), endpoint.isPresent(), endpoint, Optional.empty(), settings);
     }
 
-    private Plugin loaded() throws RemoteException, InterruptedException {
-        Plugin plugin = plugins.start(folder.mark(MachineMetadata.PLUGIN), site::say);
+    private Plugin startPlugin() throws RemoteException, InterruptedException {
+        Plugin plugin = plugins.start(directory.metadataValue(MachineMetadata.PLUGIN), site::say);
         try {
-            plugin.load(folder.mark(MachineMetadata.CONFIG));
+            plugin.load(directory.metadataValue(MachineMetadata.CONFIG));
             return plugin;
-        } catch (RemoteException | RuntimeException failed) {
+        } catch (RemoteException | RuntimeException e) {
             plugin.close();
-            throw failed;
+            throw e;
         }
     }
 
     /** Starts the machine if it is not running and waits for SSH. Stores the host key on the first start. */
-    Found up() throws RemoteException, InterruptedException {
-        try (Plugin plugin = loaded()) {
-            Found now = found(plugin);
-            if (now.ready()) {
-                return now;
+    Found start() throws RemoteException, InterruptedException {
+        try (Plugin plugin = startPlugin()) {
+            Found current = observe(plugin);
+            if (current.ready()) {
+                return current;
             }
-            run(plugin);
+            ensureRunning(plugin);
             Login login = plugin.login();
-            String key = keys.learn(login.address(), login.port());
-            String known = folder.mark(MachineMetadata.HOST_KEY);
-            MachineDirectory whole = folder.marked(Entries.of(Map.of(
+            String key = hostKeyScanner.fetch(login.address(), login.port());
+            String storedKey = directory.metadataValue(MachineMetadata.HOST_KEY);
+            MachineDirectory updated = directory.saveMetadata(Entries.of(Map.of(
                     MachineMetadata.CONFIG, Values.text(plugin.config()),
-                    MachineMetadata.HOST_KEY, Values.text(known.isEmpty() ? key : known))));
-            return new PluginManagedMachine(plugins, keys, site, whole).found(plugin);
+                    MachineMetadata.HOST_KEY, Values.text(storedKey.isEmpty() ? key : storedKey))));
+            return new PluginManagedMachine(plugins, hostKeyScanner, site, updated).observe(plugin);
         }
     }
 
-    private void run(Plugin plugin) throws RemoteException, InterruptedException {
+    private void ensureRunning(Plugin plugin) throws RemoteException, InterruptedException {
         Power power = plugin.power();
         if (power != Power.RUNNING && power != Power.STARTING) {
             plugin.start();
         }
-        await(plugin, Power.RUNNING, "is still not running ten minutes after it was started");
+        awaitState(plugin, Power.RUNNING, "is still not running ten minutes after it was started");
     }
 
     /** Shuts the machine down if necessary and waits until it has stopped. */
-    void down() throws RemoteException, InterruptedException {
-        try (Plugin plugin = loaded()) {
+    void stop() throws RemoteException, InterruptedException {
+        try (Plugin plugin = startPlugin()) {
             Power power = plugin.power();
             if (power != Power.STOPPED && power != Power.STOPPING) {
                 plugin.stop();
             }
-            await(plugin, Power.STOPPED, "has still not stopped ten minutes after the stop request");
+            awaitState(plugin, Power.STOPPED, "has still not stopped ten minutes after the stop request");
         }
     }
 
-    private void await(Plugin plugin, Power wanted, String late) throws RemoteException, InterruptedException {
-        for (int tries = 0; plugin.power() != wanted; tries++) {
-            if (tries == PATIENCE) {
+    private void awaitState(Plugin plugin, Power desired, String timeoutMessage) throws RemoteException, InterruptedException {
+        for (int tries = 0; plugin.power() != desired; tries++) {
+            if (tries == TIMEOUT_SECONDS) {
                 throw new RemoteException(
-                        "The machine " + folder.name() + " " + late + ". Its plugin reports the state " + plugin.power(), false);
+                        "The machine " + directory.name() + " " + timeoutMessage + ". Its plugin reports the state " + plugin.power(), false);
             }
             Thread.sleep(1000);
         }
@@ -121,38 +121,38 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner keys, Site site, Mac
 
     /** Removes the machine and its stored data. */
     void remove() throws RemoteException, InterruptedException {
-        if (!folder.mark(MachineMetadata.CONFIG).isEmpty()) {
-            new PluginManagedMachine(plugins, keys, site, settled()).removeByPlugin();
+        if (!directory.metadataValue(MachineMetadata.CONFIG).isEmpty()) {
+            new PluginManagedMachine(plugins, hostKeyScanner, site, markIncomplete()).removeByPlugin();
         }
-        folder.empty();
+        directory.clear();
     }
 
     /**
      * Marks the machine as incomplete and returns the updated directory. If a killed run left its plugin running,
      * terminates the plugin and saves its final config.
      */
-    private MachineDirectory settled() throws InterruptedException {
-        Entries more = Entries.of(Map.of(MachineMetadata.MADE, Values.bool(false), MachineMetadata.PROCESS, Entries.NONE));
-        Entries process = Values.entriesOf(folder.marks(), MachineMetadata.PROCESS);
+    private MachineDirectory markIncomplete() throws InterruptedException {
+        Entries updates = Entries.of(Map.of(MachineMetadata.CREATED, Values.bool(false), MachineMetadata.PROCESS, Entries.NONE));
+        Entries process = Values.entriesOf(directory.metadata(), MachineMetadata.PROCESS);
         if (!process.equals(Entries.NONE)) {
-            Optional<String> last = plugins.ended(process);
-            if (last.isPresent()) {
-                more = more.with(MachineMetadata.CONFIG, Values.text(last.get()));
+            Optional<String> finalConfig = plugins.terminateOrphan(process);
+            if (finalConfig.isPresent()) {
+                updates = updates.with(MachineMetadata.CONFIG, Values.text(finalConfig.get()));
             } else {
-                site.say("The plugin exited while it was creating the machine " + folder.name() + ". skep is removing what the plugin had reported." + " Check whether the cloud still has another machine with that name.");
+                site.say("The plugin exited while it was creating the machine " + directory.name() + ". skep is removing what the plugin had reported." + " Check whether the cloud still has another machine with that name.");
             }
         }
-        return folder.marked(more);
+        return directory.saveMetadata(updates);
     }
 
     private void removeByPlugin() throws RemoteException, InterruptedException {
-        try (Plugin plugin = loaded()) {
+        try (Plugin plugin = startPlugin()) {
             plugin.remove();
-        } catch (RemoteException refused) {
+        } catch (RemoteException e) {
             throw new RemoteException(
-                    refused.getMessage() + ". If the machine " + folder.name() + " no longer exists, empty the directory " + folder.path(),
-                    refused.retryable(),
-                    refused);
+                    e.getMessage() + ". If the machine " + directory.name() + " no longer exists, empty the directory " + directory.path(),
+                    e.retryable(),
+                    e);
         }
     }
 }

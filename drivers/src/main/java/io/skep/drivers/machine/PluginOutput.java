@@ -14,58 +14,58 @@ import java.util.stream.Stream;
  */
 final class PluginOutput {
 
-    private final Path folder;
-    private long read;
+    private final Path directory;
+    private long position;
 
-    private PluginOutput(Path folder) {
-        this.folder = folder;
+    private PluginOutput(Path directory) {
+        this.directory = directory;
     }
 
-    static PluginOutput nothing() throws IOException {
-        PluginOutput said = new PluginOutput(Files.createTempDirectory("skep-plugin"));
-        Files.createFile(said.toPeople());
-        return said;
+    static PluginOutput create() throws IOException {
+        PluginOutput output = new PluginOutput(Files.createTempDirectory("skep-plugin"));
+        Files.createFile(output.stdoutFile());
+        return output;
     }
 
     /**
      * Returns the file for standard output, which holds the plugin's listen address followed by messages for the user.
      */
-    Path toPeople() {
-        return folder.resolve("out");
+    Path stdoutFile() {
+        return directory.resolve("out");
     }
 
     /** Returns the file for standard error, which holds debug output. */
-    Path toDevelopers() {
-        return folder.resolve("log");
+    Path stderrFile() {
+        return directory.resolve("log");
     }
 
     /** Returns the complete lines written to standard output since the last call. */
-    synchronized List<String> next() throws IOException {
-        try (RandomAccessFile content = new RandomAccessFile(toPeople().toFile(), "r")) {
-            content.seek(read);
-            byte[] more = new byte[(int) Math.min(content.length() - read, 1 << 16)];
-            content.readFully(more);
-            int end = more.length;
-            while (end > 0 && more[end - 1] != '\n') {
+    synchronized List<String> readNewLines() throws IOException {
+        try (RandomAccessFile content = new RandomAccessFile(stdoutFile().toFile(), "r")) {
+            content.seek(position);
+            byte[] buffer = new byte[(int) Math.min(content.length() - position, 1 << 16)];
+            content.readFully(buffer);
+            int end = buffer.length;
+            while (end > 0 && buffer[end - 1] != '\n') {
                 end--;
             }
-            read += end;
-            return new String(more, 0, end, StandardCharsets.UTF_8).lines().toList();
+            position += end;
+            return new String(buffer, 0, end, StandardCharsets.UTF_8).lines().toList();
         }
     }
 
     /** Returns the last non-blank line of standard error, or an empty string. */
-    String lastWords() throws IOException {
-        try (Stream<String> lines = Files.lines(toDevelopers(), StandardCharsets.ISO_8859_1)) {
+    String lastErrorLine() throws IOException {
+        try (Stream<String> lines = Files.lines(stderrFile(), StandardCharsets.ISO_8859_1)) {
             return lines.filter(line -> !line.isBlank())
                     .reduce((before, last) -> last)
                     .orElse("");
         }
     }
 
-    void forget() throws IOException {
-        Files.deleteIfExists(toPeople());
-        Files.deleteIfExists(toDevelopers());
-        Files.deleteIfExists(folder);
+    void delete() throws IOException {
+        Files.deleteIfExists(stdoutFile());
+        Files.deleteIfExists(stderrFile());
+        Files.deleteIfExists(directory);
     }
 }

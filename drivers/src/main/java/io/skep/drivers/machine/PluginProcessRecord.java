@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 record PluginProcessRecord(long pid, String started, String address) {
 
-    private static final int PATIENCE = 15;
+    private static final int TIMEOUT_SECONDS = 15;
 
     static PluginProcessRecord of(Entries entries) {
         return new PluginProcessRecord(
@@ -29,7 +29,7 @@ record PluginProcessRecord(long pid, String started, String address) {
                 Map.of("pid", Values.number(pid), "started", Values.text(started), "address", Values.text(address)));
     }
 
-    static String startOf(ProcessHandle handle) {
+    static String startTimeOf(ProcessHandle handle) {
         return handle.info().startInstant().map(Object::toString).orElse("");
     }
 
@@ -37,33 +37,33 @@ record PluginProcessRecord(long pid, String started, String address) {
      * Waits for the process to exit, which it does soon after heartbeats stop, and kills it if it does not. Returns the
      * last config that it reported, because the cloud may only now be answering its request.
      */
-    Optional<String> end() throws InterruptedException {
-        Optional<ProcessHandle> left =
-                ProcessHandle.of(pid).filter(handle -> startOf(handle).equals(started));
-        if (left.isEmpty()) {
+    Optional<String> terminate() throws InterruptedException {
+        Optional<ProcessHandle> process =
+                ProcessHandle.of(pid).filter(handle -> startTimeOf(handle).equals(started));
+        if (process.isEmpty()) {
             return Optional.empty();
         }
-        Optional<String> last = Optional.empty();
+        Optional<String> latestConfig = Optional.empty();
         try {
-            for (int seconds = 0; seconds < PATIENCE && left.get().isAlive(); seconds++) {
-                Optional<String> now = lastConfig();
-                last = now.isPresent() ? now : last;
+            for (int seconds = 0; seconds < TIMEOUT_SECONDS && process.get().isAlive(); seconds++) {
+                Optional<String> config = fetchConfig();
+                latestConfig = config.isPresent() ? config : latestConfig;
                 Thread.sleep(1000);
             }
-            return last;
+            return latestConfig;
         } finally {
-            left.get().destroyForcibly();
-            while (left.get().isAlive()) {
+            process.get().destroyForcibly();
+            while (process.get().isAlive()) {
                 Thread.sleep(10);
             }
         }
     }
 
-    private Optional<String> lastConfig() {
-        try (RpcConnection connection = RpcConnection.to(address)) {
+    private Optional<String> fetchConfig() {
+        try (RpcConnection connection = RpcConnection.connect(address)) {
             return Optional.of(RunningPlugin.text(connection.call(RunningPlugin.SERVICE + "GetConfigRaw")))
                     .filter(config -> !config.isEmpty());
-        } catch (IOException | PluginException gone) {
+        } catch (IOException | PluginException e) {
             return Optional.empty();
         }
     }

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
  */
 record PluginPrograms(String path) implements Plugins {
 
-    private static final Duration START = Duration.ofSeconds(30);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
     private static final String ADDRESS = "(127\\.0\\.0\\.1|\\[::1]|localhost):\\d+";
-    private static final Set<String> BROUGHT = Set.of(
+    private static final Set<String> CORE_DRIVERS = Set.of(
             "amazonec2",
             "azure",
             "digitalocean",
@@ -42,12 +42,12 @@ record PluginPrograms(String path) implements Plugins {
             "vmwarevcloudair",
             "vmwarevsphere");
 
-    private Optional<Path> program(String name) {
+    private Optional<Path> findExecutable(String name) {
         Stream<String> files = Stream.of("docker-machine-driver-" + name, "docker-machine");
-        return files.limit(BROUGHT.contains(name) ? 2 : 1)
+        return files.limit(CORE_DRIVERS.contains(name) ? 2 : 1)
                 .flatMap(file -> Stream.of(path.split(File.pathSeparator))
-                        .filter(folder -> !folder.isEmpty())
-                        .map(folder -> Path.of(folder, file)))
+                        .filter(directory -> !directory.isEmpty())
+                        .map(directory -> Path.of(directory, file)))
                 .filter(program -> Files.isExecutable(program) && !Files.isDirectory(program) && !isSkep(program))
                 .findFirst();
     }
@@ -55,49 +55,49 @@ record PluginPrograms(String path) implements Plugins {
     private static boolean isSkep(Path program) {
         try {
             return program.toRealPath().endsWith("skep");
-        } catch (IOException gone) {
+        } catch (IOException e) {
             return false;
         }
     }
 
     @Override
-    public boolean has(String name) {
-        return program(name).isPresent();
+    public boolean isInstalled(String name) {
+        return findExecutable(name).isPresent();
     }
 
     @Override
-    public Plugin start(String name, Consumer<String> lines) throws RemoteException, InterruptedException {
-        Path program = program(name)
+    public Plugin start(String name, Consumer<String> progress) throws RemoteException, InterruptedException {
+        Path program = findExecutable(name)
                 .orElseThrow(() -> new RemoteException(
-                        "Cannot find docker-machine-driver-" + name + " on the PATH" + (BROUGHT.contains(name) ? ", or docker-machine, which includes this plugin" : "") + ". Install the plugin",
+                        "Cannot find docker-machine-driver-" + name + " on the PATH" + (CORE_DRIVERS.contains(name) ? ", or docker-machine, which includes this plugin" : "") + ". Install the plugin",
                         false));
         try {
-            PluginOutput said = PluginOutput.nothing();
+            PluginOutput output = PluginOutput.create();
             // Ignore SIGINT in the plugin. The first Ctrl-C lets running steps finish, but it reaches every process in
             // the foreground group. Go keeps an ignored signal ignored.
             ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "trap '' INT; exec \"$0\"", program.toString())
-                    .redirectOutput(said.toPeople().toFile())
-                    .redirectError(said.toDevelopers().toFile());
+                    .redirectOutput(output.stdoutFile().toFile())
+                    .redirectError(output.stderrFile().toFile());
             builder.environment().putAll(Map.of("MACHINE_PLUGIN_TOKEN", "42", "MACHINE_PLUGIN_DRIVER_NAME", name));
             Process process = builder.start();
             try {
-                return new RunningPlugin(name, process, address(process, said), said, lines);
-            } catch (IOException | InterruptedException failed) {
+                return new RunningPlugin(name, process, awaitAddress(process, output), output, progress);
+            } catch (IOException | InterruptedException e) {
                 process.destroyForcibly().waitFor();
-                said.forget();
-                throw failed;
+                output.delete();
+                throw e;
             }
-        } catch (IOException failed) {
-            String why = "Cannot start the plugin " + name + " (" + program + "): " + failed.getMessage();
-            throw new RemoteException(why, false, failed);
+        } catch (IOException e) {
+            String message = "Cannot start the plugin " + name + " (" + program + "): " + e.getMessage();
+            throw new RemoteException(message, false, e);
         }
     }
 
-    private static String address(Process process, PluginOutput said) throws IOException, InterruptedException {
-        long end = System.nanoTime() + START.toNanos();
-        while (System.nanoTime() < end) {
+    private static String awaitAddress(Process process, PluginOutput output) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        while (System.nanoTime() < deadline) {
             boolean alive = process.isAlive();
-            List<String> lines = said.next();
+            List<String> lines = output.readNewLines();
             if (!lines.isEmpty() && !lines.getFirst().strip().matches(ADDRESS)) {
                 throw new IOException("it is not a Docker Machine plugin. Its first line of output is: " + lines.getFirst());
             }
@@ -105,15 +105,15 @@ record PluginPrograms(String path) implements Plugins {
                 return lines.getFirst().strip();
             }
             if (!alive) {
-                throw new IOException("it exited immediately. Its last error output was: " + said.lastWords());
+                throw new IOException("it exited immediately. Its last error output was: " + output.lastErrorLine());
             }
             Thread.sleep(10);
         }
-        throw new IOException("it did not print its listen address within " + START.toSeconds() + " seconds");
+        throw new IOException("it did not print its listen address within " + START_TIMEOUT.toSeconds() + " seconds");
     }
 
     @Override
-    public Optional<String> ended(Entries process) throws InterruptedException {
-        return PluginProcessRecord.of(process).end();
+    public Optional<String> terminateOrphan(Entries process) throws InterruptedException {
+        return PluginProcessRecord.of(process).terminate();
     }
 }

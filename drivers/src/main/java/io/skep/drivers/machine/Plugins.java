@@ -21,14 +21,14 @@ public interface Plugins {
     }
 
     /** Returns whether the named plugin is installed on this machine. */
-    boolean has(String name);
+    boolean isInstalled(String name);
 
     /**
      * Starts the named plugin.
      *
-     * @param lines receives the plugin's messages for the user
+     * @param progress receives the plugin's messages for the user
      */
-    Plugin start(String name, Consumer<String> lines) throws RemoteException, InterruptedException;
+    Plugin start(String name, Consumer<String> progress) throws RemoteException, InterruptedException;
 
     /**
      * Terminates a plugin that a killed run left running.
@@ -36,5 +36,5 @@ public interface Plugins {
      * @param process the value that {@link Plugin#process} returned
      * @return the plugin's final config for its machine, if the process was still running
      */
-    Optional<String> ended(Entries process) throws InterruptedException;
+    Optional<String> terminateOrphan(Entries process) throws InterruptedException;
 }

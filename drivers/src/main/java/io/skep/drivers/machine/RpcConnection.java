@@ -22,11 +22,11 @@ final class RpcConnection implements Closeable {
     private static final String CONNECT = "CONNECT /_goRPC_ HTTP/1.0\n\n";
 
     private final Closeable connection;
-    private final GobReader answers;
+    private final GobReader responses;
     private final GobWriter requests;
-    private final int request;
-    private final int nothing;
-    private long calls;
+    private final int requestType;
+    private final int emptyStructType;
+    private long sequence;
 
     /**
      * Performs the HTTP handshake over the given streams.
@@ -37,52 +37,52 @@ final class RpcConnection implements Closeable {
         this.connection = connection;
         out.write(CONNECT.getBytes(StandardCharsets.US_ASCII));
         out.flush();
-        String status = line(in);
+        String status = readLine(in);
         if (!status.contains(" 200 ")) {
             throw new IOException("it responded with \"" + status + "\"");
         }
-        while (!line(in).isEmpty()) {
+        while (!readLine(in).isEmpty()) {
             // Skip the headers.
         }
-        this.answers = new GobReader(in);
+        this.responses = new GobReader(in);
         this.requests = new GobWriter(out);
-        this.request = requests.struct(
-                "Request", List.of(Map.entry("ServiceMethod", GobWriter.TEXT), Map.entry("Seq", GobWriter.UNSIGNED)));
-        this.nothing = requests.struct("", List.of());
-        int values = requests.map("map[string]interface {}", GobWriter.ANYTHING);
-        requests.name("*rpcdriver.RPCFlags", requests.struct("RPCFlags", List.of(Map.entry("Values", values))));
-        requests.name("[]string", requests.list("[]string", GobWriter.TEXT));
+        this.requestType = requests.defineStruct(
+                "Request", List.of(Map.entry("ServiceMethod", GobWriter.STRING), Map.entry("Seq", GobWriter.UINT)));
+        this.emptyStructType = requests.defineStruct("", List.of());
+        int values = requests.defineMap("map[string]interface {}", GobWriter.INTERFACE);
+        requests.register("*rpcdriver.RPCFlags", requests.defineStruct("RPCFlags", List.of(Map.entry("Values", values))));
+        requests.register("[]string", requests.defineSlice("[]string", GobWriter.STRING));
     }
 
     /** Connects to an address such as {@code 127.0.0.1:40123}. */
-    static RpcConnection to(String address) throws IOException {
+    static RpcConnection connect(String address) throws IOException {
         int colon = address.lastIndexOf(':');
         Socket socket = new Socket(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
         try {
             socket.setTcpNoDelay(true);
             return new RpcConnection(
                     socket, socket.getInputStream(), new BufferedOutputStream(socket.getOutputStream()));
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             socket.close();
-            throw failed;
+            throw e;
         }
     }
 
     /** Reads a line one byte at a time, because binary data follows the headers. */
-    private static String line(InputStream in) throws IOException {
+    private static String readLine(InputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
-        for (int letter = in.read(); letter != '\n'; letter = in.read()) {
-            if (letter < 0) {
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0) {
                 throw new IOException("it closed the connection during the handshake");
             }
-            line.append((char) letter);
+            line.append((char) next);
         }
         return line.toString().strip();
     }
 
     /** Calls a method without an argument. */
     Value call(String method) throws IOException, PluginException {
-        return call(method, nothing, Entries.NONE);
+        return call(method, emptyStructType, Entries.NONE);
     }
 
     /** Calls a method with a string, which is sent as a byte slice. */
@@ -93,16 +93,16 @@ final class RpcConnection implements Closeable {
     /** Calls a method with machine options, each wrapped in a {@link GobInterfaceValue} that names its type. */
     Value call(String method, Entries values) throws IOException, PluginException {
         GobInterfaceValue flags = new GobInterfaceValue("*rpcdriver.RPCFlags", Entries.NONE.with("Values", values));
-        return call(method, GobWriter.ANYTHING, flags.toEntries());
+        return call(method, GobWriter.INTERFACE, flags.toEntries());
     }
 
     private synchronized Value call(String method, int type, Value argument) throws IOException, PluginException {
-        calls++;
-        requests.write(request, Entries.of(Map.of("ServiceMethod", Values.text(method), "Seq", Values.number(calls))));
+        sequence++;
+        requests.write(requestType, Entries.of(Map.of("ServiceMethod", Values.text(method), "Seq", Values.number(sequence))));
         requests.write(type, argument);
-        Entries answer = (Entries) answers.read();
-        Value body = answers.read();
-        String error = Values.textOf(answer, "Error").orElse("");
+        Entries response = (Entries) responses.read();
+        Value body = responses.read();
+        String error = Values.textOf(response, "Error").orElse("");
         if (!error.isEmpty()) {
             throw new PluginException(error);
         }

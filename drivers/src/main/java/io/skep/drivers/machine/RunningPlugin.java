@@ -23,25 +23,25 @@ final class RunningPlugin implements Plugin {
     private final String name;
     private final Process process;
     private final String address;
-    private final PluginOutput said;
-    private final RpcConnection work;
-    private final PluginHeartbeat pulse;
+    private final PluginOutput output;
+    private final RpcConnection rpc;
+    private final PluginHeartbeat heartbeat;
 
-    RunningPlugin(String name, Process process, String address, PluginOutput said, Consumer<String> lines) throws IOException {
+    RunningPlugin(String name, Process process, String address, PluginOutput output, Consumer<String> progress) throws IOException {
         this.name = name;
         this.process = process;
         this.address = address;
-        this.said = said;
-        this.work = RpcConnection.to(address);
+        this.output = output;
+        this.rpc = RpcConnection.connect(address);
         try {
-            Value version = work.call(SERVICE + "GetVersion");
+            Value version = rpc.call(SERVICE + "GetVersion");
             if (!version.equals(VERSION)) {
                 throw new IOException("it uses version " + text(version) + " of the Docker Machine plugin protocol, but skep supports only version 1");
             }
-        } catch (PluginException refused) {
-            throw new IOException(refused.words(), refused);
+        } catch (PluginException e) {
+            throw new IOException(e.pluginMessage(), e);
         }
-        this.pulse = new PluginHeartbeat(name, RpcConnection.to(address), said, lines);
+        this.heartbeat = new PluginHeartbeat(name, RpcConnection.connect(address), output, progress);
     }
 
     /** Converts a string or number in a response to text. Returns an empty string for a zero value, which Go omits. */
@@ -54,132 +54,132 @@ final class RunningPlugin implements Plugin {
     }
 
     private interface Call {
-        Value answer() throws IOException, PluginException;
+        Value execute() throws IOException, PluginException;
     }
 
-    private Value ask(Call call) throws RemoteException {
+    private Value invoke(Call call) throws RemoteException {
         try {
-            return call.answer();
-        } catch (PluginException refused) {
+            return call.execute();
+        } catch (PluginException e) {
             // The lines after the first are a stack trace.
-            String words = refused.words().lines().findFirst().orElse("");
-            throw new RemoteException("The plugin " + name + " failed: " + words, false, refused);
-        } catch (IOException lost) {
-            throw new RemoteException("The plugin " + name + " exited unexpectedly", false, lost);
+            String message = e.pluginMessage().lines().findFirst().orElse("");
+            throw new RemoteException("The plugin " + name + " failed: " + message, false, e);
+        } catch (IOException e) {
+            throw new RemoteException("The plugin " + name + " exited unexpectedly", false, e);
         }
     }
 
-    private Value ask(String method) throws RemoteException {
-        return ask(() -> work.call(SERVICE + method));
+    private Value invoke(String method) throws RemoteException {
+        return invoke(() -> rpc.call(SERVICE + method));
     }
 
     @Override
     public List<PluginFlag> flags() throws RemoteException {
-        return ask("GetCreateFlags") instanceof Items(List<Value> flags)
+        return invoke("GetCreateFlags") instanceof Items(List<Value> flags)
                 ? flags.stream().flatMap(flag -> PluginFlag.of(flag).stream()).toList()
                 : List.of();
     }
 
     @Override
     public void load(String config) throws RemoteException {
-        ask(() -> work.call(SERVICE + "SetConfigRaw", config));
+        invoke(() -> rpc.call(SERVICE + "SetConfigRaw", config));
     }
 
     @Override
     public String config() throws RemoteException {
-        return text(ask("GetConfigRaw"));
+        return text(invoke("GetConfigRaw"));
     }
 
     @Override
     public void configure(Entries options) throws RemoteException {
-        ask(() -> work.call(SERVICE + "SetConfigFromFlags", options));
+        invoke(() -> rpc.call(SERVICE + "SetConfigFromFlags", options));
     }
 
     @Override
-    public void check() throws RemoteException {
-        ask("PreCreateCheck");
+    public void preCreateCheck() throws RemoteException {
+        invoke("PreCreateCheck");
     }
 
     @Override
-    public void create(Consumer<String> learned) throws RemoteException {
-        pulse.tell(Optional.of(learned));
+    public void create(Consumer<String> configListener) throws RemoteException {
+        heartbeat.setConfigListener(Optional.of(configListener));
         try {
-            ask("Create");
+            invoke("Create");
         } finally {
-            pulse.tell(Optional.empty());
+            heartbeat.setConfigListener(Optional.empty());
         }
     }
 
     @Override
     public void start() throws RemoteException {
-        ask("Start");
+        invoke("Start");
     }
 
     @Override
     public void stop() throws RemoteException {
-        ask("Stop");
+        invoke("Stop");
     }
 
     @Override
     public void kill() throws RemoteException {
-        ask("Kill");
+        invoke("Kill");
     }
 
     @Override
     public void restart() throws RemoteException {
-        ask("Restart");
+        invoke("Restart");
     }
 
     @Override
     public void remove() throws RemoteException {
-        ask("Remove");
+        invoke("Remove");
     }
 
     @Override
     public String url() throws RemoteException {
-        return text(ask("GetURL"));
+        return text(invoke("GetURL"));
     }
 
     @Override
     public String address() throws RemoteException {
-        return text(ask("GetIP"));
+        return text(invoke("GetIP"));
     }
 
     @Override
     public Power power() throws RemoteException {
-        return Power.of(((Numeric) ask("GetState")).number().intValue());
+        return Power.of(((Numeric) invoke("GetState")).number().intValue());
     }
 
     @Override
     public Login login() throws RemoteException {
         return new Login(
-                text(ask("GetSSHHostname")),
-                ((Numeric) ask("GetSSHPort")).number().intValue(),
-                text(ask("GetSSHUsername")),
-                text(ask("GetSSHKeyPath")));
+                text(invoke("GetSSHHostname")),
+                ((Numeric) invoke("GetSSHPort")).number().intValue(),
+                text(invoke("GetSSHUsername")),
+                text(invoke("GetSSHKeyPath")));
     }
 
     @Override
     public Entries process() {
-        return new PluginProcessRecord(process.pid(), PluginProcessRecord.startOf(process.toHandle()), address).toEntries();
+        return new PluginProcessRecord(process.pid(), PluginProcessRecord.startTimeOf(process.toHandle()), address).toEntries();
     }
 
     @Override
     public void close() {
-        pulse.close();
-        try (work) {
-            work.call(SERVICE + "Close");
-        } catch (IOException | PluginException ended) {
+        heartbeat.close();
+        try (rpc) {
+            rpc.call(SERVICE + "Close");
+        } catch (IOException | PluginException e) {
             // The plugin exits before it responds.
         }
         try {
             if (!process.waitFor(2, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
             }
-            said.forget();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot delete the output files of the plugin " + name, failed);
-        } catch (InterruptedException stopped) {
+            output.delete();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot delete the output files of the plugin " + name, e);
+        } catch (InterruptedException e) {
             // The plugin exits by itself soon. Until then, it can tell the next run what it created.
             Thread.currentThread().interrupt();
         }

@@ -34,10 +34,10 @@ record CloudsFile(Map<String, String> environment) {
             return environment;
         }
         TreeMap<String, String> variables = new TreeMap<>();
-        find("OS_CLIENT_CONFIG_FILE", "clouds").ifPresent(file -> add(cloud(file, cloud), variables));
-        find("OS_CLIENT_SECURE_FILE", "secure").ifPresent(file -> add(cloud(file, cloud), variables));
+        findFile("OS_CLIENT_CONFIG_FILE", "clouds").ifPresent(file -> addVariables(readCloud(file, cloud), variables));
+        findFile("OS_CLIENT_SECURE_FILE", "secure").ifPresent(file -> addVariables(readCloud(file, cloud), variables));
         if (variables.isEmpty()) {
-            throw new UserError("OS_CLOUD is \"" + cloud + "\", but no clouds.yaml defines that cloud. skep searched " + folders() + ". Download the file from API Access in the cloud's dashboard.");
+            throw new UserError("OS_CLOUD is \"" + cloud + "\", but no clouds.yaml defines that cloud. skep searched " + searchDirectories() + ". Download the file from API Access in the cloud's dashboard.");
         }
         for (String name : List.of("OS_PASSWORD", "OS_REGION_NAME", "OS_CACERT")) {
             Optional.ofNullable(environment.get(name)).ifPresent(value -> variables.putIfAbsent(name, value));
@@ -45,45 +45,45 @@ record CloudsFile(Map<String, String> environment) {
         return variables;
     }
 
-    private List<Path> folders() {
+    private List<Path> searchDirectories() {
         String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
         String config = environment.getOrDefault("XDG_CONFIG_HOME", home + "/.config");
         return List.of(Path.of("").toAbsolutePath(), Path.of(config, "openstack"), Path.of("/etc/openstack"));
     }
 
-    private Optional<Path> find(String variable, String name) {
-        Stream<Path> usual = folders().stream()
-                .flatMap(folder -> Stream.of(folder.resolve(name + ".yaml"), folder.resolve(name + ".yml")));
-        return Stream.concat(Stream.ofNullable(environment.get(variable)).map(Path::of), usual)
+    private Optional<Path> findFile(String variable, String name) {
+        Stream<Path> defaultPaths = searchDirectories().stream()
+                .flatMap(directory -> Stream.of(directory.resolve(name + ".yaml"), directory.resolve(name + ".yml")));
+        return Stream.concat(Stream.ofNullable(environment.get(variable)).map(Path::of), defaultPaths)
                 .filter(Files::exists)
                 .findFirst();
     }
 
-    private static Map<?, ?> cloud(Path file, String name) {
+    private static Map<?, ?> readCloud(Path file, String name) {
         try {
-            return YamlInput.load(Files.readString(file), new JsonSchema()) instanceof Map<?, ?> all
-                            && all.get("clouds") instanceof Map<?, ?> clouds
+            return YamlInput.load(Files.readString(file), new JsonSchema()) instanceof Map<?, ?> root
+                            && root.get("clouds") instanceof Map<?, ?> clouds
                             && clouds.get(name) instanceof Map<?, ?> cloud
                     ? cloud
                     : Map.of();
-        } catch (IOException unreadable) {
-            throw new UserError("Cannot read " + file + ": " + unreadable, unreadable);
-        } catch (YamlEngineException broken) {
-            String place = broken instanceof MarkedYamlEngineException marked
+        } catch (IOException e) {
+            throw new UserError("Cannot read " + file + ": " + e, e);
+        } catch (YamlEngineException e) {
+            String position = e instanceof MarkedYamlEngineException marked
                     ? marked.getProblemMark()
                             .map(mark -> ":" + (mark.getLine() + 1) + ":" + (mark.getColumn() + 1))
                             .orElse("")
                     : "";
-            throw new UserError(file + place + ": invalid YAML.");
+            throw new UserError(file + position + ": invalid YAML.");
         }
     }
 
-    private static void add(Map<?, ?> settings, Map<String, String> variables) {
+    private static void addVariables(Map<?, ?> settings, Map<String, String> variables) {
         settings.forEach((key, value) -> {
             if (value instanceof String || value instanceof Number) {
                 variables.put("OS_" + String.valueOf(key).toUpperCase(Locale.ROOT), value.toString());
             } else if ("auth".equals(key) && value instanceof Map<?, ?> auth) {
-                add(auth, variables);
+                addVariables(auth, variables);
             }
         });
     }

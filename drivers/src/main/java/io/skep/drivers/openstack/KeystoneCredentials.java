@@ -16,24 +16,24 @@ record KeystoneCredentials(Map<String, String> variables) {
      * Returns the body of a Keystone v3 token request. Source: "Authentication and token management" in the Identity
      * API reference.
      */
-    Map<String, Object> question() {
-        Optional<String> application = variable("OS_APPLICATION_CREDENTIAL_ID");
-        if (application.isPresent()) {
+    Map<String, Object> tokenRequest() {
+        Optional<String> credentialId = variable("OS_APPLICATION_CREDENTIAL_ID");
+        if (credentialId.isPresent()) {
             Map<String, Object> credential =
-                    Map.of("id", application.get(), "secret", needed("OS_APPLICATION_CREDENTIAL_SECRET"));
+                    Map.of("id", credentialId.get(), "secret", require("OS_APPLICATION_CREDENTIAL_SECRET"));
             // An application credential is bound to one project, so the request has no scope.
-            return auth(
+            return unscopedRequest(
                     Map.of("methods", new String[] {"application_credential"}, "application_credential", credential));
         }
         Map<String, Object> user = Map.of(
-                "name", needed("OS_USERNAME"),
-                "password", needed("OS_PASSWORD"),
+                "name", require("OS_USERNAME"),
+                "password", require("OS_PASSWORD"),
                 "domain", domain("OS_USER_DOMAIN"));
         Map<String, Object> identity = Map.of("methods", new String[] {"password"}, "password", Map.of("user", user));
         return Map.of("auth", Map.of("identity", identity, "scope", Map.of("project", project())));
     }
 
-    private static Map<String, Object> auth(Map<String, Object> identity) {
+    private static Map<String, Object> unscopedRequest(Map<String, Object> identity) {
         return Map.of("auth", Map.of("identity", identity));
     }
 
@@ -44,7 +44,7 @@ record KeystoneCredentials(Map<String, String> variables) {
         }
         String name = variable("OS_PROJECT_NAME")
                 .or(() -> variable("OS_TENANT_NAME"))
-                .orElseGet(() -> needed("OS_PROJECT_NAME"));
+                .orElseGet(() -> require("OS_PROJECT_NAME"));
         return Map.of("name", name, "domain", domain("OS_PROJECT_DOMAIN"));
     }
 
@@ -55,7 +55,7 @@ record KeystoneCredentials(Map<String, String> variables) {
     }
 
     /** Returns the endpoint interface to use: {@code public}, {@code internal} or {@code admin}. */
-    String side() {
+    String endpointInterface() {
         return variable("OS_INTERFACE")
                 .or(() -> variable("OS_ENDPOINT_TYPE"))
                 .orElse("public")
@@ -66,7 +66,7 @@ record KeystoneCredentials(Map<String, String> variables) {
         return Optional.ofNullable(variables.get(name)).filter(text -> !text.isBlank());
     }
 
-    String needed(String name) {
+    String require(String name) {
         return variable(name)
                 .orElseThrow(() -> new UserError("The openstack driver requires " + name + ", which is not set. Download openrc.sh from API Access" + " in the cloud's dashboard, then run `. openrc.sh`."));
     }

@@ -16,31 +16,31 @@ import tools.jackson.databind.JsonNode;
  * Manages the port and the floating IP of a host. skep creates both itself instead of leaving that to Nova, so that it
  * can label them. A port also attaches to only one server, which prevents duplicate hosts.
  */
-record NeutronPorts(OpenStackClient cloud) {
+record NeutronPorts(OpenStackClient client) {
 
-    Optional<JsonNode> of(HostTag tag) throws RemoteException, InterruptedException {
-        return marked(tag, "/ports", "ports").stream().findFirst();
+    Optional<JsonNode> find(HostTag tag) throws RemoteException, InterruptedException {
+        return findByDescription(tag, "/ports", "ports").stream().findFirst();
     }
 
-    Optional<JsonNode> floating(HostTag tag) throws RemoteException, InterruptedException {
-        return marked(tag, "/floatingips", "floatingips").stream().findFirst();
+    Optional<JsonNode> findFloatingIp(HostTag tag) throws RemoteException, InterruptedException {
+        return findByDescription(tag, "/floatingips", "floatingips").stream().findFirst();
     }
 
-    private List<JsonNode> marked(HostTag tag, String path, String name) throws RemoteException, InterruptedException {
+    private List<JsonNode> findByDescription(HostTag tag, String path, String field) throws RemoteException, InterruptedException {
         String description = OpenStackMetadata.description(tag);
-        return cloud
+        return client
                 .list(
                         Service.NETWORK,
                         path + "?description=" + URLEncoder.encode(description, StandardCharsets.UTF_8),
-                        name)
+                        field)
                 .stream()
-                .filter(each -> each.path("description").asString("").equals(description))
+                .filter(resource -> resource.path("description").asString("").equals(description))
                 .toList();
     }
 
     /** Creates the host's port if it is missing, puts it in exactly the given security groups, and returns its ID. */
     String ensure(HostTag tag, String network, List<String> groups) throws RemoteException, InterruptedException {
-        Map<String, Object> wanted = Map.of(
+        Map<String, Object> request = Map.of(
                 "network_id",
                 network,
                 "name",
@@ -49,35 +49,35 @@ record NeutronPorts(OpenStackClient cloud) {
                 OpenStackMetadata.description(tag),
                 "security_groups",
                 groups);
-        JsonNode port = IdempotentCreate.by(
-                () -> of(tag),
-                () -> cloud.post(Service.NETWORK, "/ports", Map.of("port", wanted))
+        JsonNode port = IdempotentCreate.findOrCreate(
+                () -> find(tag),
+                () -> client.post(Service.NETWORK, "/ports", Map.of("port", request))
                         .path("port"));
         String id = port.path("id").asString("");
-        TreeSet<String> has = new TreeSet<>();
-        port.path("security_groups").forEach(group -> has.add(group.asString("")));
-        if (!has.equals(new TreeSet<>(groups))) {
-            cloud.put(Service.NETWORK, "/ports/" + id, Map.of("port", Map.of("security_groups", groups)));
+        TreeSet<String> currentGroups = new TreeSet<>();
+        port.path("security_groups").forEach(group -> currentGroups.add(group.asString("")));
+        if (!currentGroups.equals(new TreeSet<>(groups))) {
+            client.put(Service.NETWORK, "/ports/" + id, Map.of("port", Map.of("security_groups", groups)));
         }
         return id;
     }
 
-    void ensureFloating(HostTag tag, String pool, String port) throws RemoteException, InterruptedException {
-        Map<String, Object> wanted =
+    void ensureFloatingIp(HostTag tag, String pool, String port) throws RemoteException, InterruptedException {
+        Map<String, Object> request =
                 Map.of("floating_network_id", pool, "port_id", port, "description", OpenStackMetadata.description(tag));
-        JsonNode address = IdempotentCreate.by(
-                () -> floating(tag),
-                () -> cloud.post(Service.NETWORK, "/floatingips", Map.of("floatingip", wanted))
+        JsonNode floatingIp = IdempotentCreate.findOrCreate(
+                () -> findFloatingIp(tag),
+                () -> client.post(Service.NETWORK, "/floatingips", Map.of("floatingip", request))
                         .path("floatingip"));
-        if (!address.path("port_id").asString("").equals(port)) {
-            cloud.put(
+        if (!floatingIp.path("port_id").asString("").equals(port)) {
+            client.put(
                     Service.NETWORK,
-                    "/floatingips/" + address.path("id").asString(""),
+                    "/floatingips/" + floatingIp.path("id").asString(""),
                     Map.of("floatingip", Map.of("port_id", port)));
         }
     }
 
-    void removeFloating(HostTag tag) throws RemoteException, InterruptedException {
+    void removeFloatingIp(HostTag tag) throws RemoteException, InterruptedException {
         remove(tag, "/floatingips", "floatingips");
     }
 
@@ -85,9 +85,9 @@ record NeutronPorts(OpenStackClient cloud) {
         remove(tag, "/ports", "ports");
     }
 
-    private void remove(HostTag tag, String path, String name) throws RemoteException, InterruptedException {
-        for (JsonNode each : marked(tag, path, name)) {
-            cloud.delete(Service.NETWORK, path + "/" + each.path("id").asString(""));
+    private void remove(HostTag tag, String path, String field) throws RemoteException, InterruptedException {
+        for (JsonNode resource : findByDescription(tag, path, field)) {
+            client.delete(Service.NETWORK, path + "/" + resource.path("id").asString(""));
         }
     }
 }

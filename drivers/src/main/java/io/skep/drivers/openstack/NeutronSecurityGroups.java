@@ -18,18 +18,18 @@ import tools.jackson.databind.JsonNode;
  * Manages the security group that a topology's hosts share. It allows swarm traffic among them, and from outside only
  * the ports that their settings open. Callers must serialize changes to it.
  */
-record NeutronSecurityGroups(OpenStackClient cloud) {
+record NeutronSecurityGroups(OpenStackClient client) {
 
     /** The ports that swarm nodes need among themselves: cluster management, gossip and overlay networks. */
-    private static final List<OpenPorts> AMONG_MEMBERS = List.of(
+    private static final List<OpenPorts> SWARM_PORTS = List.of(
             new OpenPorts("tcp", 2377, 2377, ""),
             new OpenPorts("tcp", 7946, 7946, ""),
             new OpenPorts("udp", 7946, 7946, ""),
             new OpenPorts("udp", 4789, 4789, ""));
 
-    Optional<JsonNode> of(Ownership owner) throws RemoteException, InterruptedException {
+    Optional<JsonNode> find(Ownership owner) throws RemoteException, InterruptedException {
         String description = URLEncoder.encode(OpenStackMetadata.description(owner), StandardCharsets.UTF_8);
-        return cloud.list(Service.NETWORK, "/security-groups?description=" + description, "security_groups").stream()
+        return client.list(Service.NETWORK, "/security-groups?description=" + description, "security_groups").stream()
                 .filter(group -> group.path("description").asString("").equals(OpenStackMetadata.description(owner)))
                 .findFirst();
     }
@@ -37,89 +37,89 @@ record NeutronSecurityGroups(OpenStackClient cloud) {
     /** Creates the group if it is missing and returns its ID. */
     String ensure(Ownership owner) throws RemoteException, InterruptedException {
         Map<String, Object> group = Map.of("name", "skep-" + owner.topology(), "description", OpenStackMetadata.description(owner));
-        return IdempotentCreate.by(
-                        () -> of(owner),
-                        () -> cloud.post(Service.NETWORK, "/security-groups", Map.of("security_group", group))
+        return IdempotentCreate.findOrCreate(
+                        () -> find(owner),
+                        () -> client.post(Service.NETWORK, "/security-groups", Map.of("security_group", group))
                                 .path("security_group"))
                 .path("id")
                 .asString("");
     }
 
     /** Updates the inbound rules to allow exactly the given ports and the swarm ports. */
-    void allow(Ownership owner, Set<OpenPorts> wanted) throws RemoteException, InterruptedException {
-        Optional<JsonNode> group = of(owner);
+    void syncRules(Ownership owner, Set<OpenPorts> desired) throws RemoteException, InterruptedException {
+        Optional<JsonNode> group = find(owner);
         if (group.isEmpty()) {
             return;
         }
         String id = group.get().path("id").asString("");
-        Set<OpenPorts> missing = new HashSet<>(wanted);
-        missing.addAll(AMONG_MEMBERS);
+        Set<OpenPorts> missing = new HashSet<>(desired);
+        missing.addAll(SWARM_PORTS);
         for (JsonNode rule : group.get().path("security_group_rules")) {
-            if (rule.path("direction").asString("").equals("ingress") && !missing.remove(read(rule, id))) {
-                cloud.delete(
+            if (rule.path("direction").asString("").equals("ingress") && !missing.remove(parseRule(rule, id))) {
+                client.delete(
                         Service.NETWORK,
                         "/security-group-rules/" + rule.path("id").asString(""));
             }
         }
-        for (OpenPorts opening : missing) {
-            add(id, opening);
+        for (OpenPorts ports : missing) {
+            addRule(id, ports);
         }
     }
 
-    private void add(String group, OpenPorts opening) throws RemoteException, InterruptedException {
+    private void addRule(String group, OpenPorts ports) throws RemoteException, InterruptedException {
         TreeMap<String, Object> rule = new TreeMap<>(Map.of(
                 "security_group_id",
                 group,
                 "direction",
                 "ingress",
                 "ethertype",
-                opening.ofVersion6() ? "IPv6" : "IPv4",
+                ports.isIpv6() ? "IPv6" : "IPv4",
                 "protocol",
-                opening.protocol(),
+                ports.protocol(),
                 "port_range_min",
-                opening.first(),
+                ports.first(),
                 "port_range_max",
-                opening.last()));
-        if (opening.from().isEmpty()) {
+                ports.last()));
+        if (ports.source().isEmpty()) {
             rule.put("remote_group_id", group);
         } else {
-            rule.put("remote_ip_prefix", opening.from());
+            rule.put("remote_ip_prefix", ports.source());
         }
         try {
-            cloud.post(Service.NETWORK, "/security-group-rules", Map.of("security_group_rule", rule));
-        } catch (OpenStackApiException refused) {
+            client.post(Service.NETWORK, "/security-group-rules", Map.of("security_group_rule", rule));
+        } catch (OpenStackApiException e) {
             // The rule may already exist, created by a request whose response was lost.
-            if (!refused.kind().equals("SecurityGroupRuleExists")) {
-                throw refused;
+            if (!e.errorType().equals("SecurityGroupRuleExists")) {
+                throw e;
             }
         }
     }
 
-    private static OpenPorts read(JsonNode rule, String group) {
-        boolean members = rule.path("remote_group_id").asString("").equals(group);
-        String from = members ? "" : rule.path("remote_ip_prefix").asString("anybody");
+    private static OpenPorts parseRule(JsonNode rule, String group) {
+        boolean fromMembers = rule.path("remote_group_id").asString("").equals(group);
+        String source = fromMembers ? "" : rule.path("remote_ip_prefix").asString("anybody");
         return new OpenPorts(
                 rule.path("protocol").asString(""),
                 rule.path("port_range_min").asInt(0),
                 rule.path("port_range_max").asInt(0),
-                from);
+                source);
     }
 
     /** Deletes the group unless a host still uses it. Returns whether the group is gone. */
-    boolean removeUnused(Ownership owner) throws RemoteException, InterruptedException {
-        Optional<JsonNode> group = of(owner);
+    boolean removeIfUnused(Ownership owner) throws RemoteException, InterruptedException {
+        Optional<JsonNode> group = find(owner);
         while (group.isPresent()) {
             try {
-                cloud.delete(
+                client.delete(
                         Service.NETWORK,
                         "/security-groups/" + group.get().path("id").asString(""));
-            } catch (OpenStackApiException refused) {
-                if (refused.status() == 409) {
+            } catch (OpenStackApiException e) {
+                if (e.status() == 409) {
                     return false;
                 }
-                throw refused;
+                throw e;
             }
-            group = of(owner);
+            group = find(owner);
         }
         return true;
     }

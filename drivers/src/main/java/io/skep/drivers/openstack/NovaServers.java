@@ -16,42 +16,42 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Manages the servers of a project through the Nova 2.1 API. */
-record NovaServers(OpenStackClient cloud, RetryPolicy polling) {
+record NovaServers(OpenStackClient client, RetryPolicy polling) {
 
     /** Returns the server whose metadata identifies the host, even if it has been renamed. */
-    Optional<NovaServer> of(HostTag tag) throws RemoteException, InterruptedException {
-        Predicate<NovaServer> marked = server -> server.marks().is(tag);
-        Optional<NovaServer> named =
-                beginningWith(OpenStackMetadata.nameOf(tag)).stream().filter(marked).findFirst();
-        return named.isPresent() ? named : all().stream().filter(marked).findFirst();
+    Optional<NovaServer> find(HostTag tag) throws RemoteException, InterruptedException {
+        Predicate<NovaServer> isHost = server -> server.metadata().identifies(tag);
+        Optional<NovaServer> byName =
+                findByNamePrefix(OpenStackMetadata.nameOf(tag)).stream().filter(isHost).findFirst();
+        return byName.isPresent() ? byName : listAll().stream().filter(isHost).findFirst();
     }
 
     /** Throws {@link ForeignHost} if another server has the host's name. */
-    void refuseForeign(HostTag tag) throws RemoteException, InterruptedException {
+    void rejectForeign(HostTag tag) throws RemoteException, InterruptedException {
         String name = OpenStackMetadata.nameOf(tag);
-        for (NovaServer server : beginningWith(name)) {
-            if (server.name().equals(name) && !server.marks().is(tag)) {
-                throw new ForeignHost("A server named " + name + " already exists, and " + server.marks().whose() + ". Remove it with `openstack server delete " + server.id() + "`, or rename this host.");
+        for (NovaServer server : findByNamePrefix(name)) {
+            if (server.name().equals(name) && !server.metadata().identifies(tag)) {
+                throw new ForeignHost("A server named " + name + " already exists, and " + server.metadata().describeOwner() + ". Remove it with `openstack server delete " + server.id() + "`, or rename this host.");
             }
         }
     }
 
-    List<NovaServer> of(Ownership owner) throws RemoteException, InterruptedException {
-        return ofTopology(owner.topology()).stream()
-                .filter(server -> server.marks().belongsTo(owner))
+    List<NovaServer> find(Ownership owner) throws RemoteException, InterruptedException {
+        return findByTopology(owner.topology()).stream()
+                .filter(server -> server.metadata().belongsTo(owner))
                 .toList();
     }
 
     /** Returns the servers of all topologies with the given name, in any lineage. */
-    List<NovaServer> ofTopology(String topology) throws RemoteException, InterruptedException {
-        return all().stream()
-                .filter(server -> server.marks().text(Ownership.TOPOLOGY_LABEL).equals(topology))
+    List<NovaServer> findByTopology(String topology) throws RemoteException, InterruptedException {
+        return listAll().stream()
+                .filter(server -> server.metadata().get(Ownership.TOPOLOGY_LABEL).equals(topology))
                 .toList();
     }
 
     /** Lists all servers. Nova cannot filter by metadata. */
-    private List<NovaServer> all() throws RemoteException, InterruptedException {
-        return cloud.list(Service.COMPUTE, "/servers/detail", "servers").stream()
+    private List<NovaServer> listAll() throws RemoteException, InterruptedException {
+        return client.list(Service.COMPUTE, "/servers/detail", "servers").stream()
                 .map(NovaServer::new)
                 .toList();
     }
@@ -60,25 +60,25 @@ record NovaServers(OpenStackClient cloud, RetryPolicy polling) {
      * Returns the servers whose name starts with the prefix. Nova treats the name as an unanchored regular expression,
      * so it may return too many servers but never too few.
      */
-    private List<NovaServer> beginningWith(String name) throws RemoteException, InterruptedException {
-        String anywhere = URLEncoder.encode(name.replaceAll("[^A-Za-z0-9_-]", "."), StandardCharsets.UTF_8);
-        return cloud.list(Service.COMPUTE, "/servers/detail?name=" + anywhere, "servers").stream()
+    private List<NovaServer> findByNamePrefix(String prefix) throws RemoteException, InterruptedException {
+        String pattern = URLEncoder.encode(prefix.replaceAll("[^A-Za-z0-9_-]", "."), StandardCharsets.UTF_8);
+        return client.list(Service.COMPUTE, "/servers/detail?name=" + pattern, "servers").stream()
                 .map(NovaServer::new)
-                .filter(server -> server.name().startsWith(name))
+                .filter(server -> server.name().startsWith(prefix))
                 .toList();
     }
 
     String create(Map<String, Object> server) throws RemoteException, InterruptedException {
-        return cloud.post(Service.COMPUTE, "/servers", Map.of("server", server))
+        return client.post(Service.COMPUTE, "/servers", Map.of("server", server))
                 .path("server")
                 .path("id")
                 .asString("");
     }
 
     /** Merges entries into the server's metadata. */
-    void mark(NovaServer server, Map<String, String> metadata) throws RemoteException, InterruptedException {
-        if (!server.marks().metadata().entrySet().containsAll(metadata.entrySet())) {
-            cloud.post(Service.COMPUTE, "/servers/" + server.id() + "/metadata", Map.of("metadata", metadata));
+    void updateMetadata(NovaServer server, Map<String, String> metadata) throws RemoteException, InterruptedException {
+        if (!server.metadata().entries().entrySet().containsAll(metadata.entrySet())) {
+            client.post(Service.COMPUTE, "/servers/" + server.id() + "/metadata", Map.of("metadata", metadata));
         }
     }
 
@@ -92,34 +92,34 @@ record NovaServers(OpenStackClient cloud, RetryPolicy polling) {
             default -> "";
         };
         if (!action.isEmpty()) {
-            cloud.post(Service.COMPUTE, "/servers/" + server.id() + "/action", Collections.singletonMap(action, null));
+            client.post(Service.COMPUTE, "/servers/" + server.id() + "/action", Collections.singletonMap(action, null));
         }
     }
 
     /** Shuts down a running server and waits until it is off. */
     void stop(HostTag tag, String id) throws RemoteException, InterruptedException {
-        cloud.post(Service.COMPUTE, "/servers/" + id + "/action", Collections.singletonMap("os-stop", null));
+        client.post(Service.COMPUTE, "/servers/" + id + "/action", Collections.singletonMap("os-stop", null));
         Backoff backoff = polling.start();
-        while (read(id).runs()) {
+        while (read(id).isRunning()) {
             awaitNext(backoff, tag, "shutting down");
         }
     }
 
     private NovaServer read(String id) throws RemoteException, InterruptedException {
-        return new NovaServer(cloud.get(Service.COMPUTE, "/servers/" + id).path("server"));
+        return new NovaServer(client.get(Service.COMPUTE, "/servers/" + id).path("server"));
     }
 
-    NovaServer untilRunning(HostTag tag, String id) throws RemoteException, InterruptedException {
+    NovaServer awaitRunning(HostTag tag, String id) throws RemoteException, InterruptedException {
         Backoff backoff = polling.start();
         while (true) {
             NovaServer server = read(id);
-            if (server.runs()) {
+            if (server.isRunning()) {
                 return server;
             }
             if (server.status().equals("ERROR")) {
                 String message = "Server " + server.name() + " of host " + tag.name() + " has failed: " + server.fault() + " (run `openstack server show " + id + "` for details)";
-                throw server.fault().startsWith(OpenStackCapacityException.ROOM)
-                        ? new OpenStackCapacityException(OpenStackCapacityException.ROOM, server.fault(), message)
+                throw server.fault().startsWith(OpenStackCapacityException.NO_VALID_HOST)
+                        ? new OpenStackCapacityException(OpenStackCapacityException.NO_VALID_HOST, server.fault(), message)
                         : new RemoteException(message, false);
             }
             awaitNext(backoff, tag, server.status());
@@ -128,25 +128,25 @@ record NovaServers(OpenStackClient cloud, RetryPolicy polling) {
 
     /** Deletes a server and waits until it is gone, because it holds its port until then. */
     void delete(HostTag tag, String id) throws RemoteException, InterruptedException {
-        cloud.delete(Service.COMPUTE, "/servers/" + id);
+        client.delete(Service.COMPUTE, "/servers/" + id);
         Backoff backoff = polling.start();
-        while (there(id)) {
+        while (exists(id)) {
             awaitNext(backoff, tag, "being deleted");
         }
     }
 
-    private boolean there(String id) throws RemoteException, InterruptedException {
+    private boolean exists(String id) throws RemoteException, InterruptedException {
         try {
-            return !cloud.get(Service.COMPUTE, "/servers/" + id)
+            return !client.get(Service.COMPUTE, "/servers/" + id)
                     .path("server")
                     .path("status")
                     .asString("")
                     .equals("DELETED");
-        } catch (OpenStackApiException refused) {
-            if (refused.status() == 404) {
+        } catch (OpenStackApiException e) {
+            if (e.status() == 404) {
                 return false;
             }
-            throw refused;
+            throw e;
         }
     }
 

@@ -13,45 +13,45 @@ import java.util.stream.Collectors;
  * A range of ports that a source may connect to.
  *
  * @param protocol {@code tcp} or {@code udp}
- * @param from a CIDR range such as {@code 198.51.100.0/24}, or an empty string for the members of the security group
+ * @param source a CIDR range such as {@code 198.51.100.0/24}, or an empty string for the members of the security group
  */
-record OpenPorts(String protocol, int first, int last, String from) {
+record OpenPorts(String protocol, int first, int last, String source) {
 
-    static final Pattern PORTS = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?(?:/(tcp|udp))?");
+    static final Pattern SYNTAX = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?(?:/(tcp|udp))?");
 
     /**
      * Parses a value such as {@code 443}, {@code 53/udp} or {@code 8000-8010} as ports that are open to all IPv4
      * addresses.
      */
-    static OpenPorts toEverybody(String written) {
-        Matcher port = PORTS.matcher(written);
-        if (!port.matches()) {
-            throw new IllegalArgumentException("invalid port: " + written);
+    static OpenPorts parsePublic(String portSpec) {
+        Matcher matcher = SYNTAX.matcher(portSpec);
+        if (!matcher.matches()) {
+            throw new IllegalArgumentException("invalid port: " + portSpec);
         }
-        int first = Integer.parseInt(port.group(1));
+        int first = Integer.parseInt(matcher.group(1));
         return new OpenPorts(
-                Optional.ofNullable(port.group(3)).orElse("tcp"),
+                Optional.ofNullable(matcher.group(3)).orElse("tcp"),
                 first,
-                Optional.ofNullable(port.group(2)).map(Integer::valueOf).orElse(first),
+                Optional.ofNullable(matcher.group(2)).map(Integer::valueOf).orElse(first),
                 "0.0.0.0/0");
     }
 
-    boolean ofVersion6() {
-        return from.contains(":");
+    boolean isIpv6() {
+        return source.contains(":");
     }
 
-    /** Parses the output of {@link #text}. */
-    static Set<OpenPorts> read(String text) {
+    /** Parses the output of {@link #encode}. */
+    static Set<OpenPorts> decode(String text) {
         return Arrays.stream(text.split(" "))
-                .filter(word -> !word.isEmpty())
-                .map(word -> word.split(",", 4))
-                .map(part -> new OpenPorts(part[0], Integer.parseInt(part[1]), Integer.parseInt(part[2]), part[3]))
+                .filter(entry -> !entry.isEmpty())
+                .map(entry -> entry.split(",", 4))
+                .map(fields -> new OpenPorts(fields[0], Integer.parseInt(fields[1]), Integer.parseInt(fields[2]), fields[3]))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    static String text(Collection<OpenPorts> openings) {
-        return openings.stream()
-                .map(each -> each.protocol + "," + each.first + "," + each.last + "," + each.from)
+    static String encode(Collection<OpenPorts> ports) {
+        return ports.stream()
+                .map(each -> each.protocol + "," + each.first + "," + each.last + "," + each.source)
                 .collect(Collectors.joining(" "));
     }
 }

@@ -7,24 +7,24 @@ final class OpenStackApiException extends RemoteException {
     private static final long serialVersionUID = 1L;
 
     private final int status;
-    private final String kind;
+    private final String errorType;
 
     /**
      * Creates the exception.
      *
-     * @param kind Neutron's error type, such as {@code SecurityGroupInUse}, or an empty string if the service gave none
+     * @param errorType Neutron's error type, such as {@code SecurityGroupInUse}, or an empty string if the service gave none
      */
-    OpenStackApiException(int status, String kind, String message) {
+    OpenStackApiException(int status, String errorType, String message) {
         super(message, status == 429 || status >= 500);
         this.status = status;
-        this.kind = kind;
+        this.errorType = errorType;
     }
 
     int status() {
         return status;
     }
 
-    String kind() {
-        return kind;
+    String errorType() {
+        return errorType;
     }
 }

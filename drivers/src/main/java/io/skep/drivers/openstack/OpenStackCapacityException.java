@@ -11,21 +11,21 @@ import java.util.Optional;
 final class OpenStackCapacityException extends RemoteException {
     private static final long serialVersionUID = 1L;
 
-    static final String QUOTA = "Quota exceeded";
-    static final String ROOM = "No valid host was found";
+    static final String QUOTA_EXCEEDED = "Quota exceeded";
+    static final String NO_VALID_HOST = "No valid host was found";
 
-    private final String word;
-    private final String said;
+    private final String code;
+    private final String apiMessage;
 
     /**
      * Creates the exception.
      *
-     * @param word the cloud's term for the cause: {@link #QUOTA}, {@link #ROOM} or Neutron's {@code OverQuota}
+     * @param code the cloud's term for the cause: {@link #QUOTA_EXCEEDED}, {@link #NO_VALID_HOST} or Neutron's {@code OverQuota}
      */
-    OpenStackCapacityException(String word, String said, String message) {
+    OpenStackCapacityException(String code, String apiMessage, String message) {
         super(message, false);
-        this.word = word;
-        this.said = said;
+        this.code = code;
+        this.apiMessage = apiMessage;
     }
 
     /**
@@ -33,9 +33,9 @@ final class OpenStackCapacityException extends RemoteException {
      * capacity is specific to a zone.
      */
     CapacityShortage shortage(String flavor, String region, Optional<String> zone) {
-        return word.equals(ROOM)
+        return code.equals(NO_VALID_HOST)
                 ? new CapacityShortage(
-                        flavor, zone.orElse(region), word, said, "Choose another zone or flavor, or run `skep apply` again later.")
-                : new CapacityShortage(flavor, region, word, said, "Request a larger quota, or destroy resources that you no longer need.");
+                        flavor, zone.orElse(region), code, apiMessage, "Choose another zone or flavor, or run `skep apply` again later.")
+                : new CapacityShortage(flavor, region, code, apiMessage, "Request a larger quota, or destroy resources that you no longer need.");
     }
 }

@@ -38,10 +38,10 @@ final class OpenStackClient {
     private record Session(String token, JsonNode catalog) {}
 
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Duration LONGEST = Duration.ofSeconds(60);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
 
-    private final String keystone;
-    private final KeystoneCredentials identity;
+    private final String keystoneUrl;
+    private final KeystoneCredentials credentials;
     private final Optional<String> region;
     private final HttpTransport transport;
     private @Nullable Session session;
@@ -49,94 +49,94 @@ final class OpenStackClient {
     /**
      * Creates a client.
      *
-     * @param keystone the Keystone URL, with or without {@code /v3}
+     * @param keystoneUrl the Keystone URL, with or without {@code /v3}
      */
-    OpenStackClient(String keystone, KeystoneCredentials identity, Optional<String> region, HttpTransport transport) {
-        this.keystone = keystone.replaceAll("/+$", "").replaceAll("/v3$", "");
-        this.identity = identity;
+    OpenStackClient(String keystoneUrl, KeystoneCredentials credentials, Optional<String> region, HttpTransport transport) {
+        this.keystoneUrl = keystoneUrl.replaceAll("/+$", "").replaceAll("/v3$", "");
+        this.credentials = credentials;
         this.region = region;
         this.transport = transport;
     }
 
     /** Returns the region, or the Keystone URL if no region is set, to identify the cloud in messages. */
-    String place() {
-        return region.orElse(keystone);
+    String location() {
+        return region.orElse(keystoneUrl);
     }
 
     JsonNode get(Service service, String path) throws RemoteException, InterruptedException {
-        return ask("GET", service, path, null);
+        return call("GET", service, path, null);
     }
 
     JsonNode post(Service service, String path, Object body) throws RemoteException, InterruptedException {
-        return ask("POST", service, path, body);
+        return call("POST", service, path, body);
     }
 
     JsonNode put(Service service, String path, Object body) throws RemoteException, InterruptedException {
-        return ask("PUT", service, path, body);
+        return call("PUT", service, path, body);
     }
 
     /** Deletes a resource. Succeeds if it is already gone. */
     void delete(Service service, String path) throws RemoteException, InterruptedException {
         try {
-            ask("DELETE", service, path, null);
-        } catch (OpenStackApiException refused) {
-            if (refused.status() != 404) {
-                throw refused;
+            call("DELETE", service, path, null);
+        } catch (OpenStackApiException e) {
+            if (e.status() != 404) {
+                throw e;
             }
         }
     }
 
     /** Returns the items from all pages of a list. */
-    List<JsonNode> list(Service service, String path, String name) throws RemoteException, InterruptedException {
-        List<JsonNode> all = new ArrayList<>();
+    List<JsonNode> list(Service service, String path, String field) throws RemoteException, InterruptedException {
+        List<JsonNode> items = new ArrayList<>();
         String next = path;
         while (!next.isEmpty()) {
             JsonNode page = get(service, next);
-            if (!page.path(name).isArray()) {
+            if (!page.path(field).isArray()) {
                 throw new RemoteException(
-                        "The response of the " + service.type + " service at " + keystone + " to " + path + " has no " + name + " list",
+                        "The response of the " + service.type + " service at " + keystoneUrl + " to " + path + " has no " + field + " list",
                         false);
             }
-            page.path(name).forEach(all::add);
+            page.path(field).forEach(items::add);
             next = "";
-            for (JsonNode link : page.path(name + "_links")) {
-                String there = link.path("href").asString("");
-                next = link.path("rel").asString("").equals("next") && there.contains("?")
-                        ? path.replaceAll("\\?.*", "") + there.substring(there.indexOf('?'))
+            for (JsonNode link : page.path(field + "_links")) {
+                String href = link.path("href").asString("");
+                next = link.path("rel").asString("").equals("next") && href.contains("?")
+                        ? path.replaceAll("\\?.*", "") + href.substring(href.indexOf('?'))
                         : next;
             }
         }
-        return all;
+        return items;
     }
 
-    private JsonNode ask(String method, Service service, String path, @Nullable Object body)
+    private JsonNode call(String method, Service service, String path, @Nullable Object body)
             throws RemoteException, InterruptedException {
-        Session now = session(null);
-        HttpResponse<byte[]> answer = send(method, endpoint(now, service) + path, now.token(), body);
-        if (answer.statusCode() == 401) {
-            Session next = session(now);
-            answer = send(method, endpoint(next, service) + path, next.token(), body);
+        Session current = session(null);
+        HttpResponse<byte[]> response = send(method, endpoint(current, service) + path, current.token(), body);
+        if (response.statusCode() == 401) {
+            Session renewed = session(current);
+            response = send(method, endpoint(renewed, service) + path, renewed.token(), body);
         }
-        return OpenStackResponses.content(JSON, answer, method + " " + path.replaceAll("\\?.*", ""));
+        return OpenStackResponses.parse(JSON, response, method + " " + path.replaceAll("\\?.*", ""));
     }
 
     /** Returns the current session. Authenticates first if there is none or if it is the expired one. */
     private synchronized Session session(@Nullable Session expired) throws RemoteException, InterruptedException {
-        Session now = session;
-        if (now == null || now.equals(expired)) {
-            HttpResponse<byte[]> answer = send("POST", keystone + "/v3/auth/tokens", "", identity.question());
-            JsonNode token = OpenStackResponses.content(JSON, answer, "the authentication request").path("token");
-            String id = answer.headers().firstValue("X-Subject-Token").orElse("");
-            now = new Session(id, token.path("catalog"));
-            session = now;
+        Session current = session;
+        if (current == null || current.equals(expired)) {
+            HttpResponse<byte[]> response = send("POST", keystoneUrl + "/v3/auth/tokens", "", credentials.tokenRequest());
+            JsonNode token = OpenStackResponses.parse(JSON, response, "the authentication request").path("token");
+            String id = response.headers().firstValue("X-Subject-Token").orElse("");
+            current = new Session(id, token.path("catalog"));
+            session = current;
         }
-        return now;
+        return current;
     }
 
     private HttpResponse<byte[]> send(String method, String url, String token, @Nullable Object body)
             throws RemoteException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url))
-                .timeout(LONGEST)
+                .timeout(REQUEST_TIMEOUT)
                 .header("Accept", "application/json")
                 .method(
                         method,
@@ -151,18 +151,18 @@ final class OpenStackClient {
         }
         try {
             return transport.send(request.build());
-        } catch (IOException lost) {
-            String why = lost.getMessage() == null ? lost.getClass().getSimpleName() : lost.getMessage();
+        } catch (IOException e) {
+            String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
             throw new RemoteException(
-                    "The OpenStack cloud at " + url.replaceAll("\\?.*", "") + " did not respond: " + why, true);
+                    "The OpenStack cloud at " + url.replaceAll("\\?.*", "") + " did not respond: " + reason, true);
         }
     }
 
-    private String endpoint(Session now, Service service) throws RemoteException {
-        for (JsonNode entry : now.catalog()) {
+    private String endpoint(Session current, Service service) throws RemoteException {
+        for (JsonNode entry : current.catalog()) {
             for (JsonNode endpoint : entry.path("endpoints")) {
                 if (entry.path("type").asString("").equals(service.type)
-                        && endpoint.path("interface").asString("").equals(identity.side())
+                        && endpoint.path("interface").asString("").equals(credentials.endpointInterface())
                         && region.filter(name ->
                                         !name.equals(endpoint.path("region_id").asString("")))
                                 .isEmpty()) {
@@ -172,7 +172,7 @@ final class OpenStackClient {
             }
         }
         throw new RemoteException(
-                "The OpenStack cloud at " + keystone + " has no " + identity.side() + " " + service.type + " service" + region.map(name -> " in region " + name).orElse("") + ". Run `openstack catalog list` to see its services",
+                "The OpenStack cloud at " + keystoneUrl + " has no " + credentials.endpointInterface() + " " + service.type + " service" + region.map(name -> " in region " + name).orElse("") + ". Run `openstack catalog list` to see its services",
                 false);
     }
 }

@@ -25,18 +25,18 @@ import java.util.function.Function;
 /** Provisions hosts as servers in an OpenStack cloud. */
 public final class OpenStackDriver implements Driver, PowerControl {
 
-    private record Place(String keystone, Optional<String> region) {
+    private record CloudLocation(String keystoneUrl, Optional<String> region) {
         /** Returns the name of the SSH key for this cloud. It is safe to use in a file name. */
         String keyName() {
-            String host = Optional.ofNullable(URI.create(keystone).getHost()).orElse("");
+            String host = Optional.ofNullable(URI.create(keystoneUrl).getHost()).orElse("");
             return ("openstack-" + host + region.map(name -> "-" + name).orElse("")).replaceAll("[^A-Za-z0-9.-]", "-");
         }
     }
 
     private final Map<String, String> environment;
     private final RetryPolicy polling;
-    private final Map<Place, OpenStackHosts> clouds = new ConcurrentHashMap<>();
-    private final Function<Optional<String>, HttpTransport> trusting;
+    private final Map<CloudLocation, OpenStackHosts> hostsByCloud = new ConcurrentHashMap<>();
+    private final Function<Optional<String>, HttpTransport> transportForCaFile;
 
     /** Creates a driver that reads its credentials from the environment. */
     public OpenStackDriver() {
@@ -48,9 +48,9 @@ public final class OpenStackDriver implements Driver, PowerControl {
     }
 
     private OpenStackDriver(
-            Map<String, String> environment, RetryPolicy polling, Function<Optional<String>, HttpTransport> trusting) {
+            Map<String, String> environment, RetryPolicy polling, Function<Optional<String>, HttpTransport> transportForCaFile) {
         this.environment = environment;
-        this.trusting = trusting;
+        this.transportForCaFile = transportForCaFile;
         this.polling = polling;
     }
 
@@ -71,7 +71,7 @@ public final class OpenStackDriver implements Driver, PowerControl {
 
     @Override
     public List<String> problems(Entries settings) {
-        return OpenStackSettings.problems(settings);
+        return OpenStackSettings.validate(settings);
     }
 
     @Override
@@ -87,10 +87,10 @@ public final class OpenStackDriver implements Driver, PowerControl {
     /** Lists the topology's hosts. The driver is unavailable if the environment names no cloud. */
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        if (identity().variable("OS_AUTH_URL").isEmpty()) {
+        if (loadCredentials().variable("OS_AUTH_URL").isEmpty()) {
             throw new DriverUnavailableException("OS_AUTH_URL is not set.");
         }
-        return hosts(site).ours(site);
+        return hosts(site).listTagged(site);
     }
 
     @Override
@@ -99,8 +99,8 @@ public final class OpenStackDriver implements Driver, PowerControl {
     }
 
     @Override
-    public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        if (wanted == Power.ON) {
+    public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
+        if (desired == Power.ON) {
             hosts(site).start(tag);
         } else {
             hosts(site).stop(tag);
@@ -113,21 +113,21 @@ public final class OpenStackDriver implements Driver, PowerControl {
     }
 
     /** Loads the credentials. This happens on demand, because most runs never contact an OpenStack cloud. */
-    private KeystoneCredentials identity() {
+    private KeystoneCredentials loadCredentials() {
         return new KeystoneCredentials(new CloudsFile(environment).variables());
     }
 
     private OpenStackHosts hosts(Site site) {
-        KeystoneCredentials identity = identity();
+        KeystoneCredentials credentials = loadCredentials();
         OpenStackSettings settings = new OpenStackSettings(site.settings());
-        Place place = new Place(
-                settings.text("auth_url").orElseGet(() -> identity.needed("OS_AUTH_URL")),
-                settings.text("region").or(() -> identity.variable("OS_REGION_NAME")));
-        return clouds.computeIfAbsent(
-                place,
+        CloudLocation location = new CloudLocation(
+                settings.text("auth_url").orElseGet(() -> credentials.require("OS_AUTH_URL")),
+                settings.text("region").or(() -> credentials.variable("OS_REGION_NAME")));
+        return hostsByCloud.computeIfAbsent(
+                location,
                 key -> new OpenStackHosts(
                         new OpenStackClient(
-                                key.keystone(), identity, key.region(), trusting.apply(identity.variable("OS_CACERT"))),
+                                key.keystoneUrl(), credentials, key.region(), transportForCaFile.apply(credentials.variable("OS_CACERT"))),
                         polling,
                         key.keyName()));
     }

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class OpenStackHosts {
 
-    private final OpenStackClient cloud;
+    private final OpenStackClient client;
     private final String keyName;
     private final NovaServers servers;
     private final NeutronPorts ports;
@@ -39,132 +39,132 @@ final class OpenStackHosts {
      * @param keyName the name of the SSH key for these hosts. Each cloud has its own key, because the key is deleted
      *     with the last host.
      */
-    OpenStackHosts(OpenStackClient cloud, RetryPolicy polling, String keyName) {
-        this.cloud = cloud;
+    OpenStackHosts(OpenStackClient client, RetryPolicy polling, String keyName) {
+        this.client = client;
         this.keyName = keyName;
-        this.servers = new NovaServers(cloud, polling);
-        this.ports = new NeutronPorts(cloud);
-        this.groups = new NeutronSecurityGroups(cloud);
+        this.servers = new NovaServers(client, polling);
+        this.ports = new NeutronPorts(client);
+        this.groups = new NeutronSecurityGroups(client);
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<NovaServer> server = servers.of(tag);
+        Optional<NovaServer> server = servers.find(tag);
         if (server.isEmpty()) {
-            servers.refuseForeign(tag);
+            servers.rejectForeign(tag);
             return Optional.empty();
         }
-        return Optional.of(found(site, tag, server.get()));
+        return Optional.of(toFound(site, tag, server.get()));
     }
 
     Optional<String> remains(HostTag tag) throws RemoteException, InterruptedException {
-        if (ports.floating(tag).isPresent()) {
+        if (ports.findFloatingIp(tag).isPresent()) {
             return Optional.of("its floating IP");
         }
-        if (ports.of(tag).isPresent()) {
+        if (ports.find(tag).isPresent()) {
             return Optional.of("its port " + OpenStackMetadata.nameOf(tag));
         }
-        boolean alone =
-                groups.of(tag.owner()).isPresent() && servers.of(tag.owner()).isEmpty();
-        return alone ? Optional.of("the security group skep-" + tag.owner().topology()) : Optional.empty();
+        boolean orphaned =
+                groups.find(tag.owner()).isPresent() && servers.find(tag.owner()).isEmpty();
+        return orphaned ? Optional.of("the security group skep-" + tag.owner().topology()) : Optional.empty();
     }
 
-    List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        List<Tagged> ours = new ArrayList<>();
-        for (NovaServer server : servers.ofTopology(site.owner().topology())) {
-            Optional<HostTag> tag = server.marks().hostTag();
+    List<Tagged> listTagged(Site site) throws RemoteException, InterruptedException {
+        List<Tagged> hosts = new ArrayList<>();
+        for (NovaServer server : servers.findByTopology(site.owner().topology())) {
+            Optional<HostTag> tag = server.metadata().hostTag();
             if (tag.isPresent()) {
-                ours.add(new Tagged(tag.get(), found(site, tag.get(), server)));
+                hosts.add(new Tagged(tag.get(), toFound(site, tag.get(), server)));
             }
         }
-        return ours;
+        return hosts;
     }
 
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        servers.refuseForeign(tag);
-        ServerRequest wanted = new ServerRequest(new ResourceLookup(cloud), new OpenStackSettings(site.settings()));
+        servers.rejectForeign(tag);
+        ServerRequest request = new ServerRequest(new ResourceLookup(client), new OpenStackSettings(site.settings()));
         NovaServer server;
         try {
-            server = running(site, tag, wanted);
-        } catch (OpenStackCapacityException lacking) {
-            throw new CapacityException(wanted.shortage(lacking));
+            server = ensureRunning(site, tag, request);
+        } catch (OpenStackCapacityException e) {
+            throw new CapacityException(request.shortage(e));
         }
-        servers.mark(server, wanted.metadata(tag).metadata());
-        open(tag.owner());
-        return found(site, tag, server);
+        servers.updateMetadata(server, request.metadata(tag).entries());
+        syncSecurityGroup(tag.owner());
+        return toFound(site, tag, server);
     }
 
     /** Returns the host's running server, creating or starting it if necessary. */
-    private NovaServer running(Site site, HostTag tag, ServerRequest wanted) throws RemoteException, InterruptedException {
-        Optional<NovaServer> there = servers.of(tag);
-        if (there.filter(NovaServer::stillborn).isPresent()) {
-            servers.delete(tag, there.get().id());
-            there = Optional.empty();
+    private NovaServer ensureRunning(Site site, HostTag tag, ServerRequest request) throws RemoteException, InterruptedException {
+        Optional<NovaServer> existing = servers.find(tag);
+        if (existing.filter(NovaServer::hasFailedToLaunch).isPresent()) {
+            servers.delete(tag, existing.get().id());
+            existing = Optional.empty();
         }
-        if (there.isPresent() && !key(site).exists()) {
-            throw new UserError("The SSH key for host " + tag.name() + " is missing from " + key(site).file() + ", and a server's key can only be set at creation. Restore the file, or replace the host with" + " `skep apply -replace='" + tag.address() + "'`.");
+        if (existing.isPresent() && !loginKey(site).exists()) {
+            throw new UserError("The SSH key for host " + tag.name() + " is missing from " + loginKey(site).file() + ", and a server's key can only be set at creation. Restore the file, or replace the host with" + " `skep apply -replace='" + tag.address() + "'`.");
         }
-        String port = connect(site, tag, wanted);
-        String id = there.isPresent()
-                ? there.get().id()
-                : IdempotentCreate.by(
-                        () -> servers.of(tag).map(NovaServer::id),
-                        () -> servers.create(wanted.asked(tag, port, key(site).ensure())));
-        if (there.isPresent()) {
-            servers.start(there.get());
+        String port = ensureNetworking(site, tag, request);
+        String id = existing.isPresent()
+                ? existing.get().id()
+                : IdempotentCreate.findOrCreate(
+                        () -> servers.find(tag).map(NovaServer::id),
+                        () -> servers.create(request.body(tag, port, loginKey(site).ensure())));
+        if (existing.isPresent()) {
+            servers.start(existing.get());
         }
-        return servers.untilRunning(tag, id);
+        return servers.awaitRunning(tag, id);
     }
 
     void start(HostTag tag) throws RemoteException, InterruptedException {
-        Optional<NovaServer> server = servers.of(tag);
+        Optional<NovaServer> server = servers.find(tag);
         if (server.isPresent()) {
             servers.start(server.get());
-            servers.untilRunning(tag, server.get().id());
+            servers.awaitRunning(tag, server.get().id());
         }
     }
 
     void stop(HostTag tag) throws RemoteException, InterruptedException {
-        Optional<NovaServer> server = servers.of(tag).filter(NovaServer::runs);
+        Optional<NovaServer> server = servers.find(tag).filter(NovaServer::isRunning);
         if (server.isPresent()) {
             servers.stop(tag, server.get().id());
         }
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<NovaServer> server = servers.of(tag);
-        ports.removeFloating(tag);
+        Optional<NovaServer> server = servers.find(tag);
+        ports.removeFloatingIp(tag);
         if (server.isPresent()) {
             servers.delete(tag, server.get().id());
         }
         ports.remove(tag);
         synchronized (this) {
-            if (groups.removeUnused(tag.owner())) {
-                key(site).remove();
+            if (groups.removeIfUnused(tag.owner())) {
+                loginKey(site).remove();
             } else {
-                open(tag.owner());
+                syncSecurityGroup(tag.owner());
             }
         }
     }
 
     /** Creates the host's port, and its floating IP if one is configured. Returns the port's ID. */
-    private String connect(Site site, HostTag tag, ServerRequest wanted) throws RemoteException, InterruptedException {
-        ResourceLookup choices = wanted.choices();
-        OpenStackSettings settings = wanted.settings();
-        List<String> memberOf = new ArrayList<>();
-        for (String written : settings.groups()) {
-            memberOf.add(choices.group(written));
+    private String ensureNetworking(Site site, HostTag tag, ServerRequest request) throws RemoteException, InterruptedException {
+        ResourceLookup lookup = request.lookup();
+        OpenStackSettings settings = request.settings();
+        List<String> groupIds = new ArrayList<>();
+        for (String group : settings.securityGroups()) {
+            groupIds.add(lookup.findSecurityGroupId(group));
         }
-        String network = choices.network(settings.text("network"));
+        String network = lookup.findNetworkId(settings.text("network"));
         Optional<String> pool = settings.text("floating_pool");
         String port;
         // The lock keeps a concurrent destroy of the last host from removing the group in between.
         synchronized (this) {
-            key(site).ensure();
-            memberOf.add(groups.ensure(tag.owner()));
-            port = ports.ensure(tag, network, memberOf);
+            loginKey(site).ensure();
+            groupIds.add(groups.ensure(tag.owner()));
+            port = ports.ensure(tag, network, groupIds);
         }
         if (pool.isPresent()) {
-            ports.ensureFloating(tag, choices.pool(pool.get()), port);
+            ports.ensureFloatingIp(tag, lookup.findFloatingPoolId(pool.get()), port);
         }
         return port;
     }
@@ -173,42 +173,42 @@ final class OpenStackHosts {
      * Opens the union of the ports in all hosts' settings. The hosts share one security group, because projects have a
      * low quota for groups.
      */
-    private synchronized void open(Ownership owner) throws RemoteException, InterruptedException {
-        Set<OpenPorts> wanted = new HashSet<>();
-        for (NovaServer server : servers.of(owner)) {
-            wanted.addAll(OpenPorts.read(server.marks().text(OpenStackMetadata.OPENINGS)));
+    private synchronized void syncSecurityGroup(Ownership owner) throws RemoteException, InterruptedException {
+        Set<OpenPorts> openPorts = new HashSet<>();
+        for (NovaServer server : servers.find(owner)) {
+            openPorts.addAll(OpenPorts.decode(server.metadata().get(OpenStackMetadata.OPEN_PORTS)));
         }
-        groups.allow(owner, wanted);
+        groups.syncRules(owner, openPorts);
     }
 
-    private Found found(Site site, HostTag tag, NovaServer server) throws RemoteException, InterruptedException {
+    private Found toFound(Site site, HostTag tag, NovaServer server) throws RemoteException, InterruptedException {
         Optional<String> fixed = server.fixedAddress();
-        boolean floats = server.setting("floating_pool").isPresent();
-        Optional<String> reached = floats ? floatingAddress(tag) : fixed;
-        Optional<Endpoint> endpoint = !server.runs()
+        boolean hasFloatingIp = server.setting("floating_pool").isPresent();
+        Optional<String> sshAddress = hasFloatingIp ? floatingAddress(tag) : fixed;
+        Optional<Endpoint> endpoint = !server.isRunning()
                 ? Optional.empty()
-                : reached.flatMap(address -> server.hostKey()
-                        .map(line -> new Endpoint(
+                : sshAddress.flatMap(address -> server.hostKey()
+                        .map(hostKey -> new Endpoint(
                                 address,
                                 22,
                                 server.user(),
-                                Optional.of(key(site).file().toAbsolutePath()),
-                                new HostTrust.PublicKey(line))));
+                                Optional.of(loginKey(site).file().toAbsolutePath()),
+                                new HostTrust.PublicKey(hostKey))));
         return new Found(
                 server.id(),
-                endpoint.isPresent() && key(site).exists(),
+                endpoint.isPresent() && loginKey(site).exists(),
                 endpoint,
-                endpoint.isPresent() && floats ? fixed : Optional.empty(),
+                endpoint.isPresent() && hasFloatingIp ? fixed : Optional.empty(),
                 server.settings());
     }
 
     private Optional<String> floatingAddress(HostTag tag) throws RemoteException, InterruptedException {
-        return ports.floating(tag)
+        return ports.findFloatingIp(tag)
                 .filter(address -> !address.path("port_id").asString("").isEmpty())
                 .map((JsonNode address) -> address.path("floating_ip_address").asString(""));
     }
 
-    private LoginKey key(Site site) {
+    private LoginKey loginKey(Site site) {
         return new LoginKey(site, keyName);
     }
 }

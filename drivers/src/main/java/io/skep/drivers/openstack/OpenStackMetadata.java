@@ -10,12 +10,12 @@ import java.util.TreeMap;
 /**
  * The labels by which skep recognizes what it created: metadata on servers, and the description on all other resources.
  */
-record OpenStackMetadata(Map<String, String> metadata) {
+record OpenStackMetadata(Map<String, String> entries) {
 
     static final String HOST = "io.skep.host";
     static final String HOST_KEY = "io.skep.host-key";
-    static final String OPENINGS = "io.skep.openings";
-    static final String SETTING = "io.skep.set.";
+    static final String OPEN_PORTS = "io.skep.openings";
+    static final String SETTING_PREFIX = "io.skep.set.";
 
     static OpenStackMetadata of(HostTag tag) {
         return new OpenStackMetadata(Map.of(
@@ -44,44 +44,44 @@ record OpenStackMetadata(Map<String, String> metadata) {
         return description(tag.owner()) + " " + tag.address();
     }
 
-    OpenStackMetadata with(Map<String, String> more) {
-        TreeMap<String, String> all = new TreeMap<>(metadata);
-        all.putAll(more);
-        return new OpenStackMetadata(all);
+    OpenStackMetadata with(Map<String, String> additional) {
+        TreeMap<String, String> merged = new TreeMap<>(entries);
+        merged.putAll(additional);
+        return new OpenStackMetadata(merged);
     }
 
     boolean belongsTo(Ownership owner) {
-        return text(Ownership.TOPOLOGY_LABEL).equals(owner.topology())
-                && text(Ownership.LINEAGE_LABEL).equals(owner.lineage());
+        return get(Ownership.TOPOLOGY_LABEL).equals(owner.topology())
+                && get(Ownership.LINEAGE_LABEL).equals(owner.lineage());
     }
 
-    boolean is(HostTag tag) {
+    boolean identifies(HostTag tag) {
         return belongsTo(tag.owner())
-                && text(Ownership.ADDRESS_LABEL).equals(tag.address().toString());
+                && get(Ownership.ADDRESS_LABEL).equals(tag.address().toString());
     }
 
     /** Returns the host that this metadata identifies, if any. */
     Optional<HostTag> hostTag() {
-        if (text(Ownership.LINEAGE_LABEL).isEmpty() || text(HOST).isEmpty()) {
+        if (get(Ownership.LINEAGE_LABEL).isEmpty() || get(HOST).isEmpty()) {
             return Optional.empty();
         }
         try {
-            Ownership owner = new Ownership(text(Ownership.TOPOLOGY_LABEL), text(Ownership.LINEAGE_LABEL));
-            return Optional.of(new HostTag(owner, Address.parse(text(Ownership.ADDRESS_LABEL)), text(HOST)));
-        } catch (IllegalArgumentException othersMark) {
+            Ownership owner = new Ownership(get(Ownership.TOPOLOGY_LABEL), get(Ownership.LINEAGE_LABEL));
+            return Optional.of(new HostTag(owner, Address.parse(get(Ownership.ADDRESS_LABEL)), get(HOST)));
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     /** Describes the apparent owner, as a clause for error messages. */
-    String whose() {
-        return text(Ownership.TOPOLOGY_LABEL).isEmpty()
+    String describeOwner() {
+        return get(Ownership.TOPOLOGY_LABEL).isEmpty()
                 ? "skep did not create it"
-                : "it belongs to " + text(Ownership.ADDRESS_LABEL) + " of topology \"" + text(Ownership.TOPOLOGY_LABEL)
-                        + "\" with lineage " + text(Ownership.LINEAGE_LABEL);
+                : "it belongs to " + get(Ownership.ADDRESS_LABEL) + " of topology \"" + get(Ownership.TOPOLOGY_LABEL)
+                        + "\" with lineage " + get(Ownership.LINEAGE_LABEL);
     }
 
-    String text(String key) {
-        return metadata.getOrDefault(key, "");
+    String get(String key) {
+        return entries.getOrDefault(key, "");
     }
 }

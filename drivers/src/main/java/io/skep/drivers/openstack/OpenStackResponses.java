@@ -9,60 +9,60 @@ import tools.jackson.databind.json.JsonMapper;
 /** Parses the responses of OpenStack services and translates errors into exceptions. */
 final class OpenStackResponses {
 
-    private static final int LONGEST = 200;
+    private static final int MAX_MESSAGE_LENGTH = 200;
 
     private OpenStackResponses() {}
 
     /**
      * Returns the JSON body of a successful response, and throws for an error response.
      *
-     * @param asked names the request in messages, as the API reference does and without its body
+     * @param requestLine names the request in messages, as the API reference does and without its body
      */
-    static JsonNode content(JsonMapper json, HttpResponse<byte[]> answer, String asked) throws RemoteException {
-        JsonNode content = read(json, answer);
-        int status = answer.statusCode();
+    static JsonNode parse(JsonMapper json, HttpResponse<byte[]> response, String requestLine) throws RemoteException {
+        JsonNode content = readJson(json, response);
+        int status = response.statusCode();
         if (status < 300) {
             return content;
         }
-        String said = said(content);
-        String kind = content.path("NeutronError").path("type").asString("");
-        if (kind.equals("OverQuota") || said.startsWith(OpenStackCapacityException.QUOTA)) {
-            String message = "The OpenStack cloud denied " + asked + ": " + said + ". Request a larger quota, or destroy resources that you no longer need";
-            throw new OpenStackCapacityException(kind.isEmpty() ? OpenStackCapacityException.QUOTA : kind, said, message);
+        String apiMessage = errorMessage(content);
+        String errorType = content.path("NeutronError").path("type").asString("");
+        if (errorType.equals("OverQuota") || apiMessage.startsWith(OpenStackCapacityException.QUOTA_EXCEEDED)) {
+            String message = "The OpenStack cloud denied " + requestLine + ": " + apiMessage + ". Request a larger quota, or destroy resources that you no longer need";
+            throw new OpenStackCapacityException(errorType.isEmpty() ? OpenStackCapacityException.QUOTA_EXCEEDED : errorType, apiMessage, message);
         }
         throw new OpenStackApiException(
                 status,
-                kind,
+                errorType,
                 switch (status) {
                     case 401 ->
-                        "The OpenStack cloud rejected the credentials from the environment (OS_*): " + said;
-                    case 403 -> "The OpenStack cloud denied " + asked + ": " + said;
-                    case 409 -> "The OpenStack cloud rejected " + asked + " because of a conflict: " + said;
-                    case 413, 429 -> "The OpenStack cloud is rate limiting requests: " + said + ". Run the command again later";
-                    default -> "The OpenStack cloud rejected " + asked + " (HTTP " + status + "): " + said;
+                        "The OpenStack cloud rejected the credentials from the environment (OS_*): " + apiMessage;
+                    case 403 -> "The OpenStack cloud denied " + requestLine + ": " + apiMessage;
+                    case 409 -> "The OpenStack cloud rejected " + requestLine + " because of a conflict: " + apiMessage;
+                    case 413, 429 -> "The OpenStack cloud is rate limiting requests: " + apiMessage + ". Run the command again later";
+                    default -> "The OpenStack cloud rejected " + requestLine + " (HTTP " + status + "): " + apiMessage;
                 });
     }
 
-    private static JsonNode read(JsonMapper json, HttpResponse<byte[]> answer) throws OpenStackApiException {
+    private static JsonNode readJson(JsonMapper json, HttpResponse<byte[]> response) throws OpenStackApiException {
         try {
-            return answer.body().length == 0 ? json.createObjectNode() : json.readTree(answer.body());
-        } catch (JacksonException notJson) {
-            if (answer.statusCode() >= 300) {
+            return response.body().length == 0 ? json.createObjectNode() : json.readTree(response.body());
+        } catch (JacksonException e) {
+            if (response.statusCode() >= 300) {
                 return json.createObjectNode();
             }
             throw new OpenStackApiException(
                     502,
                     "",
-                    "The response from " + answer.uri().getHost() + " is not JSON, so it did not come from an OpenStack service");
+                    "The response from " + response.uri().getHost() + " is not JSON, so it did not come from an OpenStack service");
         }
     }
 
     /** Extracts the error message. Each service wraps it in an object with a different name. */
-    private static String said(JsonNode content) {
-        for (JsonNode inner : content) {
-            String line = inner.path("message").asString("").lines().findFirst().orElse("");
+    private static String errorMessage(JsonNode content) {
+        for (JsonNode wrapper : content) {
+            String line = wrapper.path("message").asString("").lines().findFirst().orElse("");
             if (!line.isEmpty()) {
-                return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "...";
+                return line.length() <= MAX_MESSAGE_LENGTH ? line : line.substring(0, MAX_MESSAGE_LENGTH) + "...";
             }
         }
         return "no reason given";

@@ -13,7 +13,7 @@ import java.util.List;
 /** Defines the settings of a {@code driver "openstack"} block. */
 final class OpenStackSchema {
     /** Maps Docker Machine's flags to the equivalent settings. */
-    private static final String FLAGS = """
+    private static final String MACHINE_FLAGS = """
             auth-url           auth_url
             region             region
             image-id           image
@@ -29,20 +29,20 @@ final class OpenStackSchema {
             config-drive       config_drive
             """;
 
-    static final String USUAL_USER = "skep";
+    static final String DEFAULT_USER = "skep";
 
     static final Schema SCHEMA = schema();
 
     private OpenStackSchema() {}
 
     private static Schema schema() {
-        List<Attribute> all = new ArrayList<>(machine());
-        all.addAll(place());
-        all.addAll(access());
-        return new Schema(all, List.of()).withAliases("openstack-", FLAGS);
+        List<Attribute> attributes = new ArrayList<>(serverAttributes());
+        attributes.addAll(placementAttributes());
+        attributes.addAll(accessAttributes());
+        return new Schema(attributes, List.of()).withAliases("openstack-", MACHINE_FLAGS);
     }
 
-    private static List<Attribute> machine() {
+    private static List<Attribute> serverAttributes() {
         return List.of(
                 Attribute.required(
                                 "image",
@@ -68,7 +68,7 @@ final class OpenStackSchema {
                 defaulted(
                                 "user",
                                 new Type.Text(),
-                                Values.text(USUAL_USER),
+                                Values.text(DEFAULT_USER),
                                 "The SSH user; created if the image lacks it.")
                         .replacing(),
                 optional(
@@ -81,7 +81,7 @@ final class OpenStackSchema {
                         "Server metadata, in addition to skep's own."));
     }
 
-    private static List<Attribute> place() {
+    private static List<Attribute> placementAttributes() {
         return List.of(
                 optional("auth_url", new Type.Text(), "URL of Keystone. Default: OS_AUTH_URL.")
                         .replacing(),
@@ -98,17 +98,17 @@ final class OpenStackSchema {
                         .replacing());
     }
 
-    private static List<Attribute> access() {
-        Type texts = new Type.ListOf(new Type.Text(), false);
+    private static List<Attribute> accessAttributes() {
+        Type stringList = new Type.ListOf(new Type.Text(), false);
         return List.of(
-                optional("ssh_from", texts, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
+                optional("ssh_from", stringList, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
                 optional(
                         "open_ports",
-                        texts,
+                        stringList,
                         "Ports open to the internet, such as \"443\", \"53/udp\" or \"30000-30100\"."),
                 optional(
                         "security_groups",
-                        texts,
+                        stringList,
                         "IDs or names of existing security groups, in addition to skep's own."));
     }
 }

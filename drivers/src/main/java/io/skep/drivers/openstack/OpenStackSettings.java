@@ -16,10 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Provides typed access to the settings of one host. */
-record OpenStackSettings(Entries written) {
+record OpenStackSettings(Entries entries) {
 
     Optional<String> text(String name) {
-        return Values.textOf(written, name);
+        return Values.textOf(entries, name);
     }
 
     String image() {
@@ -27,56 +27,56 @@ record OpenStackSettings(Entries written) {
     }
 
     String user() {
-        return text("user").orElse(OpenStackSchema.USUAL_USER);
+        return text("user").orElse(OpenStackSchema.DEFAULT_USER);
     }
 
     /** Returns the minimum number of CPUs. */
     long cpus() {
-        return Values.longOf(written, "cpus").orElse(1L);
+        return Values.longOf(entries, "cpus").orElse(1L);
     }
 
     long memoryInMegabytes() {
-        return Values.longOf(written, "memory")
+        return Values.longOf(entries, "memory")
                 .map(bytes -> (bytes + (1 << 20) - 1) >> 20)
                 .orElse(1L);
     }
 
     /** Returns the disk size rounded up to GiB, the unit in which volumes are created. */
     Optional<Long> diskInGigabytes() {
-        return Values.longOf(written, "disk_size").map(bytes -> (bytes + (1 << 30) - 1) >> 30);
+        return Values.longOf(entries, "disk_size").map(bytes -> (bytes + (1 << 30) - 1) >> 30);
     }
 
-    List<String> groups() {
-        return Values.textsOf(written, "security_groups");
+    List<String> securityGroups() {
+        return Values.textsOf(entries, "security_groups");
     }
 
     /** Returns the ports that are open to sources outside the topology. */
-    Set<OpenPorts> openings() {
-        Set<OpenPorts> openings = new LinkedHashSet<>();
-        Values.textsOf(written, "ssh_from").forEach(from -> openings.add(new OpenPorts("tcp", 22, 22, from)));
-        Values.textsOf(written, "open_ports").forEach(port -> openings.add(OpenPorts.toEverybody(port)));
-        return openings;
+    Set<OpenPorts> openPorts() {
+        Set<OpenPorts> ports = new LinkedHashSet<>();
+        Values.textsOf(entries, "ssh_from").forEach(range -> ports.add(new OpenPorts("tcp", 22, 22, range)));
+        Values.textsOf(entries, "open_ports").forEach(port -> ports.add(OpenPorts.parsePublic(port)));
+        return ports;
     }
 
     /**
      * Returns the non-secret settings whose change forces a replacement. They are stored in the server's metadata so
      * that a lost state can be recovered.
      */
-    Map<String, String> lasting() {
-        TreeMap<String, String> lasting = new TreeMap<>();
+    Map<String, String> immutableSettings() {
+        TreeMap<String, String> settings = new TreeMap<>();
         for (Attribute attribute : OpenStackSchema.SCHEMA.attributes()) {
             String name = attribute.name();
-            if (attribute.replaces() && !(written.get(name) instanceof Value.Secret)) {
-                text(name).ifPresent(text -> lasting.put(name, text));
+            if (attribute.replaces() && !(entries.get(name) instanceof Value.Secret)) {
+                text(name).ifPresent(text -> settings.put(name, text));
             }
         }
-        return lasting;
+        return settings;
     }
 
     /**
-     * Parses a value that {@link #lasting} produced. An unknown setting from another version of skep is kept as text.
+     * Parses a value that {@link #immutableSettings} produced. An unknown setting from another version of skep is kept as text.
      */
-    static Value read(String name, String text) {
+    static Value parseSetting(String name, String text) {
         return switch (OpenStackSchema.SCHEMA
                 .attribute(name)
                 .map(Attribute::type)
@@ -94,29 +94,29 @@ record OpenStackSettings(Entries written) {
         };
     }
 
-    static List<String> problems(Entries settings) {
+    static List<String> validate(Entries settings) {
         List<String> problems = new ArrayList<>();
-        if (absent(settings, "ssh_from") && absent(settings, "security_groups")) {
+        if (isUnset(settings, "ssh_from") && isUnset(settings, "security_groups")) {
             problems.add("No address is allowed to connect by SSH. Set ssh_from, such as ssh_from = [\"198.51.100.7/32\"]," + " or list security_groups that allow SSH.");
         }
-        if (!absent(settings, "flavor") && !(absent(settings, "cpus") && absent(settings, "memory"))) {
+        if (!isUnset(settings, "flavor") && !(isUnset(settings, "cpus") && isUnset(settings, "memory"))) {
             problems.add("flavor determines cpus and memory. Set either flavor, or cpus and memory.");
         }
-        for (String from : Values.textsOf(settings, "ssh_from")) {
-            if (Cidr.parse(from).isEmpty()) {
+        for (String range : Values.textsOf(settings, "ssh_from")) {
+            if (Cidr.parse(range).isEmpty()) {
                 problems.add(
-                        "ssh_from: \"" + from + "\" is not a valid CIDR range. Use a value such as \"198.51.100.7/32\".");
+                        "ssh_from: \"" + range + "\" is not a valid CIDR range. Use a value such as \"198.51.100.7/32\".");
             }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
-            if (!OpenPorts.PORTS.matcher(port).matches()) {
+            if (!OpenPorts.SYNTAX.matcher(port).matches()) {
                 problems.add("open_ports: \"" + port + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
             }
         }
         return problems;
     }
 
-    private static boolean absent(Entries settings, String name) {
+    private static boolean isUnset(Entries settings, String name) {
         return settings.get(name) instanceof Value.Nothing;
     }
 }

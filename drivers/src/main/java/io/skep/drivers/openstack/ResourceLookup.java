@@ -11,25 +11,25 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Resolves the images, flavors, networks and security groups that settings refer to. */
-record ResourceLookup(OpenStackClient cloud) {
+record ResourceLookup(OpenStackClient client) {
 
     /** Returns the image with the given ID or name, or the newest image whose name matches the pattern. */
-    JsonNode image(String written) throws RemoteException, InterruptedException {
-        List<JsonNode> images = cloud.list(Service.COMPUTE, "/images/detail?status=ACTIVE", "images");
-        Pattern pattern = Pattern.compile("\\Q" + written.replace("*", "\\E.*\\Q") + "\\E");
+    JsonNode findImage(String nameOrId) throws RemoteException, InterruptedException {
+        List<JsonNode> images = client.list(Service.COMPUTE, "/images/detail?status=ACTIVE", "images");
+        Pattern pattern = Pattern.compile("\\Q" + nameOrId.replace("*", "\\E.*\\Q") + "\\E");
         return images.stream()
-                .filter(image -> text(image, "id").equals(written)
+                .filter(image -> text(image, "id").equals(nameOrId)
                         || pattern.matcher(text(image, "name")).matches())
                 .max(Comparator.comparing(image -> text(image, "created")))
-                .orElseThrow(() -> missing("image", written, images));
+                .orElseThrow(() -> notFound("image", nameOrId, images));
     }
 
     /** Returns the configured flavor, or the smallest one with enough CPUs and memory. */
-    JsonNode flavor(OpenStackSettings settings) throws RemoteException, InterruptedException {
-        List<JsonNode> flavors = cloud.list(Service.COMPUTE, "/flavors/detail", "flavors");
-        Optional<String> written = settings.text("flavor");
-        if (written.isPresent()) {
-            return named("flavor", written.get(), flavors);
+    JsonNode findFlavor(OpenStackSettings settings) throws RemoteException, InterruptedException {
+        List<JsonNode> flavors = client.list(Service.COMPUTE, "/flavors/detail", "flavors");
+        Optional<String> nameOrId = settings.text("flavor");
+        if (nameOrId.isPresent()) {
+            return findByNameOrId("flavor", nameOrId.get(), flavors);
         }
         return flavors.stream()
                 .filter(flavor -> flavor.path("vcpus").asLong(0) >= settings.cpus()
@@ -39,59 +39,59 @@ record ResourceLookup(OpenStackClient cloud) {
                         .thenComparingLong(flavor -> flavor.path("vcpus").asLong(0))
                         .thenComparingLong(flavor -> flavor.path("disk").asLong(0))
                         .thenComparing(flavor -> text(flavor, "id")))
-                .orElseThrow(() -> missing(
+                .orElseThrow(() -> notFound(
                         "flavor", settings.cpus() + " cpus and " + settings.memoryInMegabytes() + " MiB", flavors));
     }
 
     /** Returns the ID of the configured network, or of the project's only internal network. */
-    String network(Optional<String> written) throws RemoteException, InterruptedException {
-        List<JsonNode> networks = cloud.list(Service.NETWORK, "/networks", "networks");
-        if (written.isPresent()) {
-            return text(named("network", written.get(), networks), "id");
+    String findNetworkId(Optional<String> nameOrId) throws RemoteException, InterruptedException {
+        List<JsonNode> networks = client.list(Service.NETWORK, "/networks", "networks");
+        if (nameOrId.isPresent()) {
+            return text(findByNameOrId("network", nameOrId.get(), networks), "id");
         }
-        List<JsonNode> inner = networks.stream()
+        List<JsonNode> internal = networks.stream()
                 .filter(network -> !network.path("router:external").asBoolean(false))
                 .toList();
-        if (inner.size() != 1) {
-            throw new UserError("Cannot choose a network, because the project has " + inner.size() + " internal networks. Set network = \"...\" to one of: " + names(networks) + ".");
+        if (internal.size() != 1) {
+            throw new UserError("Cannot choose a network, because the project has " + internal.size() + " internal networks. Set network = \"...\" to one of: " + formatNames(networks) + ".");
         }
-        return text(inner.getFirst(), "id");
+        return text(internal.getFirst(), "id");
     }
 
-    String pool(String written) throws RemoteException, InterruptedException {
-        List<JsonNode> outside = cloud.list(Service.NETWORK, "/networks?router:external=true", "networks");
-        return text(named("floating_pool", written, outside), "id");
+    String findFloatingPoolId(String nameOrId) throws RemoteException, InterruptedException {
+        List<JsonNode> external = client.list(Service.NETWORK, "/networks?router:external=true", "networks");
+        return text(findByNameOrId("floating_pool", nameOrId, external), "id");
     }
 
-    String group(String written) throws RemoteException, InterruptedException {
-        List<JsonNode> groups = cloud.list(Service.NETWORK, "/security-groups", "security_groups");
-        return text(named("security group", written, groups), "id");
+    String findSecurityGroupId(String nameOrId) throws RemoteException, InterruptedException {
+        List<JsonNode> groups = client.list(Service.NETWORK, "/security-groups", "security_groups");
+        return text(findByNameOrId("security group", nameOrId, groups), "id");
     }
 
-    private static JsonNode named(String kind, String written, List<JsonNode> all) {
-        List<JsonNode> fitting = all.stream()
-                .filter(each ->
-                        text(each, "id").equals(written) || text(each, "name").equals(written))
+    private static JsonNode findByNameOrId(String kind, String nameOrId, List<JsonNode> candidates) {
+        List<JsonNode> matches = candidates.stream()
+                .filter(candidate ->
+                        text(candidate, "id").equals(nameOrId) || text(candidate, "name").equals(nameOrId))
                 .toList();
-        if (fitting.size() > 1) {
-            String ids = fitting.stream().map(each -> text(each, "id")).collect(Collectors.joining(", "));
-            throw new UserError("The " + kind + " name \"" + written + "\" matches " + fitting.size() + " resources. Use one of these IDs instead: " + ids + ".");
+        if (matches.size() > 1) {
+            String ids = matches.stream().map(candidate -> text(candidate, "id")).collect(Collectors.joining(", "));
+            throw new UserError("The " + kind + " name \"" + nameOrId + "\" matches " + matches.size() + " resources. Use one of these IDs instead: " + ids + ".");
         }
-        if (fitting.isEmpty()) {
-            throw missing(kind, written, all);
+        if (matches.isEmpty()) {
+            throw notFound(kind, nameOrId, candidates);
         }
-        return fitting.getFirst();
+        return matches.getFirst();
     }
 
-    private static UserError missing(String kind, String written, List<JsonNode> all) {
-        return new UserError("The OpenStack cloud has no " + kind + " \"" + written + "\". Available: " + names(all) + ".");
+    private static UserError notFound(String kind, String nameOrId, List<JsonNode> candidates) {
+        return new UserError("The OpenStack cloud has no " + kind + " \"" + nameOrId + "\". Available: " + formatNames(candidates) + ".");
     }
 
-    private static String names(List<JsonNode> all) {
-        return all.isEmpty()
+    private static String formatNames(List<JsonNode> candidates) {
+        return candidates.isEmpty()
                 ? "none"
-                : all.stream()
-                        .map(each -> text(each, "name"))
+                : candidates.stream()
+                        .map(candidate -> text(candidate, "name"))
                         .sorted()
                         .limit(20)
                         .collect(Collectors.joining(", "));

@@ -17,57 +17,57 @@ import tools.jackson.databind.JsonNode;
  * Builds the Nova request that creates a host. One request carries the whole configuration, so a server is never partly
  * configured.
  */
-record ServerRequest(ResourceLookup choices, OpenStackSettings settings) {
+record ServerRequest(ResourceLookup lookup, OpenStackSettings settings) {
 
     /**
      * Returns the body of the request.
      *
-     * @param loginLine the public SSH key that is authorized to log in
+     * @param authorizedKey the public SSH key that is authorized to log in
      */
-    Map<String, Object> asked(HostTag tag, String port, String loginLine) throws RemoteException, InterruptedException {
+    Map<String, Object> body(HostTag tag, String port, String authorizedKey) throws RemoteException, InterruptedException {
         SshKey hostKey = SshKey.make(tag.name());
         TreeMap<String, Object> server = new TreeMap<>();
-        JsonNode image = choices.image(settings.image());
+        JsonNode image = lookup.findImage(settings.image());
         server.put("name", OpenStackMetadata.nameOf(tag));
-        server.put("flavorRef", choices.flavor(settings).path("id").asString(""));
+        server.put("flavorRef", lookup.findFlavor(settings).path("id").asString(""));
         server.put("networks", List.of(Map.of("port", port)));
         server.put(
                 "metadata",
-                metadata(tag).with(Map.of(OpenStackMetadata.HOST_KEY, hostKey.publicLine())).metadata());
-        server.put("user_data", userData(new CloudInit(tag.name(), settings.user(), hostKey, loginLine)));
+                metadata(tag).with(Map.of(OpenStackMetadata.HOST_KEY, hostKey.publicLine())).entries());
+        server.put("user_data", userData(new CloudInit(tag.name(), settings.user(), hostKey, authorizedKey)));
         settings.text("zone").ifPresent(zone -> server.put("availability_zone", zone));
-        Values.boolOf(settings.written(), "config_drive").ifPresent(drive -> server.put("config_drive", drive));
-        String id = image.path("id").asString("");
+        Values.boolOf(settings.entries(), "config_drive").ifPresent(drive -> server.put("config_drive", drive));
+        String imageId = image.path("id").asString("");
         if (settings.diskInGigabytes().isPresent()) {
             server.put(
                     "block_device_mapping_v2",
-                    List.of(volume(id, settings.diskInGigabytes().get())));
+                    List.of(bootVolume(imageId, settings.diskInGigabytes().get())));
         } else {
-            server.put("imageRef", id);
+            server.put("imageRef", imageId);
         }
         return server;
     }
 
     /** Describes the shortage of capacity or quota that prevented this server from being created. */
-    CapacityShortage shortage(OpenStackCapacityException lacking) throws RemoteException, InterruptedException {
-        String flavor = choices.flavor(settings).path("name").asString("");
-        return lacking.shortage(flavor, choices.cloud().place(), settings.text("zone"));
+    CapacityShortage shortage(OpenStackCapacityException error) throws RemoteException, InterruptedException {
+        String flavor = lookup.findFlavor(settings).path("name").asString("");
+        return error.shortage(flavor, lookup.client().location(), settings.text("zone"));
     }
 
     /** Returns the server's metadata, except for the host key, which is set once at creation. */
     OpenStackMetadata metadata(HostTag tag) {
-        TreeMap<String, String> metadata = new TreeMap<>(Values.textMapOf(settings.written(), "metadata"));
-        settings.lasting().forEach((name, text) -> metadata.put(OpenStackMetadata.SETTING + name, text));
-        metadata.put(OpenStackMetadata.OPENINGS, OpenPorts.text(settings.openings()));
-        return new OpenStackMetadata(metadata).with(OpenStackMetadata.of(tag).metadata());
+        TreeMap<String, String> metadata = new TreeMap<>(Values.textMapOf(settings.entries(), "metadata"));
+        settings.immutableSettings().forEach((name, text) -> metadata.put(OpenStackMetadata.SETTING_PREFIX + name, text));
+        metadata.put(OpenStackMetadata.OPEN_PORTS, OpenPorts.encode(settings.openPorts()));
+        return new OpenStackMetadata(metadata).with(OpenStackMetadata.of(tag).entries());
     }
 
-    private String userData(CloudInit init) {
-        String text = settings.text("user_data").map(init::userData).orElseGet(init::userData);
+    private String userData(CloudInit cloudInit) {
+        String text = settings.text("user_data").map(cloudInit::userData).orElseGet(cloudInit::userData);
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Map<String, Object> volume(String image, long gigabytes) {
+    private static Map<String, Object> bootVolume(String image, long gigabytes) {
         return Map.of(
                 "boot_index",
                 0,

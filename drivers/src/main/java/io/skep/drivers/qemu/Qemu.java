@@ -18,16 +18,16 @@ interface Qemu {
      * Sends a QEMU Machine Protocol (QMP) command to a running machine and returns the response. Returns empty if
      * nothing listens on the socket.
      */
-    Optional<String> tell(Path socket, String order) throws RemoteException, InterruptedException;
+    Optional<String> sendQmp(Path socket, String qmpCommand) throws RemoteException, InterruptedException;
 
     /** Runs a command and throws if it fails. */
-    default void need(QemuCommand command) throws RemoteException, InterruptedException {
-        CommandResult output = run(command);
-        if (!output.ok()) {
-            String said = (output.err().isBlank() ? output.out() : output.err()).strip();
-            String last = said.substring(Math.max(0, said.length() - 300));
+    default void runChecked(QemuCommand command) throws RemoteException, InterruptedException {
+        CommandResult result = run(command);
+        if (!result.isSuccess()) {
+            String text = (result.stderr().isBlank() ? result.stdout() : result.stderr()).strip();
+            String tail = text.substring(Math.max(0, text.length() - 300));
             throw new RemoteException(
-                    command.words().getFirst() + " failed: " + (last.isEmpty() ? "exit status " + output.exit() : last),
+                    command.args().getFirst() + " failed: " + (tail.isEmpty() ? "exit status " + result.exitCode() : tail),
                     false);
         }
     }

@@ -4,19 +4,19 @@ import io.skep.plans.remote.Command;
 import java.util.List;
 
 /** An immutable invocation of a QEMU program. It never contains a secret. */
-record QemuCommand(List<String> words) {
+record QemuCommand(List<String> args) {
 
     QemuCommand {
-        words = List.copyOf(words);
+        args = List.copyOf(args);
     }
 
-    static QemuCommand of(String... words) {
-        return new QemuCommand(List.of(words));
+    static QemuCommand of(String... args) {
+        return new QemuCommand(List.of(args));
     }
 
     /** Returns the command line, quoted for a shell. */
     @Override
     public String toString() {
-        return Command.quoted(words);
+        return Command.quoteAll(args);
     }
 }

@@ -10,12 +10,12 @@ import java.util.List;
 final class QemuCommands {
 
     private static final int FIRST_PORT = 20000;
-    private static final int PORTS = 10000;
+    private static final int PORT_COUNT = 10000;
 
     private QemuCommands() {}
 
     /** Creates a copy-on-write disk backed by an image. */
-    static QemuCommand disk(Path image, boolean packed, Path disk, long megabytes) {
+    static QemuCommand createDisk(Path image, boolean isQcow2, Path disk, long megabytes) {
         return QemuCommand.of(
                 "qemu-img",
                 "create",
@@ -23,7 +23,7 @@ final class QemuCommands {
                 "-f",
                 "qcow2",
                 "-F",
-                packed ? "qcow2" : "raw",
+                isQcow2 ? "qcow2" : "raw",
                 "-b",
                 image.toString(),
                 disk.toString(),
@@ -34,40 +34,40 @@ final class QemuCommands {
      * Starts the machine and exits once it runs in the background. The machine uses KVM if that is allowed and
      * available, and CPU emulation otherwise.
      */
-    static QemuCommand start(QemuDirectory folder, QemuSettings settings, NoCloudSeed.Lan lan, int sshPort, Ownership owner) {
-        List<String> words = new ArrayList<>(List.of("qemu-system-x86_64", "-name", folder.name(), "-machine", "q35"));
+    static QemuCommand start(QemuDirectory directory, QemuSettings settings, NoCloudSeed.Lan lan, int sshPort, Ownership owner) {
+        List<String> args = new ArrayList<>(List.of("qemu-system-x86_64", "-name", directory.name(), "-machine", "q35"));
         if (settings.kvm()) {
-            words.addAll(List.of("-accel", "kvm"));
+            args.addAll(List.of("-accel", "kvm"));
         }
-        words.addAll(List.of("-accel", "tcg", "-cpu", "max"));
-        words.addAll(List.of("-smp", Long.toString(settings.machine().cpus())));
-        words.addAll(List.of("-m", Long.toString(settings.machine().memory())));
-        words.addAll(List.of("-display", "none", "-daemonize"));
-        words.addAll(List.of("-pidfile", folder.pid().toString()));
-        words.addAll(List.of("-qmp", "unix:" + literal(folder.socket()) + ",server=on,wait=off"));
-        words.addAll(List.of("-serial", "file:" + folder.console()));
-        words.addAll(List.of("-drive", "file=" + literal(folder.disk()) + ",if=virtio,format=qcow2"));
-        words.addAll(List.of("-drive", "file=" + literal(folder.seed()) + ",if=virtio,format=raw,readonly=on"));
-        words.addAll(List.of(
-                "-netdev", "user,id=outside" + forwards(settings.machine().publish(), sshPort)));
-        words.addAll(List.of("-device", "virtio-net-pci,netdev=outside,mac=" + lan.outside()));
-        words.addAll(List.of("-netdev", among(settings, owner)));
-        words.addAll(List.of("-device", "virtio-net-pci,netdev=hosts,mac=" + lan.inside()));
-        words.addAll(List.of("-device", "virtio-rng-pci"));
-        return new QemuCommand(words);
+        args.addAll(List.of("-accel", "tcg", "-cpu", "max"));
+        args.addAll(List.of("-smp", Long.toString(settings.machine().cpus())));
+        args.addAll(List.of("-m", Long.toString(settings.machine().memory())));
+        args.addAll(List.of("-display", "none", "-daemonize"));
+        args.addAll(List.of("-pidfile", directory.pidFile().toString()));
+        args.addAll(List.of("-qmp", "unix:" + escapeCommas(directory.socket()) + ",server=on,wait=off"));
+        args.addAll(List.of("-serial", "file:" + directory.consoleLog()));
+        args.addAll(List.of("-drive", "file=" + escapeCommas(directory.disk()) + ",if=virtio,format=qcow2"));
+        args.addAll(List.of("-drive", "file=" + escapeCommas(directory.seed()) + ",if=virtio,format=raw,readonly=on"));
+        args.addAll(List.of(
+                "-netdev", "user,id=outside" + portForwards(settings.machine().publishedPorts(), sshPort)));
+        args.addAll(List.of("-device", "virtio-net-pci,netdev=outside,mac=" + lan.externalMac()));
+        args.addAll(List.of("-netdev", privateNetdev(settings, owner)));
+        args.addAll(List.of("-device", "virtio-net-pci,netdev=hosts,mac=" + lan.internalMac()));
+        args.addAll(List.of("-device", "virtio-rng-pci"));
+        return new QemuCommand(args);
     }
 
     /**
      * Returns the netdev for traffic between hosts. Without a bridge, it uses a local multicast group that only the
      * hosts of one topology join.
      */
-    private static String among(QemuSettings settings, Ownership owner) {
+    private static String privateNetdev(QemuSettings settings, Ownership owner) {
         if (settings.bridge().isPresent()) {
             return "bridge,id=hosts,br=" + settings.bridge().get();
         }
-        int number = owner.hashCode();
-        String group = "239.83." + ((number >>> 8) & 255) + "." + (number & 255);
-        int port = FIRST_PORT + Math.floorMod(number >>> 16, PORTS);
+        int hash = owner.hashCode();
+        String group = "239.83." + ((hash >>> 8) & 255) + "." + (hash & 255);
+        int port = FIRST_PORT + Math.floorMod(hash >>> 16, PORT_COUNT);
         return "socket,id=hosts,mcast=" + group + ":" + port + ",localaddr=127.0.0.1";
     }
 
@@ -75,9 +75,9 @@ final class QemuCommands {
      * Returns the port forwarding options. SSH listens on loopback only. Published ports listen on all interfaces, like
      * a container's.
      */
-    private static String forwards(List<String> publish, int sshPort) {
+    private static String portForwards(List<String> publishedPorts, int sshPort) {
         StringBuilder text = new StringBuilder(",hostfwd=tcp:127.0.0.1:" + sshPort + "-:22");
-        for (String port : publish) {
+        for (String port : publishedPorts) {
             String[] parts = port.split("[:/]", 3);
             String protocol = parts.length == 3 ? parts[2] : "tcp";
             text.append(",hostfwd=")
@@ -91,7 +91,7 @@ final class QemuCommands {
     }
 
     /** Escapes a path for use in a comma-separated option list. */
-    private static String literal(Path path) {
+    private static String escapeCommas(Path path) {
         return path.toString().replace(",", ",,");
     }
 }

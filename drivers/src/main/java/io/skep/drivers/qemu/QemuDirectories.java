@@ -14,10 +14,10 @@ record QemuDirectories(Path home) {
 
     /** Returns the path of a host's directory, which is named {@code <topology>-<host>}. */
     Path of(HostTag tag) {
-        return home.resolve(nameable(tag.owner().topology()) + "-" + nameable(tag.name()));
+        return home.resolve(sanitizeName(tag.owner().topology()) + "-" + sanitizeName(tag.name()));
     }
 
-    private static String nameable(String name) {
+    private static String sanitizeName(String name) {
         return name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceFirst("^[^A-Za-z0-9]+", "");
     }
 
@@ -27,25 +27,25 @@ record QemuDirectories(Path home) {
         if (!Files.exists(path) || MachineDirectory.isEmpty(path)) {
             return Optional.empty();
         }
-        QemuDirectory folder = new QemuDirectory(MachineDirectory.read(path));
-        Optional<HostTag> its = folder.tag();
-        if (its.equals(Optional.of(tag))) {
-            return Optional.of(folder);
+        QemuDirectory directory = new QemuDirectory(MachineDirectory.read(path));
+        Optional<HostTag> storedTag = directory.tag();
+        if (storedTag.equals(Optional.of(tag))) {
+            return Optional.of(directory);
         }
-        String whose = its.map(other -> "it belongs to " + other.address() + " of topology \""
+        String ownerDescription = storedTag.map(other -> "it belongs to " + other.address() + " of topology \""
                         + other.owner().topology() + "\" with lineage "
                         + other.owner().lineage())
                 .orElse("skep did not create it");
-        throw new ForeignHost("The directory " + path + " already exists, and " + whose + ". Remove it, or rename this topology with skep { name = \"...\" }.");
+        throw new ForeignHost("The directory " + path + " already exists, and " + ownerDescription + ". Remove it, or rename this topology with skep { name = \"...\" }.");
     }
 
     List<QemuDirectory> all() {
-        return MachineDirectory.in(home).stream().map(QemuDirectory::new).toList();
+        return MachineDirectory.listAll(home).stream().map(QemuDirectory::new).toList();
     }
 
     List<QemuDirectory> of(Ownership owner) {
         return all().stream()
-                .filter(folder -> folder.tag().orElseThrow().owner().equals(owner))
+                .filter(directory -> directory.tag().orElseThrow().owner().equals(owner))
                 .toList();
     }
 }

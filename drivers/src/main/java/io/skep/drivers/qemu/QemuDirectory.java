@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** The directory of one QEMU machine, which holds its disk and its metadata. */
-record QemuDirectory(MachineDirectory marked) {
+record QemuDirectory(MachineDirectory machineDirectory) {
 
     static final String HOST_KEY = "host_key";
     static final String LOGIN = "login";
@@ -23,27 +23,27 @@ record QemuDirectory(MachineDirectory marked) {
     static final String SETTINGS = "settings";
 
     /** Written last. A machine without it is incomplete and is recreated. */
-    static final String WHOLE = "whole";
+    static final String COMPLETE = "whole";
 
     /** Saves one more metadata entry and returns the updated directory. */
-    QemuDirectory marked(String key, Value value) {
-        return new QemuDirectory(marked.marked(Entries.NONE.with(key, value)));
+    QemuDirectory saveMetadata(String key, Value value) {
+        return new QemuDirectory(machineDirectory.saveMetadata(Entries.NONE.with(key, value)));
     }
 
     Path path() {
-        return marked.path();
+        return machineDirectory.path();
     }
 
-    Entries marks() {
-        return marked.marks();
+    Entries metadata() {
+        return machineDirectory.metadata();
     }
 
     Optional<HostTag> tag() {
-        return marked.tag();
+        return machineDirectory.tag();
     }
 
     String name() {
-        return marked.name();
+        return machineDirectory.name();
     }
 
     Path disk() {
@@ -55,7 +55,7 @@ record QemuDirectory(MachineDirectory marked) {
     }
 
     /** Returns the file that receives the machine's boot output. */
-    Path console() {
+    Path consoleLog() {
         return path().resolve("console.log");
     }
 
@@ -63,42 +63,42 @@ record QemuDirectory(MachineDirectory marked) {
         return path().resolve("qmp");
     }
 
-    Path pid() {
+    Path pidFile() {
         return path().resolve("pid");
     }
 
-    boolean whole() {
-        return Values.boolOf(marks(), WHOLE).orElse(false);
+    boolean isComplete() {
+        return Values.boolOf(metadata(), COMPLETE).orElse(false);
     }
 
     int sshPort() {
-        return Values.longOf(marks(), SSH_PORT).orElse(0L).intValue();
+        return Values.longOf(metadata(), SSH_PORT).orElse(0L).intValue();
     }
 
     String privateAddress() {
-        return marked.mark(PRIVATE_ADDRESS);
+        return machineDirectory.metadataValue(PRIVATE_ADDRESS);
     }
 
     /** Returns whether the machine accepts the SSH key that is on this computer. */
-    boolean lets(LoginKey key) {
-        return key.exists() && key.ensure().equals(marked.mark(LOGIN));
+    boolean acceptsKey(LoginKey key) {
+        return key.exists() && key.ensure().equals(machineDirectory.metadataValue(LOGIN));
     }
 
-    Found found(boolean running, LoginKey key) {
-        boolean reachable = whole() && running;
+    Found toFound(boolean running, LoginKey key) {
+        boolean reachable = isComplete() && running;
         Optional<Endpoint> endpoint = reachable
                 ? Optional.of(new Endpoint(
                         "127.0.0.1",
                         sshPort(),
                         VmSettings.USER,
                         Optional.of(key.file().toAbsolutePath()),
-                        new HostTrust.PublicKey(marked.mark(HOST_KEY))))
+                        new HostTrust.PublicKey(machineDirectory.metadataValue(HOST_KEY))))
                 : Optional.empty();
         return new Found(
                 path().toString(),
-                reachable && lets(key),
+                reachable && acceptsKey(key),
                 endpoint,
                 Optional.of(privateAddress()),
-                Values.entriesOf(marks(), SETTINGS));
+                Values.entriesOf(metadata(), SETTINGS));
     }
 }

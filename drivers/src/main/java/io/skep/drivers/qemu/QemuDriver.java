@@ -31,24 +31,24 @@ import java.util.Set;
 public final class QemuDriver implements Driver, PowerControl {
 
     private final Qemu qemu;
-    private final SshReadiness greeting;
+    private final SshReadiness sshReadiness;
     private final Path cache;
-    private final QemuDirectories folders;
+    private final QemuDirectories directories;
 
     /** Creates a driver that uses the local QEMU and stores machines in {@code ~/.local/share/skep/qemu}. */
     public QemuDriver() {
         this(
                 new QemuProcess(),
-                SshReadiness.REAL,
-                CloudImage.cache(),
+                SshReadiness.DEFAULT,
+                CloudImage.cacheDirectory(),
                 LocalPaths.home().resolve(".local/share/skep/qemu"));
     }
 
-    QemuDriver(Qemu qemu, SshReadiness greeting, Path cache, Path home) {
+    QemuDriver(Qemu qemu, SshReadiness sshReadiness, Path cache, Path home) {
         this.qemu = qemu;
-        this.greeting = greeting;
+        this.sshReadiness = sshReadiness;
         this.cache = cache;
-        this.folders = new QemuDirectories(home);
+        this.directories = new QemuDirectories(home);
     }
 
     @Override
@@ -68,111 +68,111 @@ public final class QemuDriver implements Driver, PowerControl {
 
     @Override
     public List<String> problems(Entries settings) {
-        return VmSettings.problems(settings);
+        return VmSettings.validate(settings);
     }
 
     @Override
     public List<String> restartedBy() {
-        return QemuSettings.FROM_START;
+        return QemuSettings.RESTART_SETTINGS;
     }
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<QemuDirectory> folder = folders.find(tag);
-        return folder.isEmpty() ? Optional.empty() : Optional.of(found(folder.get(), site));
+        Optional<QemuDirectory> directory = directories.find(tag);
+        return directory.isEmpty() ? Optional.empty() : Optional.of(observe(directory.get(), site));
     }
 
-    private Found found(QemuDirectory folder, Site site) throws RemoteException, InterruptedException {
-        QemuMachine machine = new QemuMachine(qemu, folders, site);
-        return folder.found(machine.runs(folder) && !machine.isPaused(folder), loginKey(site));
+    private Found observe(QemuDirectory directory, Site site) throws RemoteException, InterruptedException {
+        QemuMachine machine = new QemuMachine(qemu, directories, site);
+        return directory.toFound(machine.isRunning(directory) && !machine.isPaused(directory), loginKey(site));
     }
 
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        List<Tagged> ours = new ArrayList<>();
-        for (QemuDirectory folder : folders.all()) {
-            HostTag tag = folder.tag().orElseThrow();
+        List<Tagged> hosts = new ArrayList<>();
+        for (QemuDirectory directory : directories.all()) {
+            HostTag tag = directory.tag().orElseThrow();
             if (tag.owner().topology().equals(site.owner().topology())) {
-                ours.add(new Tagged(tag, found(folder, site)));
+                hosts.add(new Tagged(tag, observe(directory, site)));
             }
         }
-        return ours;
+        return hosts;
     }
 
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         QemuSettings settings = QemuSettings.of(site.settings());
-        QemuMachine machine = new QemuMachine(qemu, folders, site);
-        boolean whole = folders.find(tag).filter(QemuDirectory::whole).isPresent();
-        Optional<Path> image = whole
+        QemuMachine machine = new QemuMachine(qemu, directories, site);
+        boolean complete = directories.find(tag).filter(QemuDirectory::isComplete).isPresent();
+        Optional<Path> image = complete
                 ? Optional.empty()
-                : Optional.of(settings.machine().image().file(site, cache.resolve("images")));
-        alone(() -> {
+                : Optional.of(settings.machine().image().fetch(site, cache.resolve("images")));
+        withLock(() -> {
             if (image.isPresent()) {
-                Optional<QemuDirectory> half = folders.find(tag);
-                if (half.isPresent()) {
-                    machine.remove(half.get());
+                Optional<QemuDirectory> incomplete = directories.find(tag);
+                if (incomplete.isPresent()) {
+                    machine.remove(incomplete.get());
                 }
-                machine.make(tag, settings, image.get());
+                machine.create(tag, settings, image.get());
             }
-            machine.bringUp(tag, settings);
+            machine.ensureRunning(tag, settings);
             return true;
         });
-        QemuDirectory folder = folders.find(tag).orElseThrow();
-        Found host = found(folder, site);
-        greeting.await(
+        QemuDirectory directory = directories.find(tag).orElseThrow();
+        Found host = observe(directory, site);
+        sshReadiness.await(
                 tag.name(),
                 host.endpoint()
                         .orElseThrow(() -> new RemoteException(
-                                "The virtual machine of host " + tag.name() + " stopped immediately after starting. See its console log: " + folder.console(),
+                                "The virtual machine of host " + tag.name() + " stopped immediately after starting. See its console log: " + directory.consoleLog(),
                                 false)));
         return host;
     }
 
     @Override
-    public Set<Power> powers(Entries settings) {
+    public Set<Power> supportedPowerStates(Entries settings) {
         return Set.of(Power.OFF, Power.KILLED, Power.ON);
     }
 
     @Override
-    public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        QemuMachine machine = new QemuMachine(qemu, folders, site);
-        Optional<QemuDirectory> folder = folders.find(tag);
-        if (folder.isEmpty()) {
+    public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
+        QemuMachine machine = new QemuMachine(qemu, directories, site);
+        Optional<QemuDirectory> directory = directories.find(tag);
+        if (directory.isEmpty()) {
             return;
         }
-        if (wanted == Power.ON && !folder.get().whole()) {
+        if (desired == Power.ON && !directory.get().isComplete()) {
             throw new UserError("The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.");
         }
-        switch (wanted) {
+        switch (desired) {
             case ON -> create(site, tag);
-            case KILLED -> machine.cutPower(folder.get());
-            case OFF, SAVED -> machine.shutDown(folder.get());
+            case KILLED -> machine.powerOff(directory.get());
+            case OFF, SAVED -> machine.shutDown(directory.get());
         }
     }
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        alone(() -> {
-            Optional<QemuDirectory> ours = folders.all().stream()
-                    .filter(folder -> folder.tag().equals(Optional.of(tag)))
+        withLock(() -> {
+            Optional<QemuDirectory> existing = directories.all().stream()
+                    .filter(directory -> directory.tag().equals(Optional.of(tag)))
                     .findFirst();
-            if (ours.isPresent()) {
-                if (folders.of(tag.owner()).size() == 1) {
+            if (existing.isPresent()) {
+                if (directories.of(tag.owner()).size() == 1) {
                     loginKey(site).remove();
                 }
-                new QemuMachine(qemu, folders, site).remove(ours.get());
+                new QemuMachine(qemu, directories, site).remove(existing.get());
             }
             return true;
         });
     }
 
     /** Runs an action under a machine-wide lock, so that no port or address is assigned twice. */
-    private void alone(LocalMutex.Work<Boolean> work) throws RemoteException, InterruptedException {
+    private void withLock(LocalMutex.Action<Boolean> action) throws RemoteException, InterruptedException {
         try {
-            LocalMutex.in(cache.resolve("qemu.lock"), work);
-        } catch (IOException failed) {
-            throw new RemoteException("cannot lock " + cache + ": " + failed.getMessage(), false, failed);
+            LocalMutex.withLock(cache.resolve("qemu.lock"), action);
+        } catch (IOException e) {
+            throw new RemoteException("cannot lock " + cache + ": " + e.getMessage(), false, e);
         }
     }
 

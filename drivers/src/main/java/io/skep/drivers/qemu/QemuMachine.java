@@ -29,115 +29,115 @@ import java.util.stream.Collectors;
  * Creates, starts, stops and removes one QEMU machine in its directory. The machine's metadata is written first and
  * deleted last.
  */
-record QemuMachine(Qemu qemu, QemuDirectories folders, Site site) {
+record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
 
-    private static final RetryPolicy SHUTDOWN = RetryPolicy.ofAttempts(91, Duration.ofSeconds(1));
+    private static final RetryPolicy SHUTDOWN_WAIT = RetryPolicy.ofAttempts(91, Duration.ofSeconds(1));
 
     /**
      * Creates a machine without starting it. The completion marker is written last, so a partly created machine does
      * not have it.
      */
-    void make(HostTag tag, QemuSettings settings, Path image) throws RemoteException, InterruptedException {
+    void create(HostTag tag, QemuSettings settings, Path image) throws RemoteException, InterruptedException {
         VmSettings machine = settings.machine();
-        Set<String> taken =
-                folders.of(tag.owner()).stream().map(QemuDirectory::privateAddress).collect(Collectors.toSet());
-        String address = machine.address().orElseGet(() -> VmAddresses.firstFree(machine.subnet(), taken));
-        Entries marks = Entries.NONE.with(QemuDirectory.PRIVATE_ADDRESS, Values.text(address));
-        QemuDirectory folder = new QemuDirectory(MachineDirectory.make(folders.of(tag), tag, marks));
+        Set<String> usedAddresses =
+                directories.of(tag.owner()).stream().map(QemuDirectory::privateAddress).collect(Collectors.toSet());
+        String address = machine.address().orElseGet(() -> VmAddresses.firstFree(machine.subnet(), usedAddresses));
+        Entries metadata = Entries.NONE.with(QemuDirectory.PRIVATE_ADDRESS, Values.text(address));
+        QemuDirectory directory = new QemuDirectory(MachineDirectory.create(directories.of(tag), tag, metadata));
         try {
-            boolean packed = Qcow2.isOne(image);
-            qemu.need(QemuCommands.disk(image, packed, folder.disk(), machine.disk()));
-        } catch (IOException failed) {
+            boolean isQcow2 = Qcow2.isQcow2(image);
+            qemu.runChecked(QemuCommands.createDisk(image, isQcow2, directory.disk(), machine.disk()));
+        } catch (IOException e) {
             throw new RemoteException(
-                    "Cannot create the disk of host " + tag.name() + ": " + failed.getMessage(), false, failed);
+                    "Cannot create the disk of host " + tag.name() + ": " + e.getMessage(), false, e);
         }
-        seed(folder, tag, settings).marked(QemuDirectory.WHOLE, Values.bool(true));
+        writeSeed(directory, tag, settings).saveMetadata(QemuDirectory.COMPLETE, Values.bool(true));
     }
 
     /**
      * Ensures that a fully created machine is running with the desired size and SSH key. Restarts it if either has
      * changed.
      */
-    void bringUp(HostTag tag, QemuSettings settings) throws RemoteException, InterruptedException {
-        QemuDirectory folder = folders.find(tag).orElseThrow();
-        boolean known = folder.lets(new LoginKey(site, "qemu"));
-        Entries wanted = VmSettings.kept(site.settings());
-        Entries has = Values.entriesOf(folder.marks(), QemuDirectory.SETTINGS);
-        if (known && QemuSettings.runAlike(has, wanted) && runs(folder)) {
+    void ensureRunning(HostTag tag, QemuSettings settings) throws RemoteException, InterruptedException {
+        QemuDirectory directory = directories.find(tag).orElseThrow();
+        boolean keyAuthorized = directory.acceptsKey(new LoginKey(site, "qemu"));
+        Entries desired = VmSettings.storableSettings(site.settings());
+        Entries current = Values.entriesOf(directory.metadata(), QemuDirectory.SETTINGS);
+        if (keyAuthorized && QemuSettings.haveSameRestartSettings(current, desired) && isRunning(directory)) {
             // Has no effect unless the machine is paused.
-            qemu.tell(folder.socket(), "cont");
+            qemu.sendQmp(directory.socket(), "cont");
             return;
         }
-        shutDown(folder);
-        QemuDirectory ready = known ? folder : seed(folder, tag, settings);
-        Set<Integer> taken = folders.all().stream()
-                .filter(other -> !other.path().equals(folder.path()))
+        shutDown(directory);
+        QemuDirectory seeded = keyAuthorized ? directory : writeSeed(directory, tag, settings);
+        Set<Integer> usedPorts = directories.all().stream()
+                .filter(other -> !other.path().equals(directory.path()))
                 .map(QemuDirectory::sshPort)
                 .collect(Collectors.toSet());
-        int port = ready.sshPort();
-        if (port == 0 || !FreePort.free(port)) {
-            port = FreePort.choose(taken, tag);
+        int port = seeded.sshPort();
+        if (port == 0 || !FreePort.isFree(port)) {
+            port = FreePort.choose(usedPorts, tag);
         }
-        QemuDirectory written =
-                ready.marked(QemuDirectory.SSH_PORT, Values.number(port)).marked(QemuDirectory.SETTINGS, wanted);
-        NoCloudSeed.Lan lan = settings.machine().lan(written.privateAddress());
-        qemu.need(QemuCommands.start(written, settings, lan, port, tag.owner()));
+        QemuDirectory updated =
+                seeded.saveMetadata(QemuDirectory.SSH_PORT, Values.number(port)).saveMetadata(QemuDirectory.SETTINGS, desired);
+        NoCloudSeed.Lan lan = settings.machine().lan(updated.privateAddress());
+        qemu.runChecked(QemuCommands.start(updated, settings, lan, port, tag.owner()));
     }
 
-    boolean runs(QemuDirectory folder) throws RemoteException, InterruptedException {
-        return qemu.tell(folder.socket(), "query-status").isPresent();
+    boolean isRunning(QemuDirectory directory) throws RemoteException, InterruptedException {
+        return qemu.sendQmp(directory.socket(), "query-status").isPresent();
     }
 
-    boolean isPaused(QemuDirectory folder) throws RemoteException, InterruptedException {
-        return qemu.tell(folder.socket(), "query-status")
-                .filter(answer -> answer.contains("\"paused\""))
+    boolean isPaused(QemuDirectory directory) throws RemoteException, InterruptedException {
+        return qemu.sendQmp(directory.socket(), "query-status")
+                .filter(response -> response.contains("\"paused\""))
                 .isPresent();
     }
 
-    private QemuDirectory seed(QemuDirectory folder, HostTag tag, QemuSettings settings) {
-        String login = new LoginKey(site, "qemu").ensure();
+    private QemuDirectory writeSeed(QemuDirectory directory, HostTag tag, QemuSettings settings) {
+        String authorizedKey = new LoginKey(site, "qemu").ensure();
         SshKey hostKey = SshKey.make(tag.name());
-        CloudInit cloudInit = new CloudInit(tag.name(), VmSettings.USER, hostKey, login);
+        CloudInit cloudInit = new CloudInit(tag.name(), VmSettings.USER, hostKey, authorizedKey);
         NoCloudSeed seed = new NoCloudSeed(
                 UUID.randomUUID().toString(),
                 tag.name(),
                 cloudInit.userData(),
-                settings.machine().lan(folder.privateAddress()));
-        AtomicFile.write(folder.seed(), seed.image());
-        Value line = Values.text(hostKey.publicLine());
-        return folder.marked(QemuDirectory.HOST_KEY, line).marked(QemuDirectory.LOGIN, Values.text(login));
+                settings.machine().lan(directory.privateAddress()));
+        AtomicFile.write(directory.seed(), seed.image());
+        Value publicHostKey = Values.text(hostKey.publicLine());
+        return directory.saveMetadata(QemuDirectory.HOST_KEY, publicHostKey).saveMetadata(QemuDirectory.LOGIN, Values.text(authorizedKey));
     }
 
     /** Shuts the machine down gracefully, and forces it off if that times out. */
-    void shutDown(QemuDirectory folder) throws RemoteException, InterruptedException {
-        if (!runs(folder)) {
+    void shutDown(QemuDirectory directory) throws RemoteException, InterruptedException {
+        if (!isRunning(directory)) {
             return;
         }
-        site.say("Shutting down " + folder.name());
-        qemu.tell(folder.socket(), "cont");
-        qemu.tell(folder.socket(), "system_powerdown");
-        if (!SHUTDOWN.await(() -> !runs(folder))) {
-            cutPower(folder);
+        site.say("Shutting down " + directory.name());
+        qemu.sendQmp(directory.socket(), "cont");
+        qemu.sendQmp(directory.socket(), "system_powerdown");
+        if (!SHUTDOWN_WAIT.await(() -> !isRunning(directory))) {
+            powerOff(directory);
         }
     }
 
-    void cutPower(QemuDirectory folder) throws RemoteException, InterruptedException {
-        qemu.tell(folder.socket(), "quit");
-        if (!RetryPolicy.ofAttempts(101, Duration.ofMillis(100)).await(() -> !runs(folder))) {
-            throw new RemoteException("The QEMU process of the machine in " + folder.path() + " did not exit. See the PID file in that directory", true);
+    void powerOff(QemuDirectory directory) throws RemoteException, InterruptedException {
+        qemu.sendQmp(directory.socket(), "quit");
+        if (!RetryPolicy.ofAttempts(101, Duration.ofMillis(100)).await(() -> !isRunning(directory))) {
+            throw new RemoteException("The QEMU process of the machine in " + directory.path() + " did not exit. See the PID file in that directory", true);
         }
     }
 
     /** Removes a machine and all its files, deleting its metadata last. */
-    void remove(QemuDirectory folder) throws RemoteException, InterruptedException {
-        if (runs(folder)) {
-            cutPower(folder);
+    void remove(QemuDirectory directory) throws RemoteException, InterruptedException {
+        if (isRunning(directory)) {
+            powerOff(directory);
         }
-        folder.marked().empty();
+        directory.machineDirectory().clear();
         try {
-            Files.delete(folder.path());
-        } catch (IOException failed) {
-            throw new RemoteException("Cannot remove " + folder.path() + ": " + failed.getMessage(), false, failed);
+            Files.delete(directory.path());
+        } catch (IOException e) {
+            throw new RemoteException("Cannot remove " + directory.path() + ": " + e.getMessage(), false, e);
         }
     }
 }

@@ -24,9 +24,9 @@ final class QemuProcess implements Qemu {
     @Override
     public CommandResult run(QemuCommand command) throws InterruptedException {
         try {
-            return LocalProcess.quiet(command.words(), Duration.ofMinutes(2)).run();
-        } catch (IOException missing) {
-            throw new UserError("Cannot run QEMU (" + missing.getMessage() + "). To install it, run: apt-get install qemu-system-x86 qemu-utils");
+            return LocalProcess.quiet(command.args(), Duration.ofMinutes(2)).run();
+        } catch (IOException e) {
+            throw new UserError("Cannot run QEMU (" + e.getMessage() + "). To install it, run: apt-get install qemu-system-x86 qemu-utils");
         }
     }
 
@@ -35,17 +35,17 @@ final class QemuProcess implements Qemu {
      * one line.
      */
     @Override
-    public Optional<String> tell(Path socket, String order) throws RemoteException {
+    public Optional<String> sendQmp(Path socket, String qmpCommand) throws RemoteException {
         if (!Files.exists(socket)) {
             return Optional.empty();
         }
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(socket));
-            return talk(channel, order);
-        } catch (ConnectException nobody) {
+            return exchange(channel, qmpCommand);
+        } catch (ConnectException e) {
             return Optional.empty();
-        } catch (IOException failed) {
-            throw new RemoteException("cannot communicate with QEMU at " + socket + ": " + failed.getMessage(), true, failed);
+        } catch (IOException e) {
+            throw new RemoteException("cannot communicate with QEMU at " + socket + ": " + e.getMessage(), true, e);
         }
     }
 
@@ -53,23 +53,23 @@ final class QemuProcess implements Qemu {
      * Runs one QMP session. A machine that is exiting still accepts connections, so this returns empty if there is no
      * greeting, and an empty string if the machine exits mid-session.
      */
-    private static Optional<String> talk(SocketChannel channel, String order) {
-        BufferedReader answers = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8));
+    private static Optional<String> exchange(SocketChannel channel, String qmpCommand) {
+        BufferedReader reader = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8));
         boolean greeted = false;
         try {
-            greeted = answers.readLine() != null;
-            say(channel, "qmp_capabilities");
-            answers.readLine();
-            say(channel, order);
-            String answer = answers.readLine();
-            return greeted ? Optional.of(answer == null ? "" : answer) : Optional.empty();
-        } catch (IOException ended) {
+            greeted = reader.readLine() != null;
+            send(channel, "qmp_capabilities");
+            reader.readLine();
+            send(channel, qmpCommand);
+            String response = reader.readLine();
+            return greeted ? Optional.of(response == null ? "" : response) : Optional.empty();
+        } catch (IOException e) {
             return greeted ? Optional.of("") : Optional.empty();
         }
     }
 
-    private static void say(SocketChannel channel, String order) throws IOException {
-        ByteBuffer line = ByteBuffer.wrap(("{\"execute\":\"" + order + "\"}\n").getBytes(StandardCharsets.UTF_8));
+    private static void send(SocketChannel channel, String qmpCommand) throws IOException {
+        ByteBuffer line = ByteBuffer.wrap(("{\"execute\":\"" + qmpCommand + "\"}\n").getBytes(StandardCharsets.UTF_8));
         while (line.hasRemaining()) {
             channel.write(line);
         }

@@ -20,7 +20,7 @@ record QemuSettings(VmSettings machine, Optional<String> bridge, boolean kvm) {
     private static final String KVM = "kvm";
 
     /** The settings that take effect at the next start. */
-    static final List<String> FROM_START = List.of("cpus", KVM, "memory");
+    static final List<String> RESTART_SETTINGS = List.of("cpus", KVM, "memory");
 
     static final Schema SCHEMA = Schema.of(
                     Attribute.optional(
@@ -39,11 +39,11 @@ record QemuSettings(VmSettings machine, Optional<String> bridge, boolean kvm) {
         return new QemuSettings(VmSettings.of(settings), Values.textOf(settings, "bridge"), usesKvm(settings));
     }
 
-    /** Returns whether both settings have the same values for everything in {@link #FROM_START}. */
-    static boolean runAlike(Entries some, Entries others) {
-        return some.get("cpus").equals(others.get("cpus"))
-                && some.get("memory").equals(others.get("memory"))
-                && usesKvm(some) == usesKvm(others);
+    /** Returns whether both settings have the same values for everything in {@link #RESTART_SETTINGS}. */
+    static boolean haveSameRestartSettings(Entries first, Entries second) {
+        return first.get("cpus").equals(second.get("cpus"))
+                && first.get("memory").equals(second.get("memory"))
+                && usesKvm(first) == usesKvm(second);
     }
 
     private static boolean usesKvm(Entries settings) {

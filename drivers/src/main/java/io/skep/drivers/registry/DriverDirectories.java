@@ -18,30 +18,30 @@ import java.util.stream.Stream;
  * Finds the drivers that are not on skep's class path. Each is a directory of jars: the user's are in {@code ~/.skep/drivers} or
  * {@code SKEP_DRIVERS}, and those built on cloud SDKs ship in the installation. Listing the names loads no driver.
  *
- * @param users the directory of the user's drivers, which take precedence
+ * @param userDirectory the directory of the user's drivers, which take precedence
  * @param bundled the names of the drivers that ship with skep
- * @param installed the directory of the bundled drivers; empty when skep is used as a library
+ * @param bundledDirectory the directory of the bundled drivers; empty when skep is used as a library
  */
-record DriverDirectories(Path users, List<String> bundled, Optional<Path> installed) {
+record DriverDirectories(Path userDirectory, List<String> bundled, Optional<Path> bundledDirectory) {
 
     private static final List<String> BUNDLED = List.of("aws", "google", "jclouds");
 
     static DriverDirectories ofThisMachine() {
-        Path users = Optional.ofNullable(System.getenv("SKEP_DRIVERS"))
+        Path userDirectory = Optional.ofNullable(System.getenv("SKEP_DRIVERS"))
                 .filter(text -> !text.isBlank())
                 .map(Path::of)
                 .orElseGet(() -> LocalPaths.home().resolve(".skep/drivers"));
-        return new DriverDirectories(users, BUNDLED, Installation.resolve("drivers"));
+        return new DriverDirectories(userDirectory, BUNDLED, Installation.resolve("drivers"));
     }
 
     SortedSet<String> names() {
         TreeSet<String> names = new TreeSet<>(bundled);
-        if (Files.isDirectory(users)) {
-            try (Stream<Path> folders = Files.list(users)) {
-                folders.filter(Files::isDirectory)
-                        .forEach(folder -> names.add(folder.getFileName().toString()));
-            } catch (IOException unreadable) {
-                throw new UncheckedIOException("cannot list the drivers in " + users, unreadable);
+        if (Files.isDirectory(userDirectory)) {
+            try (Stream<Path> entries = Files.list(userDirectory)) {
+                entries.filter(Files::isDirectory)
+                        .forEach(directory -> names.add(directory.getFileName().toString()));
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot list the drivers in " + userDirectory, e);
             }
         }
         return names;
@@ -49,20 +49,20 @@ record DriverDirectories(Path users, List<String> bundled, Optional<Path> instal
 
     /** Loads a driver. Returns empty if no driver has that name. */
     Optional<Driver> load(String name) {
-        Path own = users.resolve(name);
-        if (Files.isDirectory(own)) {
-            return Optional.of(IsolatedDriver.of(name, own));
+        Path userDriver = userDirectory.resolve(name);
+        if (Files.isDirectory(userDriver)) {
+            return Optional.of(IsolatedDriver.load(name, userDriver));
         }
         if (!bundled.contains(name)) {
             return Optional.empty();
         }
-        Path jars = installed
+        Path jars = bundledDirectory
                 .orElseThrow(() -> new UserError("The driver \"" + name + "\" ships with an installed skep."
                         + " Set the system property skep.installation to the directory of one."))
                 .resolve(name);
         if (!Files.isDirectory(jars)) {
             throw new UserError("The driver \"" + name + "\" is missing: " + jars + " does not exist. Reinstall skep.");
         }
-        return Optional.of(IsolatedDriver.of(name, jars));
+        return Optional.of(IsolatedDriver.load(name, jars));
     }
 }

@@ -1,18 +1,14 @@
 package io.skep.drivers.registry;
 
 import io.skep.drivers.Driver;
-import io.skep.drivers.LocalSetup;
 import io.skep.drivers.digitalocean.DigitalOceanDriver;
 import io.skep.drivers.generic.GenericDriver;
-import io.skep.drivers.host.CreateHost;
 import io.skep.drivers.lab.LabDriver;
 import io.skep.drivers.machine.MachineDriver;
 import io.skep.drivers.openstack.OpenStackDriver;
 import io.skep.drivers.qemu.QemuDriver;
 import io.skep.drivers.simulated.SimulatedDriver;
 import io.skep.drivers.virtualbox.VirtualBoxDriver;
-import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.schema.Labels;
 import io.skep.plans.text.value.Value.Entries;
@@ -34,7 +30,7 @@ import java.util.function.Consumer;
  */
 public final class Drivers {
 
-    private static final List<Driver> LIST = List.of(
+    private static final List<Driver> BUILT_IN = List.of(
             new DigitalOceanDriver(),
             new GenericDriver(),
             new LabDriver(),
@@ -44,17 +40,17 @@ public final class Drivers {
             new SimulatedDriver(),
             new VirtualBoxDriver());
 
-    private static final DriverDirectories FOLDERS = DriverDirectories.ofThisMachine();
+    private static final DriverDirectories DIRECTORIES = DriverDirectories.ofThisMachine();
     private static final SortedMap<String, Driver> BY_NAME = new ConcurrentSkipListMap<>();
 
     static {
-        LIST.forEach(Drivers::use);
+        BUILT_IN.forEach(Drivers::register);
     }
 
     private Drivers() {}
 
     /** Registers a driver, replacing any driver with the same name. Simulations call this before planning. */
-    public static void use(Driver driver) {
+    public static void register(Driver driver) {
         BY_NAME.put(driver.name(), driver);
     }
 
@@ -66,18 +62,18 @@ public final class Drivers {
     /** Returns the named driver, loading it from its directory if necessary. */
     public static Driver named(String name) {
         Driver driver = BY_NAME.get(name);
-        return driver != null ? driver : fromFolder(name);
+        return driver != null ? driver : loadFromDirectory(name);
     }
 
-    private static synchronized Driver fromFolder(String name) {
-        Driver other = BY_NAME.get(name);
-        if (other != null) {
-            return other;
+    private static synchronized Driver loadFromDirectory(String name) {
+        Driver loaded = BY_NAME.get(name);
+        if (loaded != null) {
+            return loaded;
         }
-        Driver driver = FOLDERS.load(name)
+        Driver driver = DIRECTORIES.load(name)
                 .orElseThrow(() -> new UserError(
                         "Unknown driver \"" + name + "\". Available drivers: " + String.join(", ", names()) + "."));
-        use(driver);
+        register(driver);
         return driver;
     }
 
@@ -87,7 +83,7 @@ public final class Drivers {
     }
 
     private static SortedSet<String> names() {
-        TreeSet<String> names = new TreeSet<>(FOLDERS.names());
+        TreeSet<String> names = new TreeSet<>(DIRECTORIES.names());
         names.addAll(BY_NAME.keySet());
         return names;
     }

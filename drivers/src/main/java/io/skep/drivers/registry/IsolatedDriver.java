@@ -33,28 +33,28 @@ final class IsolatedDriver {
      *
      * @throws UserError if they contain no driver, or a driver with another name
      */
-    static Driver of(String name, Path folder) {
+    static Driver load(String name, Path directory) {
         // Never closed, because the driver may load classes for as long as skep runs.
-        URLClassLoader loader = new URLClassLoader(name, jars(folder), new OurClasses());
+        URLClassLoader loader = new URLClassLoader(name, listJars(directory), new SkepOnlyClassLoader());
         Optional<Driver> driver =
-                within(loader, () -> ServiceLoader.load(Driver.class, loader).findFirst());
+                withContextClassLoader(loader, () -> ServiceLoader.load(Driver.class, loader).findFirst());
         if (driver.isEmpty()) {
-            throw new UserError("The directory " + folder + " contains no driver. One of its jars must declare the driver in" + " META-INF/services/io.skep.drivers.Driver.");
+            throw new UserError("The directory " + directory + " contains no driver. One of its jars must declare the driver in" + " META-INF/services/io.skep.drivers.Driver.");
         }
         if (!driver.get().name().equals(name)) {
-            throw new UserError("The directory " + folder + " contains the driver \"" + driver.get().name() + "\". Rename the directory to match the driver.");
+            throw new UserError("The directory " + directory + " contains the driver \"" + driver.get().name() + "\". Rename the directory to match the driver.");
         }
         return (Driver) Proxy.newProxyInstance(
                 Driver.class.getClassLoader(),
                 driver.get() instanceof PowerControl
                         ? new Class<?>[] {Driver.class, PowerControl.class}
                         : new Class<?>[] {Driver.class},
-                (_, method, words) -> call(loader, driver.get(), method, words));
+                (_, method, args) -> call(loader, driver.get(), method, args));
     }
 
-    private static URL[] jars(Path folder) {
+    private static URL[] listJars(Path directory) {
         List<URL> jars = new ArrayList<>();
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             for (Path jar : files.filter(file -> file.toString().endsWith(".jar"))
                     .sorted()
                     .toList()) {
@@ -62,40 +62,40 @@ final class IsolatedDriver {
             }
         } catch (MalformedURLException impossible) {
             throw new IllegalStateException(impossible);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot read the driver in " + folder, unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the driver in " + directory, e);
         }
         return jars.toArray(URL[]::new);
     }
 
-    private static Object call(ClassLoader loader, Driver driver, Method method, Object[] words) throws Throwable {
+    private static Object call(ClassLoader loader, Driver driver, Method method, Object[] args) throws Throwable {
         try {
-            return within(loader, () -> method.invoke(driver, words));
-        } catch (InvocationTargetException thrown) {
-            throw thrown.getCause();
+            return withContextClassLoader(loader, () -> method.invoke(driver, args));
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
         }
     }
 
-    private interface Act<T, E extends Exception> {
+    private interface Action<T, E extends Exception> {
         T run() throws E;
     }
 
     /** Runs an action with the given context class loader, which cloud SDKs use to find their components. */
-    private static <T, E extends Exception> T within(ClassLoader loader, Act<T, E> act) throws E {
+    private static <T, E extends Exception> T withContextClassLoader(ClassLoader loader, Action<T, E> action) throws E {
         Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
+        ClassLoader previous = thread.getContextClassLoader();
         thread.setContextClassLoader(loader);
         try {
-            return act.run();
+            return action.run();
         } finally {
-            thread.setContextClassLoader(before);
+            thread.setContextClassLoader(previous);
         }
     }
 
     /** Exposes the JDK's classes and skep's own, but none of skep's libraries. */
-    private static final class OurClasses extends ClassLoader {
+    private static final class SkepOnlyClassLoader extends ClassLoader {
 
-        OurClasses() {
+        SkepOnlyClassLoader() {
             super(ClassLoader.getPlatformClassLoader());
         }
 

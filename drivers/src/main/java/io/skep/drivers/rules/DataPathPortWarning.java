@@ -16,7 +16,7 @@ import java.util.List;
  * creates allow overlay traffic only on the default port. This rule adds no edges.
  */
 public final class DataPathPortWarning implements OrderRule {
-    private static final long USUAL = 4789;
+    private static final long DEFAULT_PORT = 4789;
 
     @Override
     public String name() {
@@ -24,22 +24,22 @@ public final class DataPathPortWarning implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        long port = planned.spec(Address.of("swarm", "cluster"))
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        long port = context.spec(Address.of("swarm", "cluster"))
                 .flatMap(swarm -> Values.longOf(swarm, "data_path_port"))
-                .orElse(USUAL);
-        if (port == USUAL) {
+                .orElse(DEFAULT_PORT);
+        if (port == DEFAULT_PORT) {
             return List.of();
         }
-        return planned.wanted(HostType.KIND).stream()
-                .filter(host -> planned.change(host) instanceof Change.Create)
-                .flatMap(host -> planned.spec(host).flatMap(spec -> Values.textOf(spec, "driver")).stream())
+        return context.desiredAddresses(HostType.KIND).stream()
+                .filter(host -> context.change(host) instanceof Change.Create)
+                .flatMap(host -> context.spec(host).flatMap(spec -> Values.textOf(spec, "driver")).stream())
                 .distinct()
                 .filter(driver ->
                         Drivers.named(driver).settings().attribute("ssh_from").isPresent())
                 .map(driver -> Diagnostic.warning(
                                 "Overlay network traffic may be blocked",
-                                "The swarm has data_path_port = " + port + ", but the firewall that the " + driver + " driver creates opens " + USUAL + "/udp between hosts.")
+                                "The swarm has data_path_port = " + port + ", but the firewall that the " + driver + " driver creates opens " + DEFAULT_PORT + "/udp between hosts.")
                         .withHint("Remove data_path_port, or add your own firewall rule that opens " + port + "/udp between the hosts."))
                 .toList();
     }

@@ -24,12 +24,12 @@ public final class DistinctHosts implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> problems = new ArrayList<>();
         Map<String, Address> names = new HashMap<>();
-        Map<String, Address> places = new HashMap<>();
-        for (Address address : planned.wanted(HostType.KIND)) {
-            Entries spec = planned.spec(address).orElse(Entries.NONE);
+        Map<String, Address> locations = new HashMap<>();
+        for (Address address : context.desiredAddresses(HostType.KIND)) {
+            Entries spec = context.spec(address).orElse(Entries.NONE);
             Values.textOf(spec, "name").ifPresent(name -> {
                 Address other = names.putIfAbsent(name, address);
                 if (other != null) {
@@ -39,12 +39,12 @@ public final class DistinctHosts implements OrderRule {
                             .withHint("Rename one of them."));
                 }
             });
-            place(spec).ifPresent(place -> {
-                Address other = places.putIfAbsent(place, address);
+            location(spec).ifPresent(location -> {
+                Address other = locations.putIfAbsent(location, address);
                 if (other != null) {
                     problems.add(Diagnostic.error(
                                     "Duplicate host address",
-                                    other + " and " + address + " are both at " + place + ".")
+                                    other + " and " + address + " are both at " + location + ".")
                             .withHint("Remove one of them, or correct its address or port."));
                 }
             });
@@ -56,22 +56,22 @@ public final class DistinctHosts implements OrderRule {
      * Returns a host's address, port and jump hosts. The same address behind different jump hosts is a different
      * machine.
      */
-    private static Optional<String> place(Entries spec) {
+    private static Optional<String> location(Entries spec) {
         return Values.textOf(Values.entriesOf(spec, "settings"), "address")
-                .map(address -> place(address, Values.entriesOf(spec, "access")));
+                .map(address -> location(address, Values.entriesOf(spec, "access")));
     }
 
-    private static String place(String address, Entries access) {
+    private static String location(String address, Entries access) {
         long port = Values.longOf(access, "port").orElse(22L);
-        StringBuilder way = new StringBuilder();
-        for (Value each : Values.itemsOf(access, "jump")) {
-            if (Values.revealed(each) instanceof Entries jump) {
-                way.append(" through ")
+        StringBuilder route = new StringBuilder();
+        for (Value jumpBlock : Values.itemsOf(access, "jump")) {
+            if (Values.revealed(jumpBlock) instanceof Entries jump) {
+                route.append(" through ")
                         .append(Values.textOf(jump, "host")
                                 .or(() -> Values.textOf(jump, "address"))
                                 .orElse("a jump host"));
             }
         }
-        return address + ":" + port + way;
+        return address + ":" + port + route;
     }
 }

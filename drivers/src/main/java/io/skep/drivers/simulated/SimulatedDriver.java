@@ -34,13 +34,13 @@ import java.util.stream.Collectors;
 public final class SimulatedDriver implements Driver, PowerControl {
 
     /** The prefix of a simulated host key. The machine's number follows it. */
-    public static final String HOST_KEY = "simulated ";
+    public static final String HOST_KEY_PREFIX = "simulated ";
 
-    private static final String IMAGE = "debian-12";
+    private static final String DEFAULT_IMAGE = "debian-12";
     private static final Set<String> IMAGES = Set.of("debian-12", "debian-13", "ubuntu-24.04");
-    private static final Set<String> RATES =
+    private static final Set<String> FAULT_NAMES =
             Set.of("conflict", "cut", "disk", "fail", "gone", "late", "leader", "lose", "reboot", "seed", "skew");
-    private static final Schema SETTINGS = Schema.of(
+    private static final Schema SCHEMA = Schema.of(
             Attribute.optional("image", new Type.Text(), "The operating system: debian-12, debian-13 or ubuntu-24.04.")
                     .replacing(),
             Attribute.optional("boot", new Type.Duration(), "How long the host takes to boot. Default: 0s."),
@@ -56,12 +56,12 @@ public final class SimulatedDriver implements Driver, PowerControl {
 
     @Override
     public Schema settings() {
-        return SETTINGS;
+        return SCHEMA;
     }
 
     @Override
     public Entries defaults(Entries settings) {
-        return Entries.NONE.with("image", Values.text(IMAGE)).with("boot", Values.text("0s"));
+        return Entries.NONE.with("image", Values.text(DEFAULT_IMAGE)).with("boot", Values.text("0s"));
     }
 
     @Override
@@ -71,8 +71,8 @@ public final class SimulatedDriver implements Driver, PowerControl {
                 .filter(image -> !IMAGES.contains(image))
                 .ifPresent(image -> problems.add("Unknown image \"" + image + "\". Valid images: " + String.join(", ", new TreeSet<>(IMAGES)) + "."));
         for (String fault : Values.entriesOf(settings, "faults").entries().keySet()) {
-            if (!RATES.contains(fault)) {
-                problems.add("Unknown fault \"" + fault + "\". Valid faults: " + String.join(", ", new TreeSet<>(RATES)) + ".");
+            if (!FAULT_NAMES.contains(fault)) {
+                problems.add("Unknown fault \"" + fault + "\". Valid faults: " + String.join(", ", new TreeSet<>(FAULT_NAMES)) + ".");
             }
         }
         return problems;
@@ -80,18 +80,18 @@ public final class SimulatedDriver implements Driver, PowerControl {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<SimulatedMachine> machine = SimulatedMachines.at(site.ownFolder()).named(tag);
-        machine.ifPresent(each -> checkOurs(each, tag));
-        return machine.map(each -> found(site, each));
+        Optional<SimulatedMachine> machine = SimulatedMachines.requireOpen(site.ownFolder()).findByName(tag);
+        machine.ifPresent(each -> rejectForeign(each, tag));
+        return machine.map(each -> toFound(site, each));
     }
 
     @Override
     public List<Tagged> ours(Site site) {
-        return SimulatedMachines.openAt(site.ownFolder()).stream()
-                .flatMap(world -> world.all().stream())
+        return SimulatedMachines.findOpen(site.ownFolder()).stream()
+                .flatMap(machines -> machines.all().stream())
                 .filter(machine ->
                         machine.tag().owner().topology().equals(site.owner().topology()))
-                .map(machine -> new Tagged(machine.tag(), found(site, machine)))
+                .map(machine -> new Tagged(machine.tag(), toFound(site, machine)))
                 .toList();
     }
 
@@ -99,68 +99,68 @@ public final class SimulatedDriver implements Driver, PowerControl {
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         Optional<Found> existing = find(site, tag);
         // A machine created by an earlier release stays keyless, because its team has never had to share a key.
-        boolean keyless = existing.isPresent() && SimulatedMachines.at(site.ownFolder()).needsNoKey(tag);
-        String faults = faults(Values.entriesOf(site.settings(), "faults"));
-        return found(
+        boolean keyless = existing.isPresent() && SimulatedMachines.requireOpen(site.ownFolder()).needsNoKey(tag);
+        String faults = encodeFaults(Values.entriesOf(site.settings(), "faults"));
+        return toFound(
                 site,
-                SimulatedMachines.at(site.ownFolder())
-                        .make(
+                SimulatedMachines.requireOpen(site.ownFolder())
+                        .create(
                                 tag,
-                                Values.textOf(site.settings(), "image").orElse(IMAGE),
+                                Values.textOf(site.settings(), "image").orElse(DEFAULT_IMAGE),
                                 faults,
                                 Values.textOf(site.settings(), "boot")
                                         .flatMap(DurationSyntax::nanoseconds)
                                         .map(Duration::ofNanos)
                                         .orElse(Duration.ZERO),
-                                keyless ? "" : key(site).ensure()));
+                                keyless ? "" : loginKey(site).ensure()));
     }
 
     /** Encodes the {@code faults} setting in the format that a simulated machine stores. */
-    public static String faults(Entries rates) {
+    public static String encodeFaults(Entries rates) {
         return rates.entries().entrySet().stream()
-                .map(each -> each.getKey() + "=" + ValuePrinter.line(each.getValue()))
+                .map(entry -> entry.getKey() + "=" + ValuePrinter.print(entry.getValue()))
                 .collect(Collectors.joining(","));
     }
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<SimulatedMachine> machine = SimulatedMachines.at(site.ownFolder()).named(tag);
+        Optional<SimulatedMachine> machine = SimulatedMachines.requireOpen(site.ownFolder()).findByName(tag);
         if (machine.filter(each -> each.tag().equals(tag)).isPresent()) {
-            SimulatedMachines.at(site.ownFolder()).remove(tag);
+            SimulatedMachines.requireOpen(site.ownFolder()).remove(tag);
         }
     }
 
     @Override
-    public Set<Power> powers(Entries settings) {
+    public Set<Power> supportedPowerStates(Entries settings) {
         return Set.of(Power.OFF, Power.KILLED, Power.ON);
     }
 
     @Override
-    public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        SimulatedMachines.at(site.ownFolder()).power(tag, wanted);
+    public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
+        SimulatedMachines.requireOpen(site.ownFolder()).power(tag, desired);
     }
 
-    private static void checkOurs(SimulatedMachine machine, HostTag tag) {
+    private static void rejectForeign(SimulatedMachine machine, HostTag tag) {
         if (!machine.tag().equals(tag)) {
             throw new ForeignHost("A simulated machine for " + tag.name() + " already exists, and it belongs to " + machine.tag().address() + " of topology " + machine.tag().owner().topology() + " (lineage " + machine.tag().owner().lineage() + "). Rename one of the hosts.");
         }
     }
 
-    private static LoginKey key(Site site) {
+    private static LoginKey loginKey(Site site) {
         return new LoginKey(site, "simulated");
     }
 
-    private static Found found(Site site, SimulatedMachine machine) {
-        Optional<Path> key = Optional.of(key(site).file().toAbsolutePath())
+    private static Found toFound(Site site, SimulatedMachine machine) {
+        Optional<Path> key = Optional.of(loginKey(site).file().toAbsolutePath())
                 .filter(_ -> !machine.authorizedKey().isEmpty());
         Endpoint endpoint =
-                new Endpoint(machine.address(), 22, "root", key, new HostTrust.PublicKey(HOST_KEY + machine.number()));
+                new Endpoint(machine.address(), 22, "root", key, new HostTrust.PublicKey(HOST_KEY_PREFIX + machine.number()));
         Entries settings =
-                machine.image().equals(IMAGE) ? Entries.NONE : Entries.NONE.with("image", Values.text(machine.image()));
+                machine.image().equals(DEFAULT_IMAGE) ? Entries.NONE : Entries.NONE.with("image", Values.text(machine.image()));
         return new Found(
                 "simulated-" + machine.number(),
-                !machine.off() && (key.isEmpty() || key(site).exists()),
-                Optional.of(endpoint).filter(_ -> !machine.off()),
+                !machine.isOff() && (key.isEmpty() || loginKey(site).exists()),
+                Optional.of(endpoint).filter(_ -> !machine.isOff()),
                 Optional.empty(),
                 settings);
     }

@@ -20,7 +20,7 @@ public record SimulatedMachine(int number, HostTag tag, String image, String fau
     /** A time after the end of any simulation. */
     static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
 
-    boolean off() {
+    boolean isOff() {
         return bootedAt.equals(NEVER);
     }
 
@@ -30,7 +30,7 @@ public record SimulatedMachine(int number, HostTag tag, String image, String fau
     }
 
     /** Returns the line that represents this machine in the simulation store. */
-    String text() {
+    String serialize() {
         return String.join(
                 "\t",
                 Integer.toString(number),
@@ -44,16 +44,16 @@ public record SimulatedMachine(int number, HostTag tag, String image, String fau
                 authorizedKey);
     }
 
-    /** Parses the output of {@link #text}. */
-    static SimulatedMachine of(String text) {
-        String[] words = text.split("\t", -1);
-        HostTag tag = new HostTag(new Ownership(words[1], words[2]), Address.parse(words[3]), words[4]);
+    /** Parses the output of {@link #serialize}. */
+    static SimulatedMachine parse(String text) {
+        String[] columns = text.split("\t", -1);
+        HostTag tag = new HostTag(new Ownership(columns[1], columns[2]), Address.parse(columns[3]), columns[4]);
         return new SimulatedMachine(
-                Integer.parseInt(words[0]),
+                Integer.parseInt(columns[0]),
                 tag,
-                words[5],
-                words[6],
-                Instant.parse(words[7]),
-                words.length > 8 ? words[8] : "");
+                columns[5],
+                columns[6],
+                Instant.parse(columns[7]),
+                columns.length > 8 ? columns[8] : "");
     }
 }

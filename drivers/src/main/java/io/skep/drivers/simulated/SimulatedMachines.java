@@ -32,30 +32,30 @@ public final class SimulatedMachines {
 
     private final SortedMap<String, SimulatedMachine> byName = new TreeMap<>();
     private final Map<Integer, SimulatedMachine> byNumber = new HashMap<>();
-    private final SimulationStore keeper;
-    private final Supplier<Instant> now;
-    private final Fate fate;
-    private final Consumer<SimulatedMachine> gone;
-    private int last;
+    private final SimulationStore store;
+    private final Supplier<Instant> clock;
+    private final Fate faultInjector;
+    private final Consumer<SimulatedMachine> onDestroyed;
+    private int lastNumber;
 
     /**
      * Restores the machines from the simulation store.
      *
-     * @param kept the stored entries by key; entries of other modules are ignored
-     * @param now the simulation's clock
-     * @param gone called for each machine that is destroyed
+     * @param stored the stored entries by key; entries of other modules are ignored
+     * @param clock the simulation's clock
+     * @param onDestroyed called for each machine that is destroyed
      */
     public SimulatedMachines(
-            SortedMap<String, String> kept, SimulationStore keeper, Supplier<Instant> now, Fate fate, Consumer<SimulatedMachine> gone) {
-        this.keeper = keeper;
-        this.now = now;
-        this.fate = fate;
-        this.gone = gone;
-        kept.tailMap(PREFIX).forEach((key, text) -> {
+            SortedMap<String, String> stored, SimulationStore store, Supplier<Instant> clock, Fate faultInjector, Consumer<SimulatedMachine> onDestroyed) {
+        this.store = store;
+        this.clock = clock;
+        this.faultInjector = faultInjector;
+        this.onDestroyed = onDestroyed;
+        stored.tailMap(PREFIX).forEach((key, text) -> {
             if (key.startsWith(PREFIX)) {
-                SimulatedMachine machine = SimulatedMachine.of(text);
+                SimulatedMachine machine = SimulatedMachine.parse(text);
                 put(machine);
-                last = Math.max(last, machine.number());
+                lastNumber = Math.max(lastNumber, machine.number());
             }
         });
     }
@@ -64,14 +64,14 @@ public final class SimulatedMachines {
      * Makes a simulation's machines available to drivers that use this data directory, until it is closed. The supplier
      * is called on every use.
      */
-    public static void open(Path ownFolder, Supplier<SimulatedMachines> world) {
-        OPEN.computeIfAbsent(ownFolder, _ -> new ConcurrentLinkedDeque<>()).push(world);
+    public static void open(Path dataDirectory, Supplier<SimulatedMachines> simulation) {
+        OPEN.computeIfAbsent(dataDirectory, _ -> new ConcurrentLinkedDeque<>()).push(simulation);
     }
 
     /** Closes a directory's simulation. Any simulation that was open for it before becomes current again. */
-    public static void close(Path ownFolder, Supplier<SimulatedMachines> world) {
-        OPEN.computeIfPresent(ownFolder, (_, open) -> {
-            open.remove(world);
+    public static void close(Path dataDirectory, Supplier<SimulatedMachines> simulation) {
+        OPEN.computeIfPresent(dataDirectory, (_, open) -> {
+            open.remove(simulation);
             return open.isEmpty() ? null : open;
         });
     }
@@ -80,20 +80,20 @@ public final class SimulatedMachines {
      * Returns the simulation that is open for a directory or one of its ancestors. Returns empty if the topology has
      * only real hosts.
      */
-    static Optional<SimulatedMachines> openAt(Path ownFolder) {
-        for (Path folder = ownFolder; folder != null; folder = folder.getParent()) {
-            Deque<Supplier<SimulatedMachines>> open = OPEN.get(folder);
-            Supplier<SimulatedMachines> world = open == null ? null : open.peek();
-            if (world != null) {
-                return Optional.of(world.get());
+    static Optional<SimulatedMachines> findOpen(Path dataDirectory) {
+        for (Path directory = dataDirectory; directory != null; directory = directory.getParent()) {
+            Deque<Supplier<SimulatedMachines>> open = OPEN.get(directory);
+            Supplier<SimulatedMachines> simulation = open == null ? null : open.peek();
+            if (simulation != null) {
+                return Optional.of(simulation.get());
             }
         }
         return Optional.empty();
     }
 
-    static SimulatedMachines at(Path ownFolder) throws RemoteException {
-        return openAt(ownFolder)
-                .orElseThrow(() -> new RemoteException("no simulation is open for " + ownFolder, false));
+    static SimulatedMachines requireOpen(Path dataDirectory) throws RemoteException {
+        return findOpen(dataDirectory)
+                .orElseThrow(() -> new RemoteException("no simulation is open for " + dataDirectory, false));
     }
 
     /** Returns all machines, sorted by name. */
@@ -107,13 +107,13 @@ public final class SimulatedMachines {
     }
 
     /** Returns the machine with the given number, which determines its IP address. */
-    public synchronized Optional<SimulatedMachine> numbered(int number) {
+    public synchronized Optional<SimulatedMachine> findByNumber(int number) {
         return Optional.ofNullable(byNumber.get(number));
     }
 
     /** Returns the machine that has the tag's name, regardless of its owner. */
-    public Optional<SimulatedMachine> named(HostTag tag) throws RemoteException, InterruptedException {
-        fate.before(tag.name(), "find");
+    public Optional<SimulatedMachine> findByName(HostTag tag) throws RemoteException, InterruptedException {
+        faultInjector.before(tag.name(), "find");
         synchronized (this) {
             return Optional.ofNullable(byName.get(nameFor(tag)));
         }
@@ -123,64 +123,64 @@ public final class SimulatedMachines {
      * Creates a machine for any owner. If one with that name exists, updates its faults and key instead, and starts it
      * if it is off.
      */
-    public SimulatedMachine make(HostTag tag, String image, String faults, Duration boot, String key)
+    public SimulatedMachine create(HostTag tag, String image, String faults, Duration bootTime, String key)
             throws RemoteException, InterruptedException {
-        fate.before(tag.name(), "create");
-        SimulatedMachine machine = made(tag, image, faults, boot, key);
-        fate.after(tag.name(), "create");
+        faultInjector.before(tag.name(), "create");
+        SimulatedMachine machine = createOrUpdate(tag, image, faults, bootTime, key);
+        faultInjector.after(tag.name(), "create");
         return machine;
     }
 
-    private synchronized SimulatedMachine made(HostTag tag, String image, String faults, Duration boot, String key) {
-        SimulatedMachine old = byName.get(nameFor(tag));
-        Instant booted = old == null || old.off() ? now.get().plus(boot) : old.bootedAt();
-        SimulatedMachine machine = old == null
-                ? new SimulatedMachine(++last, tag, image, faults, booted, key)
-                : new SimulatedMachine(old.number(), old.tag(), old.image(), faults, booted, key);
-        if (!machine.equals(old)) {
-            keep(machine);
+    private synchronized SimulatedMachine createOrUpdate(HostTag tag, String image, String faults, Duration bootTime, String key) {
+        SimulatedMachine existing = byName.get(nameFor(tag));
+        Instant booted = existing == null || existing.isOff() ? clock.get().plus(bootTime) : existing.bootedAt();
+        SimulatedMachine machine = existing == null
+                ? new SimulatedMachine(++lastNumber, tag, image, faults, booted, key)
+                : new SimulatedMachine(existing.number(), existing.tag(), existing.image(), faults, booted, key);
+        if (!machine.equals(existing)) {
+            save(machine);
         }
         return machine;
     }
 
-    private void keep(SimulatedMachine machine) {
+    private void save(SimulatedMachine machine) {
         put(machine);
-        keeper.keep(PREFIX + nameFor(machine.tag()), machine::text);
+        store.put(PREFIX + nameFor(machine.tag()), machine::serialize);
     }
 
     /** Powers the named machine off or on. A machine that is off does not respond. */
-    public void power(HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        String act = wanted == Power.ON ? "start" : "stop";
-        fate.before(tag.name(), act);
-        turn(tag, wanted);
-        fate.after(tag.name(), act);
+    public void power(HostTag tag, Power desired) throws RemoteException, InterruptedException {
+        String operation = desired == Power.ON ? "start" : "stop";
+        faultInjector.before(tag.name(), operation);
+        applyPower(tag, desired);
+        faultInjector.after(tag.name(), operation);
     }
 
-    private synchronized void turn(HostTag tag, Power wanted) {
-        SimulatedMachine old = byName.get(nameFor(tag));
-        if (old != null && old.off() == (wanted == Power.ON)) {
-            Instant booted = wanted == Power.ON ? now.get() : SimulatedMachine.NEVER;
-            keep(new SimulatedMachine(old.number(), old.tag(), old.image(), old.faults(), booted, old.authorizedKey()));
+    private synchronized void applyPower(HostTag tag, Power desired) {
+        SimulatedMachine existing = byName.get(nameFor(tag));
+        if (existing != null && existing.isOff() == (desired == Power.ON)) {
+            Instant booted = desired == Power.ON ? clock.get() : SimulatedMachine.NEVER;
+            save(new SimulatedMachine(existing.number(), existing.tag(), existing.image(), existing.faults(), booted, existing.authorizedKey()));
         }
     }
 
     /** Destroys the named machine through the simulated API, where faults can be injected. */
     public void remove(HostTag tag) throws RemoteException, InterruptedException {
-        fate.before(tag.name(), "destroy");
-        lose(tag);
-        fate.after(tag.name(), "destroy");
+        faultInjector.before(tag.name(), "destroy");
+        removeWithoutFaults(tag);
+        faultInjector.after(tag.name(), "destroy");
     }
 
     /** Destroys the named machine as an external event, so no fault is injected. */
-    public void lose(HostTag tag) {
-        removed(tag).ifPresent(gone);
+    public void removeWithoutFaults(HostTag tag) {
+        delete(tag).ifPresent(onDestroyed);
     }
 
-    private synchronized Optional<SimulatedMachine> removed(HostTag tag) {
+    private synchronized Optional<SimulatedMachine> delete(HostTag tag) {
         Optional<SimulatedMachine> machine = Optional.ofNullable(byName.remove(nameFor(tag)));
-        machine.ifPresent(each -> {
-            byNumber.remove(each.number());
-            keeper.drop(PREFIX + nameFor(tag));
+        machine.ifPresent(deleted -> {
+            byNumber.remove(deleted.number());
+            store.remove(PREFIX + nameFor(tag));
         });
         return machine;
     }

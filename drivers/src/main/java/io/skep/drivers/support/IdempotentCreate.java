@@ -10,26 +10,26 @@ import java.util.Optional;
 public final class IdempotentCreate {
 
     /** A request to a cloud API. */
-    public interface Asking<T> {
-        T ask() throws RemoteException, InterruptedException;
+    public interface ApiCall<T> {
+        T call() throws RemoteException, InterruptedException;
     }
 
     private IdempotentCreate() {}
 
     /** Returns the resource that {@code find} returns, or else the one that {@code create} returns. */
-    public static <T> T by(Asking<Optional<T>> look, Asking<T> make) throws RemoteException, InterruptedException {
-        Optional<T> there = look.ask();
-        if (there.isPresent()) {
-            return there.get();
+    public static <T> T findOrCreate(ApiCall<Optional<T>> find, ApiCall<T> create) throws RemoteException, InterruptedException {
+        Optional<T> existing = find.call();
+        if (existing.isPresent()) {
+            return existing.get();
         }
         try {
-            return make.ask();
-        } catch (RemoteException failed) {
-            Optional<T> made = failed.open() ? look.ask() : Optional.empty();
-            if (made.isEmpty()) {
-                throw failed;
+            return create.call();
+        } catch (RemoteException e) {
+            Optional<T> created = e.open() ? find.call() : Optional.empty();
+            if (created.isEmpty()) {
+                throw e;
             }
-            return made.get();
+            return created.get();
         }
     }
 }

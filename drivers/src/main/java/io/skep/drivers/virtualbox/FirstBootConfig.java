@@ -23,29 +23,29 @@ record FirstBootConfig(Site site) {
      * while keeping the data on its disk. Returns the resulting SSH access, for {@link VirtualMachine#ACCESS}.
      */
     String prepare(VirtualMachine machine, HostTag tag, VirtualBoxSettings settings, String address) {
-        String login = new LoginKey(site, "virtualbox").ensure();
+        String loginKey = new LoginKey(site, "virtualbox").ensure();
         SshKey hostKey = SshKey.make(tag.name());
-        CloudInit cloudInit = new CloudInit(tag.name(), VmSettings.USER, hostKey, login);
+        CloudInit cloudInit = new CloudInit(tag.name(), VmSettings.USER, hostKey, loginKey);
         NoCloudSeed seed = new NoCloudSeed(
                 UUID.randomUUID().toString(),
                 tag.name(),
                 NoCloudSeed.userData(cloudInit, mounts(settings)),
                 settings.machine().lan(address));
         AtomicFile.write(machine.seed(), seed.image());
-        return VirtualMachine.access(hostKey.publicLine(), login);
+        return VirtualMachine.access(hostKey.publicLine(), loginKey);
     }
 
     /** Returns the name of the VirtualBox shared folder for a mount point in the host. */
-    static String share(String place) {
-        return place.substring(1).replace('/', '-');
+    static String shareName(String mountPoint) {
+        return mountPoint.substring(1).replace('/', '-');
     }
 
     private static Optional<String> mounts(VirtualBoxSettings settings) {
-        if (settings.folders().isEmpty()) {
+        if (settings.sharedFolders().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(settings.folders().keySet().stream()
-                .map(place -> "  - [ \"" + share(place) + "\", \"" + place + "\", vboxsf, nofail ]\n")
+        return Optional.of(settings.sharedFolders().keySet().stream()
+                .map(mountPoint -> "  - [ \"" + shareName(mountPoint) + "\", \"" + mountPoint + "\", vboxsf, nofail ]\n")
                 .collect(Collectors.joining("", "#cloud-config\nmounts:\n", "")));
     }
 }

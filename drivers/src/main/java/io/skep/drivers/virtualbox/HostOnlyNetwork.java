@@ -26,44 +26,44 @@ import java.util.stream.IntStream;
  * @param adapter VirtualBox's interface on this machine, such as {@code vboxnet1}
  */
 record HostOnlyNetwork(String adapter, Cidr subnet) {
-    private static final String MARK = "io.skep.host-only";
-    private static final Pattern LISTED = Pattern.compile("(?ms)^Name: +([^\\n]+)$.*?^IPAddress: +(\\S+)");
-    private static final Pattern MADE = Pattern.compile("Interface '(.+)' was successfully created");
+    private static final String EXTRA_DATA_KEY = "io.skep.host-only";
+    private static final Pattern INTERFACE_ENTRY = Pattern.compile("(?ms)^Name: +([^\\n]+)$.*?^IPAddress: +(\\S+)");
+    private static final Pattern CREATED_MESSAGE = Pattern.compile("Interface '(.+)' was successfully created");
 
     /**
      * The candidate addresses. VirtualBox allows only 192.168.56.0/21 unless root configures other ranges, and assigns
      * the first /24 of it to every new interface.
      */
-    private static final List<String> ADDRESSES = IntStream.rangeClosed(57, 63)
-            .mapToObj(third -> "192.168." + third + ".1")
+    private static final List<String> CANDIDATE_ADDRESSES = IntStream.rangeClosed(57, 63)
+            .mapToObj(thirdOctet -> "192.168." + thirdOctet + ".1")
             .toList();
 
     /**
      * Returns the network, creating it or completing its setup if necessary. Only one process may call this at a time.
      */
-    static HostOnlyNetwork ensure(VBoxManage box) throws RemoteException, InterruptedException {
-        Map<String, String> interfaces = LISTED.matcher(box.need(VBoxCommands.hostOnlyInterfaces()))
+    static HostOnlyNetwork ensure(VBoxManage vbox) throws RemoteException, InterruptedException {
+        Map<String, String> interfaces = INTERFACE_ENTRY.matcher(vbox.runChecked(VBoxCommands.listHostOnlyInterfaces()))
                 .results()
-                .collect(Collectors.toMap(each -> each.group(1), each -> each.group(2)));
-        List<String> marks = box.need(VBoxCommands.marks("global")).lines().toList();
-        Optional<String> ours = interfaces.keySet().stream()
-                .filter(name -> marks.contains("Key: " + MARK + ", Value: " + name))
+                .collect(Collectors.toMap(match -> match.group(1), match -> match.group(2)));
+        List<String> extraData = vbox.runChecked(VBoxCommands.listExtraData("global")).lines().toList();
+        Optional<String> ownInterface = interfaces.keySet().stream()
+                .filter(name -> extraData.contains("Key: " + EXTRA_DATA_KEY + ", Value: " + name))
                 .findFirst();
-        Optional<String> given = ours.map(interfaces::get).filter(ADDRESSES::contains);
-        if (ours.isPresent() && given.isPresent()) {
-            return new HostOnlyNetwork(ours.get(), subnetOf(given.get()));
+        Optional<String> assignedAddress = ownInterface.map(interfaces::get).filter(CANDIDATE_ADDRESSES::contains);
+        if (ownInterface.isPresent() && assignedAddress.isPresent()) {
+            return new HostOnlyNetwork(ownInterface.get(), subnetOf(assignedAddress.get()));
         }
         List<Cidr> taken = new ArrayList<>(localSubnets());
         interfaces.values().forEach(address -> taken.add(subnetOf(address)));
-        String address = free(taken);
-        String adapter = ours.isPresent() ? ours.get() : made(box);
-        box.need(VBoxCommands.addressHostOnly(adapter, address));
+        String address = firstFreeAddress(taken);
+        String adapter = ownInterface.isPresent() ? ownInterface.get() : createInterface(vbox);
+        vbox.runChecked(VBoxCommands.setHostOnlyAddress(adapter, address));
         return new HostOnlyNetwork(adapter, subnetOf(address));
     }
 
     /** Returns this machine's address in the first candidate subnet that overlaps none of the given ones. */
-    static String free(List<Cidr> taken) {
-        return ADDRESSES.stream()
+    static String firstFreeAddress(List<Cidr> taken) {
+        return CANDIDATE_ADDRESSES.stream()
                 .filter(address -> taken.stream().noneMatch(subnetOf(address)::overlaps))
                 .findFirst()
                 .orElseThrow(
@@ -83,23 +83,23 @@ record HostOnlyNetwork(String adapter, Cidr subnet) {
                     .filter(each -> each.getAddress() instanceof Inet4Address)
                     .map(each -> Cidr.containing(each.getAddress(), each.getNetworkPrefixLength()))
                     .toList();
-        } catch (SocketException failed) {
-            throw new UncheckedIOException("cannot list the networks of this machine", failed);
+        } catch (SocketException e) {
+            throw new UncheckedIOException("cannot list the networks of this machine", e);
         }
     }
 
-    private static String made(VBoxManage box) throws RemoteException, InterruptedException {
-        String said = box.need(VBoxCommands.createHostOnly());
-        Matcher name = MADE.matcher(said);
-        if (!name.find()) {
-            throw new RemoteException("Cannot find the name of the new host-only interface in the output of VBoxManage: " + said, false);
+    private static String createInterface(VBoxManage vbox) throws RemoteException, InterruptedException {
+        String output = vbox.runChecked(VBoxCommands.createHostOnly());
+        Matcher matcher = CREATED_MESSAGE.matcher(output);
+        if (!matcher.find()) {
+            throw new RemoteException("Cannot find the name of the new host-only interface in the output of VBoxManage: " + output, false);
         }
-        box.need(VBoxCommands.mark("global", MARK, name.group(1)));
-        return name.group(1);
+        vbox.runChecked(VBoxCommands.setExtraData("global", EXTRA_DATA_KEY, matcher.group(1)));
+        return matcher.group(1);
     }
 
     /** Returns a host's settings with this network's adapter and subnet filled in. */
-    Entries in(Entries settings) {
+    Entries applyTo(Entries settings) {
         return settings.with("adapter", Values.text(adapter)).with("subnet", Values.text(subnet.toString()));
     }
 }

@@ -8,32 +8,32 @@ import java.util.List;
 /**
  * An immutable invocation of VBoxManage. It never contains a secret.
  *
- * @param words the arguments after {@code VBoxManage}
- * @param limit the time after which the command is aborted
+ * @param args the arguments after {@code VBoxManage}
+ * @param timeout the time after which the command is aborted
  */
-record VBoxCommand(List<String> words, Duration limit) {
+record VBoxCommand(List<String> args, Duration timeout) {
 
     VBoxCommand {
-        words = List.copyOf(words);
+        args = List.copyOf(args);
     }
 
-    static VBoxCommand of(String... words) {
-        return new VBoxCommand(List.of(words), Duration.ofMinutes(2));
+    static VBoxCommand of(String... args) {
+        return new VBoxCommand(List.of(args), Duration.ofMinutes(2));
     }
 
-    VBoxCommand with(String... more) {
-        List<String> all = new ArrayList<>(words);
-        all.addAll(List.of(more));
-        return new VBoxCommand(all, limit);
+    VBoxCommand with(String... extraArgs) {
+        List<String> all = new ArrayList<>(args);
+        all.addAll(List.of(extraArgs));
+        return new VBoxCommand(all, timeout);
     }
 
-    VBoxCommand within(Duration other) {
-        return new VBoxCommand(words, other);
+    VBoxCommand withTimeout(Duration newTimeout) {
+        return new VBoxCommand(args, newTimeout);
     }
 
     /** Returns the command line, quoted for a shell. */
     @Override
     public String toString() {
-        return "VBoxManage " + Command.quoted(words);
+        return "VBoxManage " + Command.quoteAll(args);
     }
 }

@@ -13,10 +13,10 @@ import java.util.UUID;
 /** Builds every VBoxManage command that the driver runs, for VirtualBox 7. Has no side effects. */
 final class VBoxCommands {
 
-    static final String DISKS = "disks";
-    static final String SSH = "ssh";
+    static final String STORAGE_CONTROLLER = "disks";
+    static final String SSH_RULE = "ssh";
 
-    private static final Duration LONG = Duration.ofMinutes(20);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(20);
 
     private VBoxCommands() {}
 
@@ -38,19 +38,19 @@ final class VBoxCommands {
     }
 
     /** Lists all machines, one per line: {@code "shop-alpha" {uuid}}. */
-    static VBoxCommand machines() {
+    static VBoxCommand listMachines() {
         return VBoxCommand.of("list", "vms");
     }
 
-    static VBoxCommand facts(String id) {
+    static VBoxCommand showInfo(String id) {
         return VBoxCommand.of("showvminfo", id, "--machinereadable");
     }
 
-    static VBoxCommand marks(String id) {
+    static VBoxCommand listExtraData(String id) {
         return VBoxCommand.of("getextradata", id, "enumerate");
     }
 
-    static VBoxCommand mark(String id, String key, String value) {
+    static VBoxCommand setExtraData(String id, String key, String value) {
         return VBoxCommand.of("setextradata", id, key, value);
     }
 
@@ -71,46 +71,46 @@ final class VBoxCommands {
      * @param network the internal network that connects the topology's hosts
      * @param console the file that receives the serial port's output
      */
-    static VBoxCommand equip(
+    static VBoxCommand configureHardware(
             String id, VirtualBoxSettings settings, NoCloudSeed.Lan lan, String network, int sshPort, Path console) {
-        List<String> words = new ArrayList<>(List.of("modifyvm", id, "--rtc-use-utc", "on", "--graphicscontroller"));
-        words.addAll(List.of("vmsvga", "--vram", "16", "--audio-enabled", "off"));
-        words.addAll(List.of("--uart1", "0x3F8", "4", "--uart-mode1", "file", console.toString()));
-        words.addAll(List.of("--nic1", "nat", "--nic-type1", "virtio", "--mac-address1", letters(lan.outside())));
-        words.addAll(List.of("--natpf1", rule(SSH, sshPort + ":22")));
-        settings.machine().publish().forEach(port -> words.addAll(List.of("--natpf1", rule("port " + port, port))));
+        List<String> args = new ArrayList<>(List.of("modifyvm", id, "--rtc-use-utc", "on", "--graphicscontroller"));
+        args.addAll(List.of("vmsvga", "--vram", "16", "--audio-enabled", "off"));
+        args.addAll(List.of("--uart1", "0x3F8", "4", "--uart-mode1", "file", console.toString()));
+        args.addAll(List.of("--nic1", "nat", "--nic-type1", "virtio", "--mac-address1", withoutColons(lan.externalMac())));
+        args.addAll(List.of("--natpf1", forwardingRule(SSH_RULE, sshPort + ":22")));
+        settings.machine().publishedPorts().forEach(port -> args.addAll(List.of("--natpf1", forwardingRule("port " + port, port))));
         settings.adapter()
                 .ifPresentOrElse(
-                        name -> words.addAll(List.of("--nic2", "hostonly", "--host-only-adapter2", name)),
-                        () -> words.addAll(List.of("--nic2", "intnet", "--intnet2", network)));
-        words.addAll(List.of("--nic-type2", "virtio", "--mac-address2", letters(lan.inside())));
-        return new VBoxCommand(words, Duration.ofMinutes(2));
+                        name -> args.addAll(List.of("--nic2", "hostonly", "--host-only-adapter2", name)),
+                        () -> args.addAll(List.of("--nic2", "intnet", "--intnet2", network)));
+        args.addAll(List.of("--nic-type2", "virtio", "--mac-address2", withoutColons(lan.internalMac())));
+        return new VBoxCommand(args, Duration.ofMinutes(2));
     }
 
-    private static String letters(String hardware) {
-        return hardware.replace(":", "");
+    private static String withoutColons(String macAddress) {
+        return macAddress.replace(":", "");
     }
 
     /**
      * Returns a NAT forwarding rule. SSH listens on loopback only. Published ports listen on all interfaces, like a
      * container's.
      */
-    private static String rule(String name, String port) {
+    private static String forwardingRule(String name, String port) {
         String[] parts = port.split("[:/]", 3);
         String protocol = parts.length == 3 ? parts[2] : "tcp";
-        String at = name.equals(SSH) ? "127.0.0.1" : "";
-        return String.join(",", name.replaceAll("[^A-Za-z0-9]", "-"), protocol, at, parts[0], "", parts[1]);
+        String bindAddress = name.equals(SSH_RULE) ? "127.0.0.1" : "";
+        return String.join(",", name.replaceAll("[^A-Za-z0-9]", "-"), protocol, bindAddress, parts[0], "", parts[1]);
     }
 
-    static VBoxCommand forgetSshPort(String id) {
-        return VBoxCommand.of("modifyvm", id, "--natpf1", "delete", SSH);
+    static VBoxCommand removeSshForward(String id) {
+        return VBoxCommand.of("modifyvm", id, "--natpf1", "delete", SSH_RULE);
     }
 
-    static VBoxCommand sshPort(String id, int port) {
-        return VBoxCommand.of("modifyvm", id, "--natpf1", rule(SSH, port + ":22"));
+    static VBoxCommand addSshForward(String id, int port) {
+        return VBoxCommand.of("modifyvm", id, "--natpf1", forwardingRule(SSH_RULE, port + ":22"));
     }
 
-    static VBoxCommand hostOnlyInterfaces() {
+    static VBoxCommand listHostOnlyInterfaces() {
         return VBoxCommand.of("list", "hostonlyifs");
     }
 
@@ -118,17 +118,17 @@ final class VBoxCommands {
         return VBoxCommand.of("hostonlyif", "create");
     }
 
-    static VBoxCommand addressHostOnly(String adapter, String address) {
+    static VBoxCommand setHostOnlyAddress(String adapter, String address) {
         return VBoxCommand.of("hostonlyif", "ipconfig", adapter, "--ip", address, "--netmask", "255.255.255.0");
     }
 
-    static VBoxCommand share(String id, String name, Path folder) {
-        return VBoxCommand.of("sharedfolder", "add", id, "--name", name, "--hostpath", folder.toString());
+    static VBoxCommand addSharedFolder(String id, String name, Path directory) {
+        return VBoxCommand.of("sharedfolder", "add", id, "--name", name, "--hostpath", directory.toString());
     }
 
-    static VBoxCommand addDisks(String id) {
+    static VBoxCommand addStorageController(String id) {
         return VBoxCommand.of(
-                "storagectl", id, "--name", DISKS, "--add", "virtio", "--controller", "VirtIO", "--bootable", "on");
+                "storagectl", id, "--name", STORAGE_CONTROLLER, "--add", "virtio", "--controller", "VirtIO", "--bootable", "on");
     }
 
     /** Creates a differencing disk on top of a base disk. */
@@ -173,7 +173,7 @@ final class VBoxCommands {
                 "storageattach",
                 id,
                 "--storagectl",
-                DISKS,
+                STORAGE_CONTROLLER,
                 "--port",
                 Integer.toString(port),
                 "--device",
@@ -184,7 +184,7 @@ final class VBoxCommands {
                 medium);
     }
 
-    static VBoxCommand forgetSeed(Path seed) {
+    static VBoxCommand unregisterSeed(Path seed) {
         return VBoxCommand.of("closemedium", "dvd", seed.toString());
     }
 
@@ -199,7 +199,7 @@ final class VBoxCommands {
     static VBoxCommand convert(Path raw, Path disk, String image) {
         return VBoxCommand.of(
                         "convertfromraw", raw.toString(), disk.toString(), "--format", "VDI", "--uuid", uuid(image))
-                .within(LONG);
+                .withTimeout(LONG_TIMEOUT);
     }
 
     static VBoxCommand start(String id) {
@@ -211,12 +211,12 @@ final class VBoxCommands {
     }
 
     /** Requests a graceful shutdown. */
-    static VBoxCommand powerButton(String id) {
+    static VBoxCommand pressPowerButton(String id) {
         return VBoxCommand.of("controlvm", id, "acpipowerbutton");
     }
 
     static VBoxCommand save(String id) {
-        return VBoxCommand.of("controlvm", id, "savestate").within(LONG);
+        return VBoxCommand.of("controlvm", id, "savestate").withTimeout(LONG_TIMEOUT);
     }
 
     static VBoxCommand discardSaved(String id) {

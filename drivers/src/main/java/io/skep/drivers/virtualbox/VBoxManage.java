@@ -11,24 +11,24 @@ interface VBoxManage {
     CommandResult run(VBoxCommand command) throws RemoteException, InterruptedException;
 
     /** Returns the reason why virtual machines cannot run here and how to fix it, or empty if they can run. */
-    Optional<String> hindrance() throws RemoteException, InterruptedException;
+    Optional<String> unavailableReason() throws RemoteException, InterruptedException;
 
     /** Runs a command and returns its stripped standard output. Throws if the command fails. */
-    default String need(VBoxCommand command) throws RemoteException, InterruptedException {
-        CommandResult output = run(command);
-        if (!output.ok()) {
-            throw new RemoteException("VBoxManage " + command.words().getFirst() + " failed: " + reason(output), false);
+    default String runChecked(VBoxCommand command) throws RemoteException, InterruptedException {
+        CommandResult result = run(command);
+        if (!result.isSuccess()) {
+            throw new RemoteException("VBoxManage " + command.args().getFirst() + " failed: " + failureReason(result), false);
         }
-        return output.out().strip();
+        return result.stdout().strip();
     }
 
     /** Returns the first error that a failed command printed, skipping any unrelated warnings before it. */
-    static String reason(CommandResult output) {
-        return output.err()
+    static String failureReason(CommandResult result) {
+        return result.stderr()
                 .lines()
                 .filter(line -> line.contains("error: "))
                 .findFirst()
                 .map(line -> line.substring(line.indexOf("error: ") + "error: ".length()))
-                .orElseGet(() -> "exit status " + output.exit());
+                .orElseGet(() -> "exit status " + result.exitCode());
     }
 }

@@ -24,10 +24,10 @@ record VBoxProcess(String program) implements VBoxManage {
      */
     @Override
     public CommandResult run(VBoxCommand command) throws RemoteException, InterruptedException {
-        CommandResult output = once(command);
+        CommandResult output = runOnce(command);
         Backoff backoff = RETRIES.start();
-        while (collided(command, output) && backoff.awaitNext()) {
-            output = once(command);
+        while (isLockConflict(command, output) && backoff.awaitNext()) {
+            output = runOnce(command);
         }
         return output;
     }
@@ -36,31 +36,31 @@ record VBoxProcess(String program) implements VBoxManage {
      * Returns whether the command failed without effect because of a concurrent call. VBoxManage reports this only in
      * its error text.
      */
-    private static boolean collided(VBoxCommand command, CommandResult output) {
-        String said = output.err();
-        boolean reads = Set.of("list", "showvminfo", "getextradata")
-                .contains(command.words().getFirst());
-        return !output.ok()
-                && (said.matches("(?s).*(is already locked|while it is locked|lock request pending).*")
-                        || (reads && !said.contains("VBOX_E_OBJECT_NOT_FOUND")));
+    private static boolean isLockConflict(VBoxCommand command, CommandResult output) {
+        String stderr = output.stderr();
+        boolean readOnly = Set.of("list", "showvminfo", "getextradata")
+                .contains(command.args().getFirst());
+        return !output.isSuccess()
+                && (stderr.matches("(?s).*(is already locked|while it is locked|lock request pending).*")
+                        || (readOnly && !stderr.contains("VBOX_E_OBJECT_NOT_FOUND")));
     }
 
-    private CommandResult once(VBoxCommand command) throws RemoteException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of(program));
-        words.addAll(command.words());
+    private CommandResult runOnce(VBoxCommand command) throws RemoteException, InterruptedException {
+        List<String> args = new ArrayList<>(List.of(program));
+        args.addAll(command.args());
         try {
-            return LocalProcess.quiet(words, command.limit()).run();
-        } catch (IOException missing) {
+            return LocalProcess.quiet(args, command.timeout()).run();
+        } catch (IOException e) {
             throw new DriverUnavailableException(
-                    "Cannot start VBoxManage (" + missing.getMessage() + "). Install VirtualBox 7 from virtualbox.org or your system's packages, and put VBoxManage on the PATH");
+                    "Cannot start VBoxManage (" + e.getMessage() + "). Install VirtualBox 7 from virtualbox.org or your system's packages, and put VBoxManage on the PATH");
         }
     }
 
     @Override
-    public Optional<String> hindrance() throws RemoteException, InterruptedException {
+    public Optional<String> unavailableReason() throws RemoteException, InterruptedException {
         // Oracle's and Debian's packages both warn about a missing kernel driver on every command, in different words.
-        CommandResult said = run(VBoxCommands.version());
-        if (!(said.out() + said.err()).contains("vboxdrv")) {
+        CommandResult output = run(VBoxCommands.version());
+        if (!(output.stdout() + output.stderr()).contains("vboxdrv")) {
             return Optional.empty();
         }
         return Optional.of("VirtualBox's kernel driver is not loaded, so no virtual machine can run on this machine." + " Install the packages virtualbox-dkms and linux-headers-amd64, or run `/sbin/vboxconfig`." + " Then run `modprobe vboxdrv`.");

@@ -24,18 +24,18 @@ import java.util.Set;
 /** The {@code virtualbox} driver, whose hosts are local VirtualBox virtual machines that boot from a cloud image. */
 public final class VirtualBoxDriver implements Driver, PowerControl {
 
-    private final VBoxManage box;
-    private final SshReadiness greeting;
+    private final VBoxManage vboxManage;
+    private final SshReadiness sshReadiness;
     private final Path cache;
 
     /** Creates a driver that uses the local VirtualBox installation. */
     public VirtualBoxDriver() {
-        this(new VBoxProcess("VBoxManage"), SshReadiness.REAL, CloudImage.cache());
+        this(new VBoxProcess("VBoxManage"), SshReadiness.DEFAULT, CloudImage.cacheDirectory());
     }
 
-    VirtualBoxDriver(VBoxManage box, SshReadiness greeting, Path cache) {
-        this.box = box;
-        this.greeting = greeting;
+    VirtualBoxDriver(VBoxManage vboxManage, SshReadiness sshReadiness, Path cache) {
+        this.vboxManage = vboxManage;
+        this.sshReadiness = sshReadiness;
         this.cache = cache;
     }
 
@@ -56,7 +56,7 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
 
     @Override
     public List<String> problems(Entries settings) {
-        return VirtualBoxSettings.problems(settings);
+        return VirtualBoxSettings.validate(settings);
     }
 
     @Override
@@ -66,95 +66,95 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return VirtualMachines.list(box).of(tag).map(machine -> machine.found(loginKey(site)));
+        return VirtualMachines.list(vboxManage).find(tag).map(machine -> machine.toFound(loginKey(site)));
     }
 
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        List<Tagged> ours = new ArrayList<>();
-        for (VirtualMachine machine : VirtualMachines.list(box).ofTopology(site.owner().topology())) {
-            ours.add(new Tagged(machine.tag().orElseThrow(), machine.found(loginKey(site))));
+        List<Tagged> hosts = new ArrayList<>();
+        for (VirtualMachine machine : VirtualMachines.list(vboxManage).ofTopology(site.owner().topology())) {
+            hosts.add(new Tagged(machine.tag().orElseThrow(), machine.toFound(loginKey(site))));
         }
-        return ours;
+        return hosts;
     }
 
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        boolean whole = isWhole(tag);
-        box.hindrance().ifPresent(why -> {
-            throw new UserError(why);
+        boolean complete = isComplete(tag);
+        vboxManage.unavailableReason().ifPresent(reason -> {
+            throw new UserError(reason);
         });
         VirtualBoxSettings settings = VirtualBoxSettings.of(
-                VirtualBoxSettings.hostOnly(site.settings())
-                        ? alone(() -> HostOnlyNetwork.ensure(box)).in(site.settings())
+                VirtualBoxSettings.isHostOnly(site.settings())
+                        ? withLock(() -> HostOnlyNetwork.ensure(vboxManage)).applyTo(site.settings())
                         : site.settings());
-        BaseDisk base = new BaseDisk(box, cache);
-        if (!whole) {
+        TemplateDisk base = new TemplateDisk(vboxManage, cache);
+        if (!complete) {
             // Creating the base disk can take minutes, so do it outside the lock. The call below then finds it.
             base.ensure(settings.machine().image(), site);
         }
-        alone(() -> {
-            if (!whole) {
-                make(site, tag, settings, base.ensure(settings.machine().image(), site));
+        withLock(() -> {
+            if (!complete) {
+                createMachine(site, tag, settings, base.ensure(settings.machine().image(), site));
             }
-            return new VmPower(box, site).bringUp(tag, settings);
+            return new VmPower(vboxManage, site).ensureRunning(tag, settings);
         });
-        VirtualMachine machine = VirtualMachines.list(box).of(tag).orElseThrow();
-        Found host = machine.found(loginKey(site));
-        greeting.await(
+        VirtualMachine machine = VirtualMachines.list(vboxManage).find(tag).orElseThrow();
+        Found host = machine.toFound(loginKey(site));
+        sshReadiness.await(
                 tag.name(),
                 host.endpoint()
                         .orElseThrow(() -> new RemoteException(
-                                "The virtual machine of host " + tag.name() + " is " + machine.state() + " immediately after starting. Its console log is in " + machine.folder(),
+                                "The virtual machine of host " + tag.name() + " is " + machine.state() + " immediately after starting. Its console log is in " + machine.directory(),
                                 false)));
         return host;
     }
 
-    private boolean isWhole(HostTag tag) throws RemoteException, InterruptedException {
-        return VirtualMachines.list(box).of(tag).filter(VirtualMachine::whole).isPresent();
+    private boolean isComplete(HostTag tag) throws RemoteException, InterruptedException {
+        return VirtualMachines.list(vboxManage).find(tag).filter(VirtualMachine::isComplete).isPresent();
     }
 
-    private void make(Site site, HostTag tag, VirtualBoxSettings settings, Path base)
+    private void createMachine(Site site, HostTag tag, VirtualBoxSettings settings, Path base)
             throws RemoteException, InterruptedException {
-        Optional<VirtualMachine> half = VirtualMachines.list(box).of(tag);
-        if (half.isPresent()) {
-            new VmRemover(box, site).remove(half.get());
+        Optional<VirtualMachine> incomplete = VirtualMachines.list(vboxManage).find(tag);
+        if (incomplete.isPresent()) {
+            new VmRemover(vboxManage, site).remove(incomplete.get());
         }
-        new VmCreator(box, VirtualMachines.list(box), site).make(tag, settings, base);
+        new VmCreator(vboxManage, VirtualMachines.list(vboxManage), site).create(tag, settings, base);
     }
 
     @Override
-    public Set<Power> powers(Entries settings) {
+    public Set<Power> supportedPowerStates(Entries settings) {
         return Set.of(Power.values());
     }
 
     @Override
-    public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        VmPower power = new VmPower(box, site);
-        Optional<VirtualMachine> machine = VirtualMachines.list(box).of(tag);
+    public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
+        VmPower power = new VmPower(vboxManage, site);
+        Optional<VirtualMachine> machine = VirtualMachines.list(vboxManage).find(tag);
         if (machine.isEmpty()) {
             return;
         }
-        if (wanted == Power.ON && !machine.get().whole()) {
+        if (desired == Power.ON && !machine.get().isComplete()) {
             throw new UserError("The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.");
         }
-        switch (wanted) {
+        switch (desired) {
             case ON -> create(site, tag);
             case OFF -> power.shutDown(machine.get());
-            case KILLED -> power.cutPower(machine.get());
+            case KILLED -> power.powerOff(machine.get());
             case SAVED -> power.save(machine.get());
         }
     }
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        alone(() -> {
-            VirtualMachines machines = VirtualMachines.list(box);
-            if (machines.has(tag)) {
+        withLock(() -> {
+            VirtualMachines machines = VirtualMachines.list(vboxManage);
+            if (machines.contains(tag)) {
                 if (machines.isLast(tag)) {
                     loginKey(site).remove();
                 }
-                new VmRemover(box, site).remove(machines.of(tag).orElseThrow());
+                new VmRemover(vboxManage, site).remove(machines.find(tag).orElseThrow());
             }
             return true;
         });
@@ -164,11 +164,11 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
      * Runs an action under a machine-wide lock. VirtualBox rejects a command while another one is using a disk, and no
      * port or address may be assigned twice.
      */
-    private <T> T alone(LocalMutex.Work<T> work) throws RemoteException, InterruptedException {
+    private <T> T withLock(LocalMutex.Action<T> action) throws RemoteException, InterruptedException {
         try {
-            return LocalMutex.in(cache.resolve("virtualbox").resolve("lock"), work);
-        } catch (IOException failed) {
-            throw new RemoteException("cannot lock VirtualBox in " + cache + ": " + failed.getMessage(), false, failed);
+            return LocalMutex.withLock(cache.resolve("virtualbox").resolve("lock"), action);
+        } catch (IOException e) {
+            throw new RemoteException("cannot lock VirtualBox in " + cache + ": " + e.getMessage(), false, e);
         }
     }
 

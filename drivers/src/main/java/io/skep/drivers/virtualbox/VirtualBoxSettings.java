@@ -17,11 +17,11 @@ import java.util.stream.Stream;
  *
  * @param adapter a local host-only interface that connects the hosts and this machine; if empty, the hosts share an
  *     internal network
- * @param folders the local directories to share, keyed by their mount points in the host
+ * @param sharedFolders the local directories to share, keyed by their mount points in the host
  */
-record VirtualBoxSettings(VmSettings machine, Optional<String> adapter, SortedMap<String, String> folders) {
+record VirtualBoxSettings(VmSettings machine, Optional<String> adapter, SortedMap<String, String> sharedFolders) {
     /** Docker Machine's flags, each with the setting that it is an alias for. */
-    private static final String FLAGS = """
+    private static final String FLAG_ALIASES = """
             cpu-count  cpus
             memory     memory  m
             disk-size  disk  m
@@ -44,20 +44,20 @@ record VirtualBoxSettings(VmSettings machine, Optional<String> adapter, SortedMa
                                     "Shared directories: each path in the host maps to a directory on this machine.")
                             .replacing())
             .withAttributes(VmSettings.attributes())
-            .withAliases("virtualbox-", FLAGS);
+            .withAliases("virtualbox-", FLAG_ALIASES);
 
     static VirtualBoxSettings of(Entries settings) {
         return new VirtualBoxSettings(
                 VmSettings.of(settings), Values.textOf(settings, "adapter"), Values.textMapOf(settings, "folders"));
     }
 
-    static List<String> problems(Entries settings) {
-        List<String> problems = new ArrayList<>(VmSettings.problems(settings));
+    static List<String> validate(Entries settings) {
+        List<String> problems = new ArrayList<>(VmSettings.validate(settings));
         Values.textMapOf(settings, "folders").keySet().stream()
-                .filter(place -> !place.matches("/[A-Za-z0-9._/-]+"))
-                .forEach(place -> problems.add(
-                        "folders: \"" + place + "\" is not a valid mount point. Use an absolute path such as \"/src\"."));
-        if (hostOnly(settings)) {
+                .filter(mountPoint -> !mountPoint.matches("/[A-Za-z0-9._/-]+"))
+                .forEach(mountPoint -> problems.add(
+                        "folders: \"" + mountPoint + "\" is not a valid mount point. Use an absolute path such as \"/src\"."));
+        if (isHostOnly(settings)) {
             Stream.of("adapter", "subnet", "address")
                     .filter(name -> Values.textOf(settings, name).isPresent())
                     .forEach(name -> problems.add(name + ": cannot be set together with host_only, which chooses it automatically. Remove one of them."));
@@ -65,7 +65,7 @@ record VirtualBoxSettings(VmSettings machine, Optional<String> adapter, SortedMa
         return problems;
     }
 
-    static boolean hostOnly(Entries settings) {
+    static boolean isHostOnly(Entries settings) {
         return Values.boolOf(settings, "host_only").orElse(false);
     }
 }

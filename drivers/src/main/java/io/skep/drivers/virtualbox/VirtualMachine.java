@@ -25,42 +25,42 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of the properties of a VirtualBox machine.
  *
- * @param facts the properties that {@link VBoxCommands#facts} prints
- * @param marks the metadata that skep set when it created the machine; empty if skep did not create it
+ * @param properties the properties that {@link VBoxCommands#showInfo} prints
+ * @param metadata the metadata that skep set when it created the machine; empty if skep did not create it
  * @param access the machine's SSH keys. They are written last, so a machine without them is incomplete and is
  *     recreated.
  */
-record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) {
+record VirtualMachine(Map<String, String> properties, Entries metadata, Entries access) {
 
-    static final String MARKS = "io.skep.host";
+    static final String METADATA = "io.skep.host";
     static final String ACCESS = "io.skep.access";
 
     private static final String HOST_KEY = "host_key";
     private static final String LOGIN = "login";
 
-    private static final Pattern FACT = Pattern.compile("\"?([^\"=]+)\"?=\"?(.*?)\"?");
-    private static final Pattern MARK = Pattern.compile("Key: (\\S+), Value: (.*)");
+    private static final Pattern PROPERTY_LINE = Pattern.compile("\"?([^\"=]+)\"?=\"?(.*?)\"?");
+    private static final Pattern EXTRA_DATA_LINE = Pattern.compile("Key: (\\S+), Value: (.*)");
 
-    /** Parses the output of {@link VBoxCommands#facts} and {@link VBoxCommands#marks}. */
-    static VirtualMachine read(String facts, String marks) {
-        Map<String, String> written = pairs(MARK, marks);
-        return new VirtualMachine(pairs(FACT, facts), entries(written.get(MARKS)), entries(written.get(ACCESS)));
+    /** Parses the output of {@link VBoxCommands#showInfo} and {@link VBoxCommands#listExtraData}. */
+    static VirtualMachine parse(String properties, String metadata) {
+        Map<String, String> extraData = parsePairs(EXTRA_DATA_LINE, metadata);
+        return new VirtualMachine(parsePairs(PROPERTY_LINE, properties), entries(extraData.get(METADATA)), entries(extraData.get(ACCESS)));
     }
 
-    private static Map<String, String> pairs(Pattern form, String lines) {
+    private static Map<String, String> parsePairs(Pattern pattern, String lines) {
         return lines.lines()
-                .map(form::matcher)
+                .map(pattern::matcher)
                 .filter(Matcher::matches)
                 .collect(Collectors.toMap(line -> line.group(1), line -> line.group(2), (first, _) -> first));
     }
 
     private static Entries entries(@Nullable String json) {
-        return json != null && JsonDecoder.value(json) instanceof Entries entries ? entries : Entries.NONE;
+        return json != null && JsonDecoder.decode(json) instanceof Entries entries ? entries : Entries.NONE;
     }
 
     /** Returns the metadata to set on a new machine, as JSON. */
-    static String marks(HostTag tag, String privateAddress, Entries settings) {
-        return JsonEncoder.of(Entries.of(Map.of(
+    static String metadataJson(HostTag tag, String privateAddress, Entries settings) {
+        return JsonEncoder.encode(Entries.of(Map.of(
                 "topology", Values.text(tag.owner().topology()),
                 "lineage", Values.text(tag.owner().lineage()),
                 "address", Values.text(tag.address().toString()),
@@ -71,11 +71,11 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
 
     /** Returns the JSON to set on a complete machine: its public host key and the authorized public key. */
     static String access(String hostKey, String login) {
-        return JsonEncoder.of(Entries.of(Map.of(HOST_KEY, Values.text(hostKey), LOGIN, Values.text(login))));
+        return JsonEncoder.encode(Entries.of(Map.of(HOST_KEY, Values.text(hostKey), LOGIN, Values.text(login))));
     }
 
     String id() {
-        return fact("UUID");
+        return property("UUID");
     }
 
     /**
@@ -83,57 +83,57 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
      * a transient state.
      */
     String state() {
-        return fact("VMState");
+        return property("VMState");
     }
 
-    boolean running() {
+    boolean isRunning() {
         return state().equals("running");
     }
 
     /** Returns whether the machine is neither running nor holding a saved state. */
-    boolean off() {
+    boolean isOff() {
         return state().equals("poweroff") || state().equals("aborted");
     }
 
-    boolean saved() {
+    boolean isSaved() {
         return state().endsWith("saved");
     }
 
     /** Returns whether the machine accepts the SSH key that is on this computer. */
-    boolean lets(LoginKey key) {
+    boolean acceptsKey(LoginKey key) {
         return key.exists() && access.get(LOGIN).equals(Values.text(key.ensure()));
     }
 
     /** Returns whether a medium is attached to one of the machine's drives. */
-    boolean holds(Path medium) {
-        return facts.containsValue(medium.toString());
+    boolean isAttached(Path medium) {
+        return properties.containsValue(medium.toString());
     }
 
     boolean hasSnapshots() {
-        return facts.containsKey("SnapshotName");
+        return properties.containsKey("SnapshotName");
     }
 
-    boolean whole() {
+    boolean isComplete() {
         return !access.equals(Entries.NONE);
     }
 
     /** Returns the directory that VirtualBox keeps for the machine. */
-    Path folder() {
-        return Path.of(fact("CfgFile")).toAbsolutePath().resolveSibling("");
+    Path directory() {
+        return Path.of(property("CfgFile")).toAbsolutePath().resolveSibling("");
     }
 
     Path disk() {
-        return folder().resolve("disk.vdi");
+        return directory().resolve("disk.vdi");
     }
 
     /** Returns the path of the cloud-init seed. */
     Path seed() {
-        return folder().resolve("seed.iso");
+        return directory().resolve("seed.iso");
     }
 
     /** Returns the file that receives the machine's boot output. */
-    Path console() {
-        return folder().resolve("console.log");
+    Path consoleLog() {
+        return directory().resolve("console.log");
     }
 
     boolean belongsTo(Ownership owner) {
@@ -142,13 +142,13 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
 
     /** Returns the host tag, if the machine has skep's metadata. */
     Optional<HostTag> tag() {
-        return Values.textOf(marks, "name")
+        return Values.textOf(metadata, "name")
                 .map(name -> new HostTag(
-                        new Ownership(mark("topology"), mark("lineage")), Address.parse(mark("address")), name));
+                        new Ownership(metadataValue("topology"), metadataValue("lineage")), Address.parse(metadataValue("address")), name));
     }
 
     /** Describes the apparent owner, as a clause for an error message. */
-    String whose() {
+    String describeOwner() {
         return tag().map(tag -> "it belongs to " + tag.address() + " of topology \""
                         + tag.owner().topology() + "\" with lineage "
                         + tag.owner().lineage())
@@ -157,24 +157,24 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
 
     /** Returns the local port that is forwarded to the machine's SSH server. */
     Optional<Integer> sshPort() {
-        return facts.entrySet().stream()
-                .filter(fact -> fact.getKey().startsWith("Forwarding("))
-                .map(fact -> fact.getValue().split(",", -1))
-                .filter(rule -> rule.length > 3 && rule[0].equals(VBoxCommands.SSH))
+        return properties.entrySet().stream()
+                .filter(property -> property.getKey().startsWith("Forwarding("))
+                .map(property -> property.getValue().split(",", -1))
+                .filter(rule -> rule.length > 3 && rule[0].equals(VBoxCommands.SSH_RULE))
                 .map(rule -> Integer.valueOf(rule[3]))
                 .findFirst();
     }
 
     Optional<String> privateAddress() {
-        return Values.textOf(marks, "private_address");
+        return Values.textOf(metadata, "private_address");
     }
 
     boolean hasSizeOf(VmSettings size) {
-        return fact("cpus").equals(Long.toString(size.cpus())) && fact("memory").equals(Long.toString(size.memory()));
+        return property("cpus").equals(Long.toString(size.cpus())) && property("memory").equals(Long.toString(size.memory()));
     }
 
-    Found found(LoginKey key) {
-        boolean reachable = whole() && running() && sshPort().isPresent();
+    Found toFound(LoginKey key) {
+        boolean reachable = isComplete() && isRunning() && sshPort().isPresent();
         Optional<Endpoint> endpoint = reachable
                 ? Optional.of(new Endpoint(
                         "127.0.0.1",
@@ -183,22 +183,22 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
                         Optional.of(key.file().toAbsolutePath()),
                         new HostTrust.PublicKey(Values.textOf(access, HOST_KEY).orElseThrow())))
                 : Optional.empty();
-        return new Found(id(), reachable && lets(key), endpoint, privateAddress(), settings());
+        return new Found(id(), reachable && acceptsKey(key), endpoint, privateAddress(), settings());
     }
 
     private Entries settings() {
         TreeMap<String, Value> settings =
-                new TreeMap<>(Values.entriesOf(marks, "settings").entries());
-        settings.put("cpus", Values.number(Long.parseLong(fact("cpus"))));
-        settings.put("memory", Values.number(Long.parseLong(fact("memory")) << 20));
+                new TreeMap<>(Values.entriesOf(metadata, "settings").entries());
+        settings.put("cpus", Values.number(Long.parseLong(property("cpus"))));
+        settings.put("memory", Values.number(Long.parseLong(property("memory")) << 20));
         return new Entries(settings);
     }
 
-    private String fact(String name) {
-        return facts.getOrDefault(name, "");
+    private String property(String name) {
+        return properties.getOrDefault(name, "");
     }
 
-    private String mark(String name) {
-        return Values.textOf(marks, name).orElse("");
+    private String metadataValue(String name) {
+        return Values.textOf(metadata, name).orElse("");
     }
 }

@@ -16,37 +16,37 @@ import java.util.stream.Collectors;
  * Creates one VirtualBox machine without starting it. Its access marker is written last, so a partly created machine
  * does not have it.
  */
-record VmCreator(VBoxManage box, VirtualMachines others, Site site) {
+record VmCreator(VBoxManage vbox, VirtualMachines machines, Site site) {
 
-    void make(HostTag tag, VirtualBoxSettings settings, Path base) throws RemoteException, InterruptedException {
+    void create(HostTag tag, VirtualBoxSettings settings, Path baseDisk) throws RemoteException, InterruptedException {
         // A host-only network is shared with other topologies.
-        Set<String> taken = others.readable().stream()
+        Set<String> usedAddresses = machines.readAccessible().stream()
                 .filter(other -> settings.adapter().isPresent() || other.belongsTo(tag.owner()))
                 .flatMap(other -> other.privateAddress().stream())
                 .collect(Collectors.toSet());
         String address = settings.machine()
                 .address()
-                .orElseGet(() -> VmAddresses.firstFree(settings.machine().subnet(), taken));
-        int port = FreePort.choose(others.sshPorts(), tag);
+                .orElseGet(() -> VmAddresses.firstFree(settings.machine().subnet(), usedAddresses));
+        int port = FreePort.choose(machines.sshPorts(), tag);
         String id = VBoxCommands.idOf(tag);
 
-        box.need(VBoxCommands.create(VirtualMachines.nameFor(tag), id));
-        String marks = VirtualMachine.marks(tag, address, VmSettings.kept(site.settings()));
-        box.need(VBoxCommands.mark(id, VirtualMachine.MARKS, marks));
-        VirtualMachine machine = others.read(id);
+        vbox.runChecked(VBoxCommands.create(VirtualMachines.nameFor(tag), id));
+        String metadata = VirtualMachine.metadataJson(tag, address, VmSettings.storableSettings(site.settings()));
+        vbox.runChecked(VBoxCommands.setExtraData(id, VirtualMachine.METADATA, metadata));
+        VirtualMachine machine = machines.read(id);
         NoCloudSeed.Lan lan = settings.machine().lan(address);
-        box.need(VBoxCommands.resize(id, settings.machine()));
-        box.need(VBoxCommands.equip(
-                id, settings, lan, "skep-" + VirtualMachines.nameable(tag.owner().topology()), port, machine.console()));
-        for (Map.Entry<String, String> folder : settings.folders().entrySet()) {
-            box.need(VBoxCommands.share(id, FirstBootConfig.share(folder.getKey()), site.path(folder.getValue())));
+        vbox.runChecked(VBoxCommands.resize(id, settings.machine()));
+        vbox.runChecked(VBoxCommands.configureHardware(
+                id, settings, lan, "skep-" + VirtualMachines.sanitizeName(tag.owner().topology()), port, machine.consoleLog()));
+        for (Map.Entry<String, String> sharedFolder : settings.sharedFolders().entrySet()) {
+            vbox.runChecked(VBoxCommands.addSharedFolder(id, FirstBootConfig.shareName(sharedFolder.getKey()), site.path(sharedFolder.getValue())));
         }
-        box.need(VBoxCommands.addDisks(id));
-        box.need(VBoxCommands.cloneDisk(base, machine.disk()));
-        box.need(VBoxCommands.enlargeDisk(machine.disk(), settings.machine().disk()));
-        box.need(VBoxCommands.attachDisk(id, machine.disk()));
+        vbox.runChecked(VBoxCommands.addStorageController(id));
+        vbox.runChecked(VBoxCommands.cloneDisk(baseDisk, machine.disk()));
+        vbox.runChecked(VBoxCommands.enlargeDisk(machine.disk(), settings.machine().disk()));
+        vbox.runChecked(VBoxCommands.attachDisk(id, machine.disk()));
         String access = new FirstBootConfig(site).prepare(machine, tag, settings, address);
-        box.need(VBoxCommands.attachSeed(id, machine.seed()));
-        box.need(VBoxCommands.mark(id, VirtualMachine.ACCESS, access));
+        vbox.runChecked(VBoxCommands.attachSeed(id, machine.seed()));
+        vbox.runChecked(VBoxCommands.setExtraData(id, VirtualMachine.ACCESS, access));
     }
 }

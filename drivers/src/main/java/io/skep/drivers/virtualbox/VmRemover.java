@@ -9,28 +9,28 @@ import java.nio.file.Files;
  * Removes a machine and everything created for it. The machine itself goes last, so that an interrupted removal can
  * find it again.
  */
-record VmRemover(VBoxManage box, Site site) {
+record VmRemover(VBoxManage vboxManage, Site site) {
 
     void remove(VirtualMachine machine) throws RemoteException, InterruptedException {
-        new VmPower(box, site).cutPower(machine);
-        if (machine.holds(machine.seed())) {
-            box.need(VBoxCommands.detachSeed(machine.id()));
+        new VmPower(vboxManage, site).powerOff(machine);
+        if (machine.isAttached(machine.seed())) {
+            vboxManage.runChecked(VBoxCommands.detachSeed(machine.id()));
         }
         if (Files.exists(machine.seed())) {
-            box.need(VBoxCommands.forgetSeed(machine.seed()));
+            vboxManage.runChecked(VBoxCommands.unregisterSeed(machine.seed()));
         }
         try {
             Files.deleteIfExists(machine.seed());
-            Files.deleteIfExists(machine.console());
-        } catch (IOException failed) {
-            throw new RemoteException("cannot empty " + machine.folder() + ": " + failed.getMessage(), false, failed);
+            Files.deleteIfExists(machine.consoleLog());
+        } catch (IOException e) {
+            throw new RemoteException("cannot empty " + machine.directory() + ": " + e.getMessage(), false, e);
         }
         if (!machine.hasSnapshots() && Files.exists(machine.disk())) {
-            if (machine.holds(machine.disk())) {
-                box.need(VBoxCommands.detachDisk(machine.id()));
+            if (machine.isAttached(machine.disk())) {
+                vboxManage.runChecked(VBoxCommands.detachDisk(machine.id()));
             }
-            box.need(VBoxCommands.deleteDisk(machine.disk()));
+            vboxManage.runChecked(VBoxCommands.deleteDisk(machine.disk()));
         }
-        box.need(VBoxCommands.remove(machine.id()));
+        vboxManage.runChecked(VBoxCommands.remove(machine.id()));
     }
 }

@@ -20,21 +20,21 @@ record Checksum(String hex) {
         hex = hex.toLowerCase(Locale.ROOT);
     }
 
-    static boolean isOne(String text) {
+    static boolean isValid(String text) {
         return text.matches("[0-9a-fA-F]{64}|[0-9a-fA-F]{128}");
     }
 
     /** Finds a file's checksum in a list in the format of {@code sha512sum}. */
-    static Optional<Checksum> listed(String lines, String name) {
+    static Optional<Checksum> findInList(String lines, String name) {
         return lines.lines()
                 .map(line -> line.strip().split("\\s+\\*?", 2))
-                .filter(pair -> pair.length == 2 && isOne(pair[0]) && pair[1].equals(name))
+                .filter(pair -> pair.length == 2 && isValid(pair[0]) && pair[1].equals(name))
                 .map(pair -> new Checksum(pair[0]))
                 .findFirst();
     }
 
     /** Throws a {@link UserError} if the file does not match this checksum. */
-    void check(Path file, String source) {
+    void verify(Path file, String source) {
         if (!matches(file)) {
             throw new UserError("The image " + source + " does not match its checksum (" + hex.substring(0, 12) + "...). Correct the checksum or image setting.");
         }
@@ -43,25 +43,25 @@ record Checksum(String hex) {
     boolean matches(Path file) {
         MessageDigest digest = digest(hex.length() == 64 ? "SHA-256" : "SHA-512");
         try (InputStream content = Files.newInputStream(file)) {
-            byte[] part = new byte[1 << 20];
-            for (int read = content.read(part); read >= 0; read = content.read(part)) {
-                digest.update(part, 0, read);
+            byte[] buffer = new byte[1 << 20];
+            for (int read = content.read(buffer); read >= 0; read = content.read(buffer)) {
+                digest.update(buffer, 0, read);
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read " + file, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
         }
         return HexFormat.of().formatHex(digest.digest()).equals(hex);
     }
 
-    static String of(String algorithm, String text) {
+    static String hexDigest(String algorithm, String text) {
         return HexFormat.of().formatHex(digest(algorithm).digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static MessageDigest digest(String algorithm) {
         try {
             return MessageDigest.getInstance(algorithm);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java runtime does not support " + algorithm, missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java runtime does not support " + algorithm, e);
         }
     }
 }

@@ -32,9 +32,9 @@ public record CloudImage(String source, Optional<String> checksum) {
      * Returns skep's cache directory, which all of a user's topologies share: {@code skep} in XDG_CACHE_HOME, or {@code
      * ~/.cache/skep}.
      */
-    public static Path cache() {
+    public static Path cacheDirectory() {
         return Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-                .filter(folder -> !folder.isEmpty())
+                .filter(directory -> !directory.isEmpty())
                 .map(Path::of)
                 .orElseGet(() -> LocalPaths.home().resolve(".cache"))
                 .resolve("skep");
@@ -49,13 +49,13 @@ public record CloudImage(String source, Optional<String> checksum) {
             if (isRemote(source)) {
                 // Include the checksum: a file downloaded with another checksum, or with none, was never verified
                 // against this one.
-                return Checksum.of("SHA-256", source + checksum.orElse("")).substring(0, 12);
+                return Checksum.hexDigest("SHA-256", source + checksum.orElse("")).substring(0, 12);
             }
-            Path file = existing(site);
-            String state = file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
-            return Checksum.of("SHA-256", state).substring(0, 12);
-        } catch (IOException failed) {
-            throw new UserError("Cannot read the image " + source + ": " + failed.getMessage(), failed);
+            Path file = requireLocalFile(site);
+            String fingerprint = file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
+            return Checksum.hexDigest("SHA-256", fingerprint).substring(0, 12);
+        } catch (IOException e) {
+            throw new UserError("Cannot read the image " + source + ": " + e.getMessage(), e);
         }
     }
 
@@ -63,37 +63,37 @@ public record CloudImage(String source, Optional<String> checksum) {
      * Returns the complete, verified image file. A remote image is downloaded into {@code directory} unless it is
      * already there.
      */
-    public Path file(Site site, Path folder) throws RemoteException, InterruptedException {
+    public Path fetch(Site site, Path directory) throws RemoteException, InterruptedException {
         try {
             if (!isRemote(source)) {
-                Path file = existing(site);
-                expected(site).ifPresent(sum -> sum.check(file, source));
+                Path file = requireLocalFile(site);
+                expectedChecksum(site).ifPresent(sum -> sum.verify(file, source));
                 return file;
             }
-            Path file = folder.resolve(id(site) + "-" + name());
-            Files.createDirectories(folder);
-            return LocalMutex.in(folder.resolve(file.getFileName() + ".lock"), () -> {
+            Path file = directory.resolve(id(site) + "-" + fileName());
+            Files.createDirectories(directory);
+            return LocalMutex.withLock(directory.resolve(file.getFileName() + ".lock"), () -> {
                 if (!Files.exists(file)) {
-                    new Download(URI.create(source), file, site::say).run(expected(site));
+                    new Download(URI.create(source), file, site::say).run(expectedChecksum(site));
                 }
                 return file;
             });
-        } catch (IOException failed) {
-            throw new RemoteException("Cannot download the image " + source + ": " + reason(failed), true, failed);
+        } catch (IOException e) {
+            throw new RemoteException("Cannot download the image " + source + ": " + reason(e), true, e);
         }
     }
 
-    private Optional<Checksum> expected(Site site) throws IOException, InterruptedException {
-        if (checksum.isEmpty() || Checksum.isOne(checksum.get())) {
+    private Optional<Checksum> expectedChecksum(Site site) throws IOException, InterruptedException {
+        if (checksum.isEmpty() || Checksum.isValid(checksum.get())) {
             return checksum.map(Checksum::new);
         }
         String list = checksum.get();
-        String lines = isRemote(list) ? Download.text(URI.create(list)) : Files.readString(site.path(list));
-        return Optional.of(Checksum.listed(lines, name())
-                .orElseThrow(() -> new UserError("The checksum list " + list + " has no entry for " + name() + ". Set checksum to the image's own checksum, or use another image.")));
+        String lines = isRemote(list) ? Download.fetchText(URI.create(list)) : Files.readString(site.path(list));
+        return Optional.of(Checksum.findInList(lines, fileName())
+                .orElseThrow(() -> new UserError("The checksum list " + list + " has no entry for " + fileName() + ". Set checksum to the image's own checksum, or use another image.")));
     }
 
-    private Path existing(Site site) {
+    private Path requireLocalFile(Site site) {
         Path file = site.path(source);
         if (!Files.isRegularFile(file)) {
             throw new UserError("The image " + file + " does not exist. Set image = to the path or URL of a cloud image, or omit it to use Debian's.");
@@ -101,16 +101,16 @@ public record CloudImage(String source, Optional<String> checksum) {
         return file;
     }
 
-    private String name() {
+    private String fileName() {
         return source.substring(source.lastIndexOf('/') + 1).replaceAll("[^A-Za-z0-9._-].*", "");
     }
 
-    private static boolean isRemote(String place) {
-        return place.startsWith("http://") || place.startsWith("https://");
+    private static boolean isRemote(String location) {
+        return location.startsWith("http://") || location.startsWith("https://");
     }
 
-    private static String reason(IOException failed) {
-        return Optional.ofNullable(failed.getMessage())
-                .orElseGet(() -> failed.getClass().getSimpleName());
+    private static String reason(IOException e) {
+        return Optional.ofNullable(e.getMessage())
+                .orElseGet(() -> e.getClass().getSimpleName());
     }
 }

@@ -21,106 +21,106 @@ import java.util.function.Consumer;
  * Downloads one large file. Resumes a partial download if the server confirms that the file is unchanged, and otherwise
  * starts over.
  *
- * @param lines receives a progress message for every 10% downloaded
+ * @param progress receives a progress message for every 10% downloaded
  */
-record Download(URI from, Path to, Consumer<String> lines) {
+record Download(URI source, Path target, Consumer<String> progress) {
 
     private static final JdkHttpTransport TRANSPORT = JdkHttpTransport.forDownloads();
 
     /** Downloads the file and verifies its checksum. The target file appears only once it is complete. */
     void run(Optional<Checksum> expected) throws IOException, InterruptedException {
-        boolean resumed = Files.exists(part());
+        boolean resumed = Files.exists(partialFile());
         fetch();
-        if (resumed && !whole(expected)) {
-            lines.accept("The partial download of " + to.getFileName() + " is corrupt. Downloading it again");
-            forget();
+        if (resumed && !matchesChecksum(expected)) {
+            progress.accept("The partial download of " + target.getFileName() + " is corrupt. Downloading it again");
+            discardPartial();
             fetch();
         }
-        if (!whole(expected)) {
-            forget();
+        if (!matchesChecksum(expected)) {
+            discardPartial();
             throw new IOException("the downloaded file does not match its checksum");
         }
-        Files.move(part(), to, StandardCopyOption.ATOMIC_MOVE);
-        Files.deleteIfExists(version());
+        Files.move(partialFile(), target, StandardCopyOption.ATOMIC_MOVE);
+        Files.deleteIfExists(etagFile());
     }
 
-    private boolean whole(Optional<Checksum> expected) {
-        return expected.isEmpty() || expected.get().matches(part());
+    private boolean matchesChecksum(Optional<Checksum> expected) {
+        return expected.isEmpty() || expected.get().matches(partialFile());
     }
 
     /** Downloads a short text file. */
-    static String text(URI from) throws IOException, InterruptedException {
+    static String fetchText(URI source) throws IOException, InterruptedException {
         HttpRequest request =
-                HttpRequest.newBuilder(from).timeout(Duration.ofSeconds(60)).build();
-        HttpResponse<String> answer = TRANSPORT.send(request, BodyHandlers.ofString());
-        if (answer.statusCode() != 200) {
-            throw new IOException(from + " returned HTTP " + answer.statusCode());
+                HttpRequest.newBuilder(source).timeout(Duration.ofSeconds(60)).build();
+        HttpResponse<String> response = TRANSPORT.send(request, BodyHandlers.ofString());
+        if (response.statusCode() != 200) {
+            throw new IOException(source + " returned HTTP " + response.statusCode());
         }
-        return answer.body();
+        return response.body();
     }
 
     private void fetch() throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(from);
-        long there = Files.exists(part()) && Files.exists(version()) ? Files.size(part()) : 0;
-        if (there > 0) {
-            request.header("Range", "bytes=" + there + "-").header("If-Range", Files.readString(version()));
+        HttpRequest.Builder request = HttpRequest.newBuilder(source);
+        long offset = Files.exists(partialFile()) && Files.exists(etagFile()) ? Files.size(partialFile()) : 0;
+        if (offset > 0) {
+            request.header("Range", "bytes=" + offset + "-").header("If-Range", Files.readString(etagFile()));
         }
-        HttpResponse<InputStream> answer = TRANSPORT.send(request.build(), BodyHandlers.ofInputStream());
-        try (InputStream body = answer.body()) {
-            switch (answer.statusCode()) {
-                case 206 -> write(answer, body, there);
+        HttpResponse<InputStream> response = TRANSPORT.send(request.build(), BodyHandlers.ofInputStream());
+        try (InputStream body = response.body()) {
+            switch (response.statusCode()) {
+                case 206 -> write(response, body, offset);
                 case 200 -> {
-                    forget();
-                    answer.headers()
+                    discardPartial();
+                    response.headers()
                             .firstValue("ETag")
-                            .filter(tag -> tag.startsWith("\""))
-                            .ifPresent(this::remember);
-                    write(answer, body, 0);
+                            .filter(etag -> etag.startsWith("\""))
+                            .ifPresent(this::saveEtag);
+                    write(response, body, 0);
                 }
                 case 416 -> {
                     // The previous attempt had already received the whole file.
-                    lines.accept("Downloaded " + to.getFileName());
+                    progress.accept("Downloaded " + target.getFileName());
                 }
-                default -> throw new IOException("the server returned HTTP " + answer.statusCode());
+                default -> throw new IOException("the server returned HTTP " + response.statusCode());
             }
         }
     }
 
-    private void write(HttpResponse<?> answer, InputStream body, long there) throws IOException {
-        long size = there + answer.headers().firstValueAsLong("Content-Length").orElse(0);
-        lines.accept(
-                (there > 0 ? "Downloading the rest of " : "Downloading ") + from + " (" + ((size - there) >> 20) + " MB)");
-        long came = there;
-        try (OutputStream file = Files.newOutputStream(part(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            byte[] piece = new byte[1 << 18];
-            for (int read = body.read(piece); read >= 0; read = body.read(piece)) {
-                file.write(piece, 0, read);
-                if (size > 0 && (came + read) * 10 / size > came * 10 / size) {
-                    lines.accept("Downloaded " + (came + read) * 10 / size * 10 + "% of " + to.getFileName());
+    private void write(HttpResponse<?> response, InputStream body, long offset) throws IOException {
+        long size = offset + response.headers().firstValueAsLong("Content-Length").orElse(0);
+        progress.accept(
+                (offset > 0 ? "Downloading the rest of " : "Downloading ") + source + " (" + ((size - offset) >> 20) + " MB)");
+        long received = offset;
+        try (OutputStream file = Files.newOutputStream(partialFile(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            byte[] buffer = new byte[1 << 18];
+            for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
+                file.write(buffer, 0, read);
+                if (size > 0 && (received + read) * 10 / size > received * 10 / size) {
+                    progress.accept("Downloaded " + (received + read) * 10 / size * 10 + "% of " + target.getFileName());
                 }
-                came += read;
+                received += read;
             }
         }
     }
 
-    private void remember(String tag) {
+    private void saveEtag(String etag) {
         try {
-            Files.writeString(version(), tag);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot write " + version(), failed);
+            Files.writeString(etagFile(), etag);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + etagFile(), e);
         }
     }
 
-    private void forget() throws IOException {
-        Files.deleteIfExists(part());
-        Files.deleteIfExists(version());
+    private void discardPartial() throws IOException {
+        Files.deleteIfExists(partialFile());
+        Files.deleteIfExists(etagFile());
     }
 
-    private Path part() {
-        return to.resolveSibling(to.getFileName() + ".part");
+    private Path partialFile() {
+        return target.resolveSibling(target.getFileName() + ".part");
     }
 
-    private Path version() {
-        return to.resolveSibling(to.getFileName() + ".version");
+    private Path etagFile() {
+        return target.resolveSibling(target.getFileName() + ".version");
     }
 }

@@ -25,14 +25,14 @@ import java.util.stream.Stream;
  * last, so that anything a killed run leaves behind can be identified. Methods throw {@link UserError} if the directory
  * cannot be read or written.
  *
- * @param marks the stored metadata; empty if skep did not create the directory
+ * @param metadata the stored metadata; empty if skep did not create the directory
  */
-public record MachineDirectory(Path path, Entries marks) {
+public record MachineDirectory(Path path, Entries metadata) {
 
-    private static final String FILE = "skep.json";
+    private static final String METADATA_FILE = "skep.json";
 
     /** The temporary name of the metadata file before it is renamed into place. */
-    private static final String HALF = "." + FILE + ".new";
+    private static final String TEMPORARY_FILE = "." + METADATA_FILE + ".new";
 
     private static final String TOPOLOGY = "topology";
     private static final String LINEAGE = "lineage";
@@ -41,31 +41,31 @@ public record MachineDirectory(Path path, Entries marks) {
 
     /** Reads a directory's metadata. */
     public static MachineDirectory read(Path path) {
-        Path file = path.resolve(FILE);
+        Path file = path.resolve(METADATA_FILE);
         try {
             return new MachineDirectory(
-                    path, JsonDecoder.value(Files.readString(file)) instanceof Entries marks ? marks : Entries.NONE);
-        } catch (NoSuchFileException unmarked) {
+                    path, JsonDecoder.decode(Files.readString(file)) instanceof Entries metadata ? metadata : Entries.NONE);
+        } catch (NoSuchFileException e) {
             // Another process may be removing the file, so checking for it first would not help.
             return new MachineDirectory(path, Entries.NONE);
-        } catch (IOException failed) {
-            throw new UserError("Cannot read " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UserError("Cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 
     /** Returns all machine directories in a parent directory, across all topologies. */
-    public static List<MachineDirectory> in(Path home) {
-        if (!Files.isDirectory(home)) {
+    public static List<MachineDirectory> listAll(Path parent) {
+        if (!Files.isDirectory(parent)) {
             return List.of();
         }
-        try (Stream<Path> folders = Files.list(home)) {
-            return folders.filter(Files::isDirectory)
+        try (Stream<Path> entries = Files.list(parent)) {
+            return entries.filter(Files::isDirectory)
                     .sorted()
                     .map(MachineDirectory::read)
-                    .filter(folder -> folder.tag().isPresent())
+                    .filter(directory -> directory.tag().isPresent())
                     .toList();
-        } catch (IOException failed) {
-            throw new UserError("Cannot read " + home + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UserError("Cannot read " + parent + ": " + e.getMessage(), e);
         }
     }
 
@@ -75,31 +75,31 @@ public record MachineDirectory(Path path, Entries marks) {
      */
     public static boolean isEmpty(Path path) {
         try (Stream<Path> files = Files.list(path)) {
-            return files.allMatch(file -> file.endsWith(HALF));
-        } catch (IOException failed) {
-            throw new UserError("Cannot read " + path + ": " + failed.getMessage(), failed);
+            return files.allMatch(file -> file.endsWith(TEMPORARY_FILE));
+        } catch (IOException e) {
+            throw new UserError("Cannot read " + path + ": " + e.getMessage(), e);
         }
     }
 
     /** Creates the directory of a new machine and saves its metadata. */
-    public static MachineDirectory make(Path path, HostTag tag, Entries more) {
+    public static MachineDirectory create(Path path, HostTag tag, Entries extraMetadata) {
         try {
             Files.createDirectories(path);
-            AtomicFile.forceFolderOf(path);
-        } catch (IOException failed) {
-            throw new UserError("Cannot create " + path + ": " + failed.getMessage(), failed);
+            AtomicFile.syncParentDirectory(path);
+        } catch (IOException e) {
+            throw new UserError("Cannot create " + path + ": " + e.getMessage(), e);
         }
         return new MachineDirectory(path, Entries.NONE)
-                .marked(more.with(TOPOLOGY, Values.text(tag.owner().topology()))
+                .saveMetadata(extraMetadata.with(TOPOLOGY, Values.text(tag.owner().topology()))
                         .with(LINEAGE, Values.text(tag.owner().lineage()))
                         .with(ADDRESS, Values.text(tag.address().toString()))
                         .with(NAME, Values.text(tag.name())));
     }
 
     /** Saves additional metadata and returns the updated directory. */
-    public MachineDirectory marked(Entries more) {
-        MachineDirectory changed = new MachineDirectory(path, marks.overlaidWith(more));
-        AtomicFile.write(path.resolve(FILE), JsonEncoder.of(changed.marks).getBytes(StandardCharsets.UTF_8));
+    public MachineDirectory saveMetadata(Entries extraMetadata) {
+        MachineDirectory changed = new MachineDirectory(path, metadata.overlaidWith(extraMetadata));
+        AtomicFile.write(path.resolve(METADATA_FILE), JsonEncoder.encode(changed.metadata).getBytes(StandardCharsets.UTF_8));
         return changed;
     }
 
@@ -107,25 +107,25 @@ public record MachineDirectory(Path path, Entries marks) {
      * Deletes the directory's contents, the metadata file last. Files may disappear concurrently, such as those of a
      * machine that has just exited.
      */
-    public void empty() {
-        Path record = path.resolve(FILE);
+    public void clear() {
+        Path metadataFile = path.resolve(METADATA_FILE);
         try (Stream<Path> files = Files.list(path)) {
-            for (Path file : files.filter(each -> !each.equals(record)).toList()) {
-                LocalDirectory.remove(file);
+            for (Path file : files.filter(entry -> !entry.equals(metadataFile)).toList()) {
+                LocalDirectory.deleteRecursively(file);
             }
-            Files.deleteIfExists(record);
-        } catch (IOException failed) {
-            throw new UserError("Cannot empty " + path + ": " + failed.getMessage(), failed);
+            Files.deleteIfExists(metadataFile);
+        } catch (IOException e) {
+            throw new UserError("Cannot empty " + path + ": " + e.getMessage(), e);
         }
     }
 
     /** Returns the host tag, or empty if skep did not create the directory. */
     public Optional<HostTag> tag() {
-        if (mark(NAME).isEmpty()) {
+        if (metadataValue(NAME).isEmpty()) {
             return Optional.empty();
         }
-        Ownership owner = new Ownership(mark(TOPOLOGY), mark(LINEAGE));
-        return Optional.of(new HostTag(owner, Address.parse(mark(ADDRESS)), mark(NAME)));
+        Ownership owner = new Ownership(metadataValue(TOPOLOGY), metadataValue(LINEAGE));
+        return Optional.of(new HostTag(owner, Address.parse(metadataValue(ADDRESS)), metadataValue(NAME)));
     }
 
     /** Returns the directory's name. */
@@ -134,7 +134,7 @@ public record MachineDirectory(Path path, Entries marks) {
     }
 
     /** Returns the metadata value for a key, or an empty string if it is missing or not a string. */
-    public String mark(String key) {
-        return Values.textOf(marks, key).orElse("");
+    public String metadataValue(String key) {
+        return Values.textOf(metadata, key).orElse("");
     }
 }

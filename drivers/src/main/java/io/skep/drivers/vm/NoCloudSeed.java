@@ -19,11 +19,11 @@ public record NoCloudSeed(String id, String hostname, String userData, Lan lan) 
      * A machine's two network interfaces, matched by MAC address: one for external traffic with DHCP, and one for
      * traffic between hosts.
      *
-     * @param outside the external interface's MAC address, such as {@code 06:53:c0:a8:5e:0b}
-     * @param inside the internal interface's MAC address
+     * @param externalMac the external interface's MAC address, such as {@code 06:53:c0:a8:5e:0b}
+     * @param internalMac the internal interface's MAC address
      * @param address the internal address with its prefix length, such as {@code 192.168.94.11/24}
      */
-    public record Lan(String outside, String inside, String address) {
+    public record Lan(String externalMac, String internalMac, String address) {
 
         private String config() {
             return """
@@ -37,21 +37,21 @@ public record NoCloudSeed(String id, String hostname, String userData, Lan lan) 
                         match: { macaddress: "%s" }
                         set-name: hosts
                         addresses: [ "%s" ]
-                    """.formatted(outside, inside, address);
+                    """.formatted(externalMac, internalMac, address);
         }
     }
 
     /** Returns the seed as an ISO image. */
     public byte[] image() {
         return new IsoImage("cidata")
-                .file("meta-data", "instance-id: " + id + "\nlocal-hostname: " + hostname + "\n")
-                .file("user-data", userData)
-                .file("network-config", lan.config())
-                .bytes();
+                .addFile("meta-data", "instance-id: " + id + "\nlocal-hostname: " + hostname + "\n")
+                .addFile("user-data", userData)
+                .addFile("network-config", lan.config())
+                .toBytes();
     }
 
     /** Returns the user data, combined with the driver's additional cloud-config if there is one. */
-    public static String userData(CloudInit cloudInit, Optional<String> besides) {
-        return besides.map(cloudInit::userData).orElseGet(cloudInit::userData);
+    public static String userData(CloudInit cloudInit, Optional<String> extraConfig) {
+        return extraConfig.map(cloudInit::userData).orElseGet(cloudInit::userData);
     }
 }

@@ -17,7 +17,7 @@ import java.util.zip.Inflater;
 public final class Qcow2 {
 
     private static final int MAGIC = 0x514649fb;
-    private static final long OFFSET = 0x00fffffffffffe00L;
+    private static final long OFFSET_MASK = 0x00fffffffffffe00L;
     private static final long COMPRESSED = 1L << 62;
     private static final long ZERO = 1;
     // Set while a program has the image open for writing. The contents are still readable.
@@ -26,7 +26,7 @@ public final class Qcow2 {
     private final FileChannel file;
     private final int clusterBits;
     private final long size;
-    private final ByteBuffer first;
+    private final ByteBuffer l1Table;
 
     private Qcow2(FileChannel file) throws IOException {
         ByteBuffer header = read(file, 0, 104);
@@ -38,18 +38,18 @@ public final class Qcow2 {
         this.file = file;
         this.clusterBits = header.getInt(20);
         this.size = header.getLong(24);
-        this.first = read(file, header.getLong(40), header.getInt(36) * 8);
+        this.l1Table = read(file, header.getLong(40), header.getInt(36) * 8);
     }
 
     /** Returns whether a file is a QCOW2 image. */
-    public static boolean isOne(Path image) throws IOException {
+    public static boolean isQcow2(Path image) throws IOException {
         try (FileChannel file = FileChannel.open(image)) {
             return file.size() >= 104 && read(file, 0, 4).getInt(0) == MAGIC;
         }
     }
 
     /** Writes the disk's contents to a sparse raw file of the disk's size. */
-    public static void unpack(Path image, Path raw) throws IOException {
+    public static void convertToRaw(Path image, Path raw) throws IOException {
         try (FileChannel file = FileChannel.open(image);
                 FileChannel out = FileChannel.open(
                         raw,
@@ -66,54 +66,54 @@ public final class Qcow2 {
 
     private void writeTo(FileChannel out) throws IOException {
         int entries = 1 << (clusterBits - 3);
-        for (int table = 0; table < first.capacity() / 8; table++) {
-            long at = first.getLong(table * 8) & OFFSET;
-            if (at == 0) {
+        for (int table = 0; table < l1Table.capacity() / 8; table++) {
+            long offset = l1Table.getLong(table * 8) & OFFSET_MASK;
+            if (offset == 0) {
                 continue;
             }
-            ByteBuffer second = read(file, at, 1 << clusterBits);
+            ByteBuffer l2Table = read(file, offset, 1 << clusterBits);
             for (int entry = 0; entry < entries; entry++) {
-                long place = ((long) table * entries + entry) << clusterBits;
-                long what = second.getLong(entry * 8);
-                if (place < size && what != 0 && ((what & COMPRESSED) != 0 || (what & ZERO) == 0)) {
-                    ByteBuffer cluster = cluster(what);
-                    cluster.limit((int) Math.min(cluster.capacity(), size - place));
+                long diskOffset = ((long) table * entries + entry) << clusterBits;
+                long descriptor = l2Table.getLong(entry * 8);
+                if (diskOffset < size && descriptor != 0 && ((descriptor & COMPRESSED) != 0 || (descriptor & ZERO) == 0)) {
+                    ByteBuffer cluster = readCluster(descriptor);
+                    cluster.limit((int) Math.min(cluster.capacity(), size - diskOffset));
                     while (cluster.hasRemaining()) {
-                        out.write(cluster, place + cluster.position());
+                        out.write(cluster, diskOffset + cluster.position());
                     }
                 }
             }
         }
     }
 
-    private ByteBuffer cluster(long entry) throws IOException {
+    private ByteBuffer readCluster(long entry) throws IOException {
         if ((entry & COMPRESSED) == 0) {
-            return read(file, entry & OFFSET, 1 << clusterBits);
+            return read(file, entry & OFFSET_MASK, 1 << clusterBits);
         }
         int bits = 62 - (clusterBits - 8);
-        long at = entry & ((1L << bits) - 1);
+        long offset = entry & ((1L << bits) - 1);
         int sectors = (int) ((entry & (COMPRESSED - 1)) >>> bits) + 1;
-        int length = (int) Math.min(sectors * 512L - (at & 511), file.size() - at);
+        int length = (int) Math.min(sectors * 512L - (offset & 511), file.size() - offset);
         byte[] cluster = new byte[1 << clusterBits];
         try (Inflater inflater = new Inflater(true)) {
-            inflater.setInput(read(file, at, length));
-            for (int done = 0; done < cluster.length; ) {
-                int more = inflater.inflate(cluster, done, cluster.length - done);
-                if (more == 0) {
+            inflater.setInput(read(file, offset, length));
+            for (int total = 0; total < cluster.length; ) {
+                int inflated = inflater.inflate(cluster, total, cluster.length - total);
+                if (inflated == 0) {
                     throw new IOException("the image is corrupt: a compressed cluster is truncated");
                 }
-                done += more;
+                total += inflated;
             }
             return ByteBuffer.wrap(cluster);
-        } catch (DataFormatException damaged) {
-            throw new IOException("the image is corrupt: " + damaged.getMessage(), damaged);
+        } catch (DataFormatException e) {
+            throw new IOException("the image is corrupt: " + e.getMessage(), e);
         }
     }
 
-    private static ByteBuffer read(FileChannel file, long at, int length) throws IOException {
+    private static ByteBuffer read(FileChannel file, long offset, int length) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (bytes.hasRemaining()) {
-            if (file.read(bytes, at + bytes.position()) < 0) {
+            if (file.read(bytes, offset + bytes.position()) < 0) {
                 throw new EOFException("the image is truncated");
             }
         }

@@ -16,26 +16,26 @@ import java.time.Duration;
 public interface SshReadiness {
 
     /** Polls every second for up to ten minutes. A first boot without hardware virtualization takes several minutes. */
-    SshReadiness REAL = (host, endpoint) -> await(host, endpoint, Duration.ofMinutes(10));
+    SshReadiness DEFAULT = (host, endpoint) -> await(host, endpoint, Duration.ofMinutes(10));
 
     /** Waits until the server sends its banner. */
     void await(String host, Endpoint endpoint) throws RemoteException, InterruptedException;
 
-    private static void await(String host, Endpoint endpoint, Duration limit)
+    private static void await(String host, Endpoint endpoint, Duration timeout)
             throws RemoteException, InterruptedException {
-        if (!RetryPolicy.ofTimeout(limit, Duration.ofSeconds(1)).await(() -> greets(endpoint))) {
+        if (!RetryPolicy.ofTimeout(timeout, Duration.ofSeconds(1)).await(() -> sendsBanner(endpoint))) {
             throw new RemoteException(
-                    "The SSH server of host " + host + " did not respond at " + endpoint.address() + ":" + endpoint.port() + " within " + limit.toMinutes() + " minutes of starting the host",
+                    "The SSH server of host " + host + " did not respond at " + endpoint.address() + ":" + endpoint.port() + " within " + timeout.toMinutes() + " minutes of starting the host",
                     true);
         }
     }
 
-    private static boolean greets(Endpoint endpoint) {
+    private static boolean sendsBanner(Endpoint endpoint) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(endpoint.address(), endpoint.port()), 5000);
             socket.setSoTimeout(5000);
             return new String(socket.getInputStream().readNBytes(4), StandardCharsets.US_ASCII).equals("SSH-");
-        } catch (IOException notYet) {
+        } catch (IOException e) {
             return false;
         }
     }

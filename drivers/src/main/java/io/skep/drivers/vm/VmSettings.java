@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param disk the disk size in MB
  * @param subnet the subnet that the topology's hosts share
  * @param address a fixed address in that subnet
- * @param publish the host's ports to publish on this machine, such as {@code 8080:80} or {@code 53:53/udp}
+ * @param publishedPorts the host's ports to publish on this machine, such as {@code 8080:80} or {@code 53:53/udp}
  */
 public record VmSettings(
         CloudImage image,
@@ -26,15 +26,15 @@ public record VmSettings(
         long disk,
         Cidr subnet,
         Optional<String> address,
-        List<String> publish) {
+        List<String> publishedPorts) {
 
     /** The SSH user. */
     public static final String USER = "skep";
 
-    private static final String SUBNET = "192.168.94.0/24";
+    private static final String DEFAULT_SUBNET = "192.168.94.0/24";
     private static final long MB = 1 << 20;
-    private static final long MEMORY = 1024 * MB;
-    private static final long DISK = 20480 * MB;
+    private static final long DEFAULT_MEMORY = 1024 * MB;
+    private static final long DEFAULT_DISK = 20480 * MB;
 
     /** Returns the schema attributes that all virtual machine drivers share. */
     public static List<Attribute> attributes() {
@@ -46,13 +46,13 @@ public record VmSettings(
                         new Type.Text(),
                         "The image's SHA-256 or SHA-512, or the URL or file of a list such as SHA512SUMS."),
                 Attribute.defaulted("cpus", new Type.Number(true), Values.number(1), "Number of CPUs."),
-                Attribute.defaulted("memory", new Type.Size(), Values.number(MEMORY), "Amount of memory."),
-                Attribute.defaulted("disk", new Type.Size(), Values.number(DISK), "Size of the disk.")
+                Attribute.defaulted("memory", new Type.Size(), Values.number(DEFAULT_MEMORY), "Amount of memory."),
+                Attribute.defaulted("disk", new Type.Size(), Values.number(DEFAULT_DISK), "Size of the disk.")
                         .replacing(),
                 Attribute.optional(
                                 "subnet",
                                 new Type.Text(),
-                                "Subnet of the topology's hosts, the same for all. Default: " + SUBNET + ".")
+                                "Subnet of the topology's hosts, the same for all. Default: " + DEFAULT_SUBNET + ".")
                         .replacing(),
                 Attribute.optional("address", new Type.Text(), "A fixed address in the subnet.")
                         .replacing(),
@@ -71,16 +71,16 @@ public record VmSettings(
                         .map(source -> new CloudImage(source, checksum))
                         .orElseGet(CloudImage::debian),
                 Values.longOf(settings, "cpus").orElse(1L),
-                Values.longOf(settings, "memory").orElse(MEMORY) / MB,
-                Values.longOf(settings, "disk").orElse(DISK) / MB,
-                VmAddresses.parseSubnet(Values.textOf(settings, "subnet").orElse(SUBNET))
+                Values.longOf(settings, "memory").orElse(DEFAULT_MEMORY) / MB,
+                Values.longOf(settings, "disk").orElse(DEFAULT_DISK) / MB,
+                VmAddresses.parseSubnet(Values.textOf(settings, "subnet").orElse(DEFAULT_SUBNET))
                         .orElseThrow(),
                 Values.textOf(settings, "address"),
                 Values.textsOf(settings, "publish_ports"));
     }
 
     /** Checks settings that already match the schema and returns each problem in complete sentences. */
-    public static List<String> problems(Entries settings) {
+    public static List<String> validate(Entries settings) {
         List<String> problems = new ArrayList<>();
         if (Values.textOf(settings, "checksum").isPresent()
                 && Values.textOf(settings, "image").isEmpty()) {
@@ -89,13 +89,13 @@ public record VmSettings(
         Values.textOf(settings, "subnet")
                 .filter(text -> VmAddresses.parseSubnet(text).isEmpty())
                 .ifPresent(text ->
-                        problems.add("subnet: \"" + text + "\" is not a valid subnet. Use a value such as \"" + SUBNET + "\"."));
-        if (Values.longOf(settings, "memory").orElse(MEMORY) < 256 * MB) {
+                        problems.add("subnet: \"" + text + "\" is not a valid subnet. Use a value such as \"" + DEFAULT_SUBNET + "\"."));
+        if (Values.longOf(settings, "memory").orElse(DEFAULT_MEMORY) < 256 * MB) {
             problems.add("memory: a cloud image requires at least \"256m\".");
         }
-        for (String size : List.of("memory", "disk")) {
-            if (Values.longOf(settings, size).orElse(MB) % MB != 0) {
-                problems.add(size + " must be a whole number of megabytes, such as \"1500m\".");
+        for (String setting : List.of("memory", "disk")) {
+            if (Values.longOf(settings, setting).orElse(MB) % MB != 0) {
+                problems.add(setting + " must be a whole number of megabytes, such as \"1500m\".");
             }
         }
         for (String port : Values.textsOf(settings, "publish_ports")) {
@@ -118,11 +118,11 @@ public record VmSettings(
      * image URL that may contain a password or a signature. Also omits the checksum, which can change without affecting
      * the machine.
      */
-    public static Entries kept(Entries settings) {
-        boolean secret = Values.textOf(settings, "image")
+    public static Entries storableSettings(Entries settings) {
+        boolean imageMayBeSecret = Values.textOf(settings, "image")
                 .filter(text -> text.matches(".*[?@].*"))
                 .isPresent();
-        Entries lasting = settings.with("checksum", Value.NOTHING);
-        return secret ? lasting.with("image", Value.NOTHING) : lasting;
+        Entries storable = settings.with("checksum", Value.NOTHING);
+        return imageMayBeSecret ? storable.with("image", Value.NOTHING) : storable;
     }
 }

@@ -19,45 +19,45 @@ import java.util.function.UnaryOperator;
  * hosts are not reachable, so only the hosts are created and nothing is installed on them. Requires the system
  * properties {@code skep.home} and {@code skep.installation}.
  *
- * @param folder an empty working directory
+ * @param directory an empty working directory
  * @param environment the credentials and the URL of the mock
  */
-public record ExampleRunner(String example, Path folder, Map<String, String> environment) {
+public record ExampleRunner(String example, Path directory, Map<String, String> environment) {
 
     /**
      * Plans the whole example, creates its hosts, checks that they have not drifted, and destroys them.
      *
-     * @param objects counts the resources in the cloud
+     * @param resourceCount counts the resources in the cloud
      */
-    public void run(UnaryOperator<String> edit, Callable<Integer> objects) throws Exception {
-        Path from = Path.of(System.getProperty("skep.home"), "examples", example);
-        Files.writeString(folder.resolve("main.hcl"), edit.apply(Files.readString(from.resolve("main.hcl"))));
-        String counts = Files.readAllLines(from.resolve("expected.plan")).stream()
+    public void run(UnaryOperator<String> edit, Callable<Integer> resourceCount) throws Exception {
+        Path exampleDirectory = Path.of(System.getProperty("skep.home"), "examples", example);
+        Files.writeString(directory.resolve("main.hcl"), edit.apply(Files.readString(exampleDirectory.resolve("main.hcl"))));
+        String planSummary = Files.readAllLines(exampleDirectory.resolve("expected.plan")).stream()
                 .filter(line -> line.startsWith("Plan: "))
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(typed("plan")).contains(counts);
-        assertThat(objects.call()).isZero();
-        Files.writeString(folder.resolve("main.hcl"), hostsAlone(Files.readString(folder.resolve("main.hcl"))));
-        typed("apply", "-auto-approve");
-        assertThat(objects.call()).isPositive();
-        assertThat(typed("plan")).contains("No changes.");
-        typed("destroy", "-auto-approve");
-        assertThat(objects.call()).isZero();
+        assertThat(runSkep("plan")).contains(planSummary);
+        assertThat(resourceCount.call()).isZero();
+        Files.writeString(directory.resolve("main.hcl"), keepOnlyHosts(Files.readString(directory.resolve("main.hcl"))));
+        runSkep("apply", "-auto-approve");
+        assertThat(resourceCount.call()).isPositive();
+        assertThat(runSkep("plan")).contains("No changes.");
+        runSkep("destroy", "-auto-approve");
+        assertThat(resourceCount.call()).isZero();
     }
 
-    private static String hostsAlone(String topology) {
+    private static String keepOnlyHosts(String topology) {
         return topology.substring(0, topology.indexOf("\nswarm {")).replaceAll("(?m)^ +(engine|swarm) \\{.*}$", "");
     }
 
-    private String typed(String... words) throws IOException, InterruptedException {
-        List<String> all = new ArrayList<>(List.of("env", "SKEP_VAR_ssh_from=[\"198.51.100.7/32\"]"));
-        environment.forEach((name, value) -> all.add(name + "=" + value));
-        all.addAll(List.of(System.getProperty("skep.installation") + "/bin/skep", "-chdir=" + folder));
-        all.addAll(List.of(words));
-        CommandResult said = LocalProcess.quiet(all, Duration.ofMinutes(10)).run();
-        assertThat(said.exit()).as(said.out() + said.err()).isZero();
-        return said.out();
+    private String runSkep(String... args) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("env", "SKEP_VAR_ssh_from=[\"198.51.100.7/32\"]"));
+        environment.forEach((name, value) -> command.add(name + "=" + value));
+        command.addAll(List.of(System.getProperty("skep.installation") + "/bin/skep", "-chdir=" + directory));
+        command.addAll(List.of(args));
+        CommandResult result = LocalProcess.quiet(command, Duration.ofMinutes(10)).run();
+        assertThat(result.exitCode()).as(result.stdout() + result.stderr()).isZero();
+        return result.stdout();
     }
 }

@@ -17,9 +17,9 @@ public abstract class PoweredContract extends DriverContract {
     void a_powered_off_host_is_not_ready_until_it_is_powered_on_or_created() throws Exception {
         Site site = sites().site(settings());
         HostTag tag = sites().tag("alpha");
-        Found made = driver().create(site, tag);
+        Found created = driver().create(site, tag);
         int objects = objects();
-        for (PowerControl.Power off : waysOff()) {
+        for (PowerControl.Power off : offStates()) {
             power(off);
             power(off);
             assertThat(driver().find(site, tag))
@@ -32,7 +32,7 @@ public abstract class PoweredContract extends DriverContract {
                     .as(off.name())
                     .map(Found::ready)
                     .contains(true);
-            assertThat(driver().find(site, tag)).map(Found::id).contains(made.id());
+            assertThat(driver().find(site, tag)).map(Found::id).contains(created.id());
         }
         power(PowerControl.Power.OFF);
         assertThat(driver().create(site, tag).ready()).isTrue();
@@ -41,7 +41,7 @@ public abstract class PoweredContract extends DriverContract {
 
     @Test
     void destroys_a_powered_off_host() throws Exception {
-        for (PowerControl.Power off : waysOff()) {
+        for (PowerControl.Power off : offStates()) {
             driver().create(sites().site(settings()), sites().tag("alpha"));
             power(off);
             driver().destroy(sites().site(settings()), sites().tag("alpha"));
@@ -49,15 +49,15 @@ public abstract class PoweredContract extends DriverContract {
         }
     }
 
-    private List<PowerControl.Power> waysOff() {
+    private List<PowerControl.Power> offStates() {
         return ((PowerControl) driver())
-                .powers(Entries.of(settings())).stream()
-                        .filter(each -> each != PowerControl.Power.ON)
+                .supportedPowerStates(Entries.of(settings())).stream()
+                        .filter(state -> state != PowerControl.Power.ON)
                         .sorted()
                         .toList();
     }
 
-    private void power(PowerControl.Power wanted) throws Exception {
-        ((PowerControl) driver()).power(sites().site(settings()), sites().tag("alpha"), wanted);
+    private void power(PowerControl.Power desired) throws Exception {
+        ((PowerControl) driver()).setPower(sites().site(settings()), sites().tag("alpha"), desired);
     }
 }

@@ -42,7 +42,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final FakeDigitalOcean cloud = new FakeDigitalOcean();
-    private final HttpTransport web = JdkHttpTransport.forCloud(Optional.empty());
+    private final HttpTransport realTransport = JdkHttpTransport.forCloud(Optional.empty());
 
     DigitalOceanDriverTest() throws IOException {}
 
@@ -51,24 +51,24 @@ class DigitalOceanDriverTest extends PoweredContract {
         cloud.close();
     }
 
-    private Driver driver(HttpTransport wire) {
-        return new DigitalOceanDriver(cloud.environment(), wire, Duration.ZERO);
+    private Driver driver(HttpTransport transport) {
+        return new DigitalOceanDriver(cloud.environment(), transport, Duration.ZERO);
     }
 
     @Override
     protected Driver driver() {
-        return driver(web);
+        return driver(realTransport);
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        AtomicInteger left = new AtomicInteger(acts);
+    protected Driver dyingAfter(int mutations) {
+        AtomicInteger remaining = new AtomicInteger(mutations);
         return driver(request -> {
-            HttpResponse<byte[]> answer = web.send(request);
-            if (!request.method().equals("GET") && answer.statusCode() < 300 && left.decrementAndGet() == 0) {
+            HttpResponse<byte[]> response = realTransport.send(request);
+            if (!request.method().equals("GET") && response.statusCode() < 300 && remaining.decrementAndGet() == 0) {
                 throw new Killed(request.method() + " " + request.uri());
             }
-            return answer;
+            return response;
         });
     }
 
@@ -96,23 +96,23 @@ class DigitalOceanDriverTest extends PoweredContract {
         return Map.of("region", Values.text("fra1"), "ssh_from", Values.texts(List.of("198.51.100.7/32")));
     }
 
-    private Found create(Map<String, ? extends Value> more) throws Exception {
-        TreeMap<String, Value> all = new TreeMap<>(settings());
-        all.putAll(more);
-        return driver().create(sites().site(all), sites().tag("alpha"));
+    private Found create(Map<String, ? extends Value> overrides) throws Exception {
+        TreeMap<String, Value> merged = new TreeMap<>(settings());
+        merged.putAll(overrides);
+        return driver().create(sites().site(merged), sites().tag("alpha"));
     }
 
     /** Returns the inbound rules of all firewalls. */
-    private List<String> opened() {
+    private List<String> inboundRules() {
         return cloud.all("firewalls").stream()
                 .map(firewall -> JSON.<JsonNode>valueToTree(firewall).path("inbound_rules"))
                 .flatMap(JsonNode::valueStream)
                 .map(rule -> rule.path("ports").asString() + "/"
-                        + rule.path("protocol").asString() + " " + from(rule.path("sources")))
+                        + rule.path("protocol").asString() + " " + formatSources(rule.path("sources")))
                 .toList();
     }
 
-    private static String from(JsonNode sources) {
+    private static String formatSources(JsonNode sources) {
         return sources.has("tags")
                 ? "members"
                 : sources.path("addresses")
@@ -126,9 +126,9 @@ class DigitalOceanDriverTest extends PoweredContract {
     void creates_firewalls_before_the_droplet_and_knows_the_host_key_in_advance() throws Exception {
         Found host = create(Map.of("open_ports", Values.texts(List.of("53/udp"))));
 
-        assertThat(cloud.lines.stream().filter(line -> line.startsWith("POST")))
+        assertThat(cloud.requestLines.stream().filter(line -> line.startsWith("POST")))
                 .containsExactly("POST tags", "POST firewalls", "POST tags", "POST firewalls", "POST droplets");
-        assertThat(opened())
+        assertThat(inboundRules())
                 .containsExactlyInAnyOrder(
                         "22/tcp [198.51.100.7/32]",
                         "53/udp [0.0.0.0/0, ::/0]",
@@ -140,7 +140,7 @@ class DigitalOceanDriverTest extends PoweredContract {
         assertThat(endpoint.trust())
                 .isInstanceOfSatisfying(
                         HostTrust.PublicKey.class,
-                        key -> assertThat(cloud.created
+                        key -> assertThat(cloud.createRequests
                                         .getFirst()
                                         .path("user_data")
                                         .asString())
@@ -151,16 +151,16 @@ class DigitalOceanDriverTest extends PoweredContract {
 
     @ParameterizedTest
     @ValueSource(strings = {"POST tags", "POST firewalls", "POST droplets"})
-    void a_lost_response_at_any_point_causes_no_duplicate(String act) throws Exception {
+    void a_lost_response_at_any_point_causes_no_duplicate(String requestLine) throws Exception {
         create(Map.of());
         int objects = objects();
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
 
-        cloud.losing = act;
+        cloud.dropResponseTo = requestLine;
         assertThat(create(Map.of()).ready()).isTrue();
-        assertThat(cloud.losing).isEmpty();
+        assertThat(cloud.dropResponseTo).isEmpty();
         assertThat(objects()).isEqualTo(objects);
-        assertThat(cloud.created).hasSize(2);
+        assertThat(cloud.createRequests).hasSize(2);
     }
 
     @Test
@@ -192,9 +192,9 @@ class DigitalOceanDriverTest extends PoweredContract {
     @Test
     void keeps_a_user_firewall_on_a_host_tag() throws Exception {
         create(Map.of());
-        Map<String, Object> theirs =
+        Map<String, Object> userFirewall =
                 Map.of("id", "0", "name", "data-path", "tags", List.of(DropletTags.of(sites().tag("alpha"))));
-        cloud.objects.put("firewalls/0", new TreeMap<>(theirs));
+        cloud.objects.put("firewalls/0", new TreeMap<>(userFirewall));
 
         create(Map.of());
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
@@ -206,12 +206,12 @@ class DigitalOceanDriverTest extends PoweredContract {
 
     @Test
     void reports_the_droplet_limit_as_a_capacity_shortage() throws Exception {
-        cloud.limit = 0;
+        cloud.dropletLimit = 0;
         assertThatThrownBy(() -> create(Map.of()))
                 .hasMessage("No s-1vcpu-2gb is to be had in this account (droplet limit)")
-                .isInstanceOfSatisfying(CapacityException.class, full -> {
-                    assertThat(full.shortage().said()).endsWith("will exceed your droplet limit");
-                    assertThat(full.shortage().advice()).contains("higher limit");
+                .isInstanceOfSatisfying(CapacityException.class, e -> {
+                    assertThat(e.shortage().message()).endsWith("will exceed your droplet limit");
+                    assertThat(e.shortage().advice()).contains("higher limit");
                 });
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
         assertThat(objects()).isZero();
@@ -221,7 +221,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     void reports_an_invalid_token_without_printing_it() {
         Map<String, String> environment = new TreeMap<>(cloud.environment());
         environment.put("DIGITALOCEAN_TOKEN", "wrong-word");
-        Driver driver = new DigitalOceanDriver(environment, web, Duration.ZERO);
+        Driver driver = new DigitalOceanDriver(environment, realTransport, Duration.ZERO);
         assertThatThrownBy(() -> driver.find(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("rejected DIGITALOCEAN_TOKEN")
@@ -232,7 +232,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     void encodes_any_address_as_a_valid_tag() {
         HostTag tag = new HostTag(sites().tag("x").owner(), Address.parse("host.worker[\"Böse Nr. 1\"]"), "Böse_1");
         assertThat(DropletTags.of(tag)).matches("[a-z0-9_:-]+");
-        assertThat(DropletTags.read(List.of("web", DropletTags.of(tag)))).contains(tag);
+        assertThat(DropletTags.parseHostTag(List.of("web", DropletTags.of(tag)))).contains(tag);
     }
 
     @Tag("slow")

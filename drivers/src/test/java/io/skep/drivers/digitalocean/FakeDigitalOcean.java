@@ -27,7 +27,7 @@ final class FakeDigitalOcean implements AutoCloseable {
 
     static final String TOKEN = "dop_v1_secret";
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Map<String, Set<String>> KNOWN = Map.of(
+    private static final Map<String, Set<String>> ALLOWED_FIELDS = Map.of(
             "tag", Set.of("name"),
             "firewall", Set.of("name", "tags", "droplet_ids", "inbound_rules", "outbound_rules"),
             "droplet",
@@ -45,11 +45,11 @@ final class FakeDigitalOcean implements AutoCloseable {
                             "vpc_uuid"));
 
     @SuppressWarnings("serial") // never serialized
-    private static final class Refusal extends RuntimeException {
+    private static final class ApiError extends RuntimeException {
         final int status;
         final String id;
 
-        Refusal(int status, String id, String message) {
+        ApiError(int status, String id, String message) {
             super(message);
             this.status = status;
             this.id = id;
@@ -60,13 +60,13 @@ final class FakeDigitalOcean implements AutoCloseable {
     /** All resources by path, such as {@code droplets/7}. */
     final Map<String, Map<String, Object>> objects = new TreeMap<>();
 
-    final List<String> lines = new ArrayList<>();
-    final List<JsonNode> created = new ArrayList<>();
+    final List<String> requestLines = new ArrayList<>();
+    final List<JsonNode> createRequests = new ArrayList<>();
     /** The request line whose next response is dropped after the request has been processed. */
-    volatile String losing = "";
+    volatile String dropResponseTo = "";
 
-    int limit = 10;
-    private int numbers;
+    int dropletLimit = 10;
+    private int lastId;
 
     FakeDigitalOcean() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -95,40 +95,40 @@ final class FakeDigitalOcean implements AutoCloseable {
         String path = exchange.getRequestURI().getPath().substring("/v2/".length());
         String line = exchange.getRequestMethod() + " " + path.replaceAll("/.*", "");
         int status;
-        Object answer;
+        Object response;
         try {
             if (!("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-                throw new Refusal(401, "unauthorized", "Unable to authenticate you");
+                throw new ApiError(401, "unauthorized", "Unable to authenticate you");
             }
             synchronized (this) {
-                lines.add(line);
-                answer = answer(exchange, path, content.length == 0 ? JSON.createObjectNode() : JSON.readTree(content));
+                requestLines.add(line);
+                response = handle(exchange, path, content.length == 0 ? JSON.createObjectNode() : JSON.readTree(content));
             }
             status = exchange.getRequestMethod().equals("DELETE") ? 204 : 200;
-        } catch (Refusal refusal) {
-            status = refusal.status;
-            answer = Map.of("id", refusal.id, "message", String.valueOf(refusal.getMessage()));
+        } catch (ApiError e) {
+            status = e.status;
+            response = Map.of("id", e.id, "message", String.valueOf(e.getMessage()));
         }
-        if (line.equals(losing)) {
-            losing = "";
+        if (line.equals(dropResponseTo)) {
+            dropResponseTo = "";
             exchange.close();
             return;
         }
-        byte[] body = JSON.writeValueAsBytes(answer);
+        byte[] body = JSON.writeValueAsBytes(response);
         exchange.sendResponseHeaders(status, status == 204 ? -1 : body.length);
         exchange.getResponseBody().write(status == 204 ? new byte[0] : body);
         exchange.close();
     }
 
-    private Object answer(HttpExchange exchange, String path, JsonNode body) {
-        String many = path.replaceAll("/.*", "");
-        String one = many.replaceAll("s$", "");
+    private Object handle(HttpExchange exchange, String path, JsonNode body) {
+        String collection = path.replaceAll("/.*", "");
+        String kind = collection.replaceAll("s$", "");
         return switch (exchange.getRequestMethod() + (path.contains("/") ? " one" : "")) {
-            case "GET" -> page(many, query(exchange));
-            case "GET one" -> Map.of(one, looked(path));
-            case "POST" -> Map.of(one, create(many, one, body));
-            case "POST one" -> act(path.replace("/actions", ""), body);
-            case "PUT one" -> Map.of(one, change(path, one, body));
+            case "GET" -> page(collection, query(exchange));
+            case "GET one" -> Map.of(kind, read(path));
+            case "POST" -> Map.of(kind, create(collection, kind, body));
+            case "POST one" -> runAction(path.replace("/actions", ""), body);
+            case "PUT one" -> Map.of(kind, update(path, kind, body));
             case "DELETE one" -> delete(path);
             default -> throw new AssertionError("not in the specification: " + path);
         };
@@ -137,79 +137,79 @@ final class FakeDigitalOcean implements AutoCloseable {
     private static Map<String, String> query(HttpExchange exchange) {
         Map<String, String> query = new HashMap<>();
         for (String pair : exchange.getRequestURI().getRawQuery().split("&", -1)) {
-            String[] both = pair.split("=", 2);
-            query.put(both[0], URLDecoder.decode(both[1], StandardCharsets.UTF_8));
+            String[] parts = pair.split("=", 2);
+            query.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
         }
         return query;
     }
 
     /** Returns one page of a list. Pages hold two items, whatever size was requested. */
-    private Object page(String many, Map<String, String> query) {
+    private Object page(String collection, Map<String, String> query) {
         if (query.containsKey("name") && query.containsKey("tag_name")) {
-            throw new Refusal(422, "unprocessable_entity", "name cannot be combined with tag_name");
+            throw new ApiError(422, "unprocessable_entity", "name cannot be combined with tag_name");
         }
-        List<Map<String, Object>> fitting = all(many).stream()
+        List<Map<String, Object>> matches = all(collection).stream()
                 .filter(each -> query.getOrDefault("name", text(each, "name")).equalsIgnoreCase(text(each, "name")))
                 .filter(each -> !query.containsKey("tag_name") || tags(each).contains(query.get("tag_name")))
                 .toList();
         int page = Integer.parseInt(query.getOrDefault("page", "1"));
-        boolean more = fitting.size() > page * 2;
+        boolean hasMore = matches.size() > page * 2;
         return Map.of(
-                many,
-                fitting.stream().skip(page * 2L - 2).limit(2).toList(),
+                collection,
+                matches.stream().skip(page * 2L - 2).limit(2).toList(),
                 "links",
-                more ? Map.of("pages", Map.of("next", "http://next")) : Map.of(),
+                hasMore ? Map.of("pages", Map.of("next", "http://next")) : Map.of(),
                 "meta",
-                Map.of("total", fitting.size()));
+                Map.of("total", matches.size()));
     }
 
     Map<String, Object> object(String path) {
         Map<String, Object> object = objects.get(path);
         if (object == null) {
-            throw new Refusal(404, "not_found", "The resource you requested could not be found.");
+            throw new ApiError(404, "not_found", "The resource you requested could not be found.");
         }
         return object;
     }
 
     /** Returns a resource. A new Droplet becomes active only after it has been read once. */
-    private Map<String, Object> looked(String path) {
+    private Map<String, Object> read(String path) {
         Map<String, Object> object = object(path);
-        Map<String, Object> shown = new TreeMap<>(object);
+        Map<String, Object> snapshot = new TreeMap<>(object);
         if (text(object, "status").equals("new")) {
             object.put("status", "active");
         }
-        return shown;
+        return snapshot;
     }
 
-    private Map<String, Object> create(String many, String kind, JsonNode body) {
-        refuseUnknown(kind, body);
-        Map<String, Object> made = new TreeMap<>();
-        body.properties().forEach(entry -> made.put(entry.getKey(), JSON.convertValue(entry.getValue(), Object.class)));
-        String id = kind.equals("tag") ? text(made, "name") : "" + ++numbers;
+    private Map<String, Object> create(String collection, String kind, JsonNode body) {
+        rejectUnknownFields(kind, body);
+        Map<String, Object> resource = new TreeMap<>();
+        body.properties().forEach(entry -> resource.put(entry.getKey(), JSON.convertValue(entry.getValue(), Object.class)));
+        String id = kind.equals("tag") ? text(resource, "name") : "" + ++lastId;
         if (kind.equals("droplet")) {
-            droplet(made, body, id);
+            initDroplet(resource, body, id);
         } else if (kind.equals("firewall")) {
-            needTags(body);
+            requireTags(body);
         }
-        made.putIfAbsent("id", id);
-        objects.put(many + "/" + id, made);
-        return made;
+        resource.putIfAbsent("id", id);
+        objects.put(collection + "/" + id, resource);
+        return resource;
     }
 
-    private void droplet(Map<String, Object> made, JsonNode body, String id) {
-        created.add(body);
-        if (all("droplets").size() >= limit) {
-            throw new Refusal(
+    private void initDroplet(Map<String, Object> resource, JsonNode body, String id) {
+        createRequests.add(body);
+        if (all("droplets").size() >= dropletLimit) {
+            throw new ApiError(
                     422, "unprocessable_entity", "creating this/these droplet(s) will exceed your droplet limit");
         }
-        tags(made).forEach(tag -> objects.putIfAbsent("tags/" + tag, new TreeMap<>(Map.of("name", tag))));
-        made.remove("user_data");
-        made.put("id", Integer.valueOf(id));
-        made.put("status", "new");
-        made.put("region", Map.of("slug", text(made, "region")));
-        made.put("size_slug", text(made, "size"));
-        made.put("image", Map.of("id", 77, "slug", text(made, "image")));
-        made.put(
+        tags(resource).forEach(tag -> objects.putIfAbsent("tags/" + tag, new TreeMap<>(Map.of("name", tag))));
+        resource.remove("user_data");
+        resource.put("id", Integer.valueOf(id));
+        resource.put("status", "new");
+        resource.put("region", Map.of("slug", text(resource, "region")));
+        resource.put("size_slug", text(resource, "size"));
+        resource.put("image", Map.of("id", 77, "slug", text(resource, "image")));
+        resource.put(
                 "networks",
                 Map.of("v4", List.of(network("private", "10.110.0." + id), network("public", "203.0.113." + id))));
     }
@@ -218,19 +218,19 @@ final class FakeDigitalOcean implements AutoCloseable {
         return Map.of("type", type, "ip_address", address);
     }
 
-    private Object act(String path, JsonNode action) {
+    private Object runAction(String path, JsonNode action) {
         String status = text(object(path), "status");
         if (!Set.of("power_on off", "shutdown active")
                 .contains(action.path("type").asString("") + " " + status)) {
-            throw new Refusal(422, "unprocessable_entity", "Droplet cannot do that now");
+            throw new ApiError(422, "unprocessable_entity", "Droplet cannot do that now");
         }
         object(path).put("status", status.equals("off") ? "active" : "off");
         return Map.of("action", Map.of("status", "in-progress"));
     }
 
-    private Map<String, Object> change(String path, String kind, JsonNode body) {
-        refuseUnknown(kind, body);
-        needTags(body);
+    private Map<String, Object> update(String path, String kind, JsonNode body) {
+        rejectUnknownFields(kind, body);
+        requireTags(body);
         body.properties()
                 .forEach(entry -> object(path).put(entry.getKey(), JSON.convertValue(entry.getValue(), Object.class)));
         return object(path);
@@ -243,7 +243,7 @@ final class FakeDigitalOcean implements AutoCloseable {
     }
 
     /** Rejects a firewall that refers to an unknown tag, as a target or as a source. */
-    private void needTags(JsonNode firewall) {
+    private void requireTags(JsonNode firewall) {
         Stream<JsonNode> sources = firewall.path("inbound_rules")
                 .valueStream()
                 .map(rule -> rule.path("sources").path("tags"));
@@ -251,22 +251,22 @@ final class FakeDigitalOcean implements AutoCloseable {
                 .flatMap(JsonNode::valueStream)
                 .forEach(tag -> {
                     if (!objects.containsKey("tags/" + tag.asString())) {
-                        throw new Refusal(422, "unprocessable_entity", "tag " + tag + " does not exist");
+                        throw new ApiError(422, "unprocessable_entity", "tag " + tag + " does not exist");
                     }
                 });
     }
 
-    private static void refuseUnknown(String kind, JsonNode body) {
-        Set<String> known = Objects.requireNonNull(KNOWN.get(kind), kind);
+    private static void rejectUnknownFields(String kind, JsonNode body) {
+        Set<String> allowed = Objects.requireNonNull(ALLOWED_FIELDS.get(kind), kind);
         body.properties().forEach(entry -> {
-            if (!known.contains(entry.getKey())) {
-                throw new Refusal(422, "unprocessable_entity", entry.getKey() + " is not a permitted attribute");
+            if (!allowed.contains(entry.getKey())) {
+                throw new ApiError(422, "unprocessable_entity", entry.getKey() + " is not a permitted attribute");
             }
         });
         Stream.concat(body.path("tags").valueStream(), kind.equals("tag") ? Stream.of(body.path("name")) : Stream.of())
                 .forEach(tag -> {
                     if (!tag.asString().matches("[a-zA-Z0-9_:-]{1,255}")) {
-                        throw new Refusal(
+                        throw new ApiError(
                                 422,
                                 "unprocessable_entity",
                                 "Tag names may only include letters, numbers, colons, dashes and underscores");

@@ -24,21 +24,21 @@ import java.util.function.Consumer;
 public final class FakeDriver implements Driver, PowerControl {
 
     private final FakeMachines machines;
-    private final Consumer<String> afterAct;
+    private final Consumer<String> afterMutation;
 
     /** Creates a driver for machines that may outlive it. */
     public FakeDriver(FakeMachines machines) {
-        this(machines, act -> {});
+        this(machines, mutation -> {});
     }
 
     /**
      * Creates a driver with a mutation hook.
      *
-     * @param afterAct called after every change; may throw to simulate a killed process
+     * @param afterMutation called after every change; may throw to simulate a killed process
      */
-    public FakeDriver(FakeMachines machines, Consumer<String> afterAct) {
+    public FakeDriver(FakeMachines machines, Consumer<String> afterMutation) {
         this.machines = machines;
-        this.afterAct = afterAct;
+        this.afterMutation = afterMutation;
     }
 
     @Override
@@ -55,7 +55,7 @@ public final class FakeDriver implements Driver, PowerControl {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) {
-        return machine(tag).map(FakeDriver::found);
+        return findMachine(tag).map(FakeDriver::toFound);
     }
 
     @Override
@@ -63,21 +63,21 @@ public final class FakeDriver implements Driver, PowerControl {
         return machines.all().values().stream()
                 .filter(machine ->
                         machine.tag().owner().topology().equals(site.owner().topology()))
-                .map(machine -> new Tagged(machine.tag(), found(machine)))
+                .map(machine -> new Tagged(machine.tag(), toFound(machine)))
                 .toList();
     }
 
     @Override
     public Found create(Site site, HostTag tag) {
-        if (machine(tag).isEmpty()) {
+        if (findMachine(tag).isEmpty()) {
             machines.add(tag, site.settings());
-            afterAct.accept("add");
+            afterMutation.accept("add");
         }
-        if (!machine(tag).orElseThrow().running()) {
+        if (!findMachine(tag).orElseThrow().running()) {
             machines.start(tag);
-            afterAct.accept("start");
+            afterMutation.accept("start");
         }
-        return found(machine(tag).orElseThrow());
+        return toFound(findMachine(tag).orElseThrow());
     }
 
     @Override
@@ -85,20 +85,20 @@ public final class FakeDriver implements Driver, PowerControl {
         Machine machine = machines.all().get(FakeMachines.nameFor(tag));
         if (machine != null && machine.tag().equals(tag)) {
             machines.remove(tag);
-            afterAct.accept("remove");
+            afterMutation.accept("remove");
         }
     }
 
     @Override
-    public void power(Site site, HostTag tag, Power wanted) {
-        switch (wanted) {
+    public void setPower(Site site, HostTag tag, Power desired) {
+        switch (desired) {
             case OFF, KILLED, SAVED -> machines.stop(tag);
             case ON -> machines.start(tag);
         }
-        afterAct.accept("power");
+        afterMutation.accept("power");
     }
 
-    private Optional<Machine> machine(HostTag tag) {
+    private Optional<Machine> findMachine(HostTag tag) {
         Optional<Machine> machine = Optional.ofNullable(machines.all().get(FakeMachines.nameFor(tag)));
         if (machine.isPresent() && !machine.get().tag().equals(tag)) {
             throw new ForeignHost("A machine named " + FakeMachines.nameFor(tag) + " already exists, and it belongs to " + machine.get().tag());
@@ -106,7 +106,7 @@ public final class FakeDriver implements Driver, PowerControl {
         return machine;
     }
 
-    private static Found found(Machine machine) {
+    private static Found toFound(Machine machine) {
         Endpoint endpoint = new Endpoint(
                 "10.9.0." + machine.number(),
                 22,

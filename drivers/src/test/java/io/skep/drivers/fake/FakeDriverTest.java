@@ -19,11 +19,11 @@ class FakeDriverTest extends PoweredContract {
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        AtomicInteger left = new AtomicInteger(acts);
-        return new FakeDriver(machines, act -> {
-            if (left.decrementAndGet() == 0) {
-                throw new Killed(act);
+    protected Driver dyingAfter(int mutations) {
+        AtomicInteger remaining = new AtomicInteger(mutations);
+        return new FakeDriver(machines, mutation -> {
+            if (remaining.decrementAndGet() == 0) {
+                throw new Killed(mutation);
             }
         });
     }
@@ -35,8 +35,8 @@ class FakeDriverTest extends PoweredContract {
 
     @Override
     protected Object foreign(HostTag tag) {
-        Ownership someone = new Ownership(tag.owner().topology(), "someone-else");
-        machines.add(new HostTag(someone, Address.of("host", "other"), tag.name()), Entries.NONE);
+        Ownership otherOwner = new Ownership(tag.owner().topology(), "someone-else");
+        machines.add(new HostTag(otherOwner, Address.of("host", "other"), tag.name()), Entries.NONE);
         return foreignNow(tag);
     }
 

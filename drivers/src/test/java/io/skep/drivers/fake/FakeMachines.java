@@ -12,7 +12,7 @@ public final class FakeMachines {
     public record Machine(HostTag tag, int number, boolean running, Entries settings) {}
 
     private final SortedMap<String, Machine> byName = new TreeMap<>();
-    private int numbers;
+    private int lastNumber;
 
     /** Returns the machines, keyed by {@code <topology>-<host>}. */
     public synchronized SortedMap<String, Machine> all() {
@@ -21,7 +21,7 @@ public final class FakeMachines {
 
     /** Adds a stopped machine, without checking for an existing owner. */
     public synchronized Machine add(HostTag tag, Entries settings) {
-        Machine machine = new Machine(tag, ++numbers, false, settings);
+        Machine machine = new Machine(tag, ++lastNumber, false, settings);
         byName.put(nameFor(tag), machine);
         return machine;
     }

@@ -36,16 +36,16 @@ class GenericDriverTest {
     private static final String FINGERPRINT = "SHA256:" + "a".repeat(43);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final GenericDriver driver = new GenericDriver();
 
     private Site site(Map<String, ? extends Value> settings) {
-        return new Sites(folder, "shop", "lineage-1").site(settings);
+        return new Sites(directory, "shop", "lineage-1").site(settings);
     }
 
     private HostTag tag() {
-        return new Sites(folder, "shop", "lineage-1").tag("bravo");
+        return new Sites(directory, "shop", "lineage-1").tag("bravo");
     }
 
     private Endpoint endpoint(Map<String, String> settings) {
@@ -94,9 +94,9 @@ class GenericDriverTest {
         assertThat(endpoint(Map.of("address", "a", "key", "keys/id"))
                         .credentials()
                         .key())
-                .contains(folder.resolve("keys/id"));
+                .contains(directory.resolve("keys/id"));
         assertThat(endpoint(Map.of("address", "a", "known_hosts", "hosts")).trust())
-                .isEqualTo(new HostTrust.KnownHosts(folder.resolve("hosts")));
+                .isEqualTo(new HostTrust.KnownHosts(directory.resolve("hosts")));
     }
 
     @Test
@@ -191,7 +191,7 @@ class GenericDriverTest {
 
     @Test
     void fills_missing_settings_from_the_ssh_config() throws IOException {
-        Files.writeString(folder.resolve("config"), """
+        Files.writeString(directory.resolve("config"), """
                 Host web
                   HostName 10.0.0.3
                   User ann
@@ -208,7 +208,7 @@ class GenericDriverTest {
                 """);
         Entries settings = Values.textEntries(Map.of("address", "web", "ssh_config", "config", "key", "/keys/mine"));
 
-        Entries completed = driver.completed(settings, new Folder(folder));
+        Entries completed = driver.completed(settings, new LocalFiles(directory));
 
         assertThat(completed)
                 .isEqualTo(settings.with("address", Values.text("10.0.0.3"))
@@ -231,16 +231,16 @@ class GenericDriverTest {
 
     @Test
     void uses_the_configured_agent_when_the_key_file_is_missing() throws IOException {
-        Files.writeString(folder.resolve("config"), """
+        Files.writeString(directory.resolve("config"), """
                 User ann
                 IdentityAgent /run/agent
                 IdentityFile %s
-                """.formatted(folder.resolve("id")));
+                """.formatted(directory.resolve("id")));
         Entries settings = Values.textEntries(Map.of("address", "web", "ssh_config", "config"));
 
-        Entries before = driver.completed(settings, new Folder(folder));
-        Files.writeString(folder.resolve("id"), "a key");
-        Entries after = driver.completed(settings, new Folder(folder));
+        Entries before = driver.completed(settings, new LocalFiles(directory));
+        Files.writeString(directory.resolve("id"), "a key");
+        Entries after = driver.completed(settings, new LocalFiles(directory));
 
         assertThat(before.entries())
                 .containsEntry("agent", Values.text("/run/agent"))
@@ -257,33 +257,33 @@ class GenericDriverTest {
 
     @Test
     void reports_an_unsupported_directive_with_its_line() throws IOException {
-        Path file = folder.resolve("config");
+        Path file = directory.resolve("config");
         Entries settings = Values.textEntries(Map.of("address", "web", "ssh_config", "config"));
-        for (String wrong : List.of(
+        for (String invalid : List.of(
                 "Match exec true\nUser ann",
                 "Match host",
                 "ProxyCommand nc %h %p",
                 "ProxyCommand ssh -i k -W %h:%p b",
                 "HostKeyAlias other",
                 "Port none")) {
-            Files.writeString(file, "Host other\n  User ann\nHost web\n  " + wrong + "\n");
+            Files.writeString(file, "Host other\n  User ann\nHost web\n  " + invalid + "\n");
 
-            assertThatThrownBy(() -> driver.completed(settings, new Folder(folder)))
-                    .as(wrong)
+            assertThatThrownBy(() -> driver.completed(settings, new LocalFiles(directory)))
+                    .as(invalid)
                     .isInstanceOf(UserError.class)
                     .hasMessageStartingWith(file + ":4: ");
         }
-        assertThatThrownBy(() -> driver.completed(settings.with("ssh_config", Values.text("none")), new Folder(folder)))
-                .hasMessage("File " + folder.resolve("none") + " does not exist");
+        assertThatThrownBy(() -> driver.completed(settings.with("ssh_config", Values.text("none")), new LocalFiles(directory)))
+                .hasMessage("File " + directory.resolve("none") + " does not exist");
     }
 
     @Test
     void every_identity_file_that_exists_is_offered_and_then_the_agent_unless_identities_only() throws IOException {
-        Files.createDirectory(folder.resolve(".ssh"));
+        Files.createDirectory(directory.resolve(".ssh"));
         for (String name : List.of("one", "two.pub")) {
-            Files.writeString(folder.resolve(".ssh").resolve(name), "a key");
+            Files.writeString(directory.resolve(".ssh").resolve(name), "a key");
         }
-        Files.writeString(folder.resolve("config"), """
+        Files.writeString(directory.resolve("config"), """
                 IdentityFile ~/.ssh/missing
                 IdentityFile ~/.ssh/one
                 IdentityFile ~/.ssh/two
@@ -293,36 +293,36 @@ class GenericDriverTest {
                 """.replace("\n", "\r\n"), StandardCharsets.UTF_16);
         Entries settings = Values.textEntries(Map.of("address", "web", "ssh_config", "~/config"));
 
-        Entries completed = driver.completed(settings, new Folder(folder));
-        Credentials usual = endpointOf(completed.entries()).credentials();
-        Endpoint strict = endpointOf(driver.completed(settings.with("user", Values.text("strict")), new Folder(folder))
+        Entries completed = driver.completed(settings, new LocalFiles(directory));
+        Credentials defaults = endpointOf(completed.entries()).credentials();
+        Endpoint strict = endpointOf(driver.completed(settings.with("user", Values.text("strict")), new LocalFiles(directory))
                 .entries());
 
         assertThat(completed.get("key")).isEqualTo(Values.text("~/.ssh/one"));
-        assertThat(usual.keys()).extracting(key -> key.toFile().getName()).containsExactly("one", "two");
-        assertThat(usual.certificate()).isEmpty();
-        assertThat(usual.fallback()).isEqualTo(Credentials.Fallback.AGENT);
+        assertThat(defaults.keys()).extracting(key -> key.toFile().getName()).containsExactly("one", "two");
+        assertThat(defaults.certificate()).isEmpty();
+        assertThat(defaults.fallback()).isEqualTo(Credentials.Fallback.AGENT);
         assertThat(strict.credentials().fallback()).isEqualTo(Credentials.Fallback.NONE);
-        assertThat(Endpoint.fromOutputs(strict.with(usual).toOutputs())).contains(strict.with(usual));
+        assertThat(Endpoint.fromOutputs(strict.with(defaults).toOutputs())).contains(strict.with(defaults));
     }
 
     @Test
     void the_host_key_is_found_in_any_known_hosts_file_and_under_an_alias() throws IOException {
-        Files.writeString(folder.resolve("first"), "@revoked * ssh-ed25519 BBBB\n");
+        Files.writeString(directory.resolve("first"), "@revoked * ssh-ed25519 BBBB\n");
         Files.writeString(
-                folder.resolve("second"), "web ssh-ed25519 AAAA\nstolen,box ssh-ed25519 BBBB\nbox ssh-ed25519 CCCC\n");
+                directory.resolve("second"), "web ssh-ed25519 AAAA\nstolen,box ssh-ed25519 BBBB\nbox ssh-ed25519 CCCC\n");
         Files.writeString(
-                folder.resolve("config"),
+                directory.resolve("config"),
                 "UserKnownHostsFile ~/first ~/second\nHost tunnel\nPort 2201\nHostKeyAlias box\n");
 
-        assertThat(configured("web").get("known_hosts")).isEqualTo(Values.text("~/second"));
-        assertThat(configured("stolen").get("known_hosts")).isEqualTo(Values.text("~/first"));
-        assertThat(configured("tunnel").get("host_key")).isEqualTo(Values.text("ssh-ed25519 CCCC"));
+        assertThat(completeSettings("web").get("known_hosts")).isEqualTo(Values.text("~/second"));
+        assertThat(completeSettings("stolen").get("known_hosts")).isEqualTo(Values.text("~/first"));
+        assertThat(completeSettings("tunnel").get("host_key")).isEqualTo(Values.text("ssh-ed25519 CCCC"));
     }
 
     @Test
     void canonicalization_is_refused_only_where_it_needs_dns() throws IOException {
-        Files.writeString(folder.resolve("config"), """
+        Files.writeString(directory.resolve("config"), """
                 CanonicalizeHostname yes
                 CanonicalDomains example.org
                 Host web
@@ -331,22 +331,22 @@ class GenericDriverTest {
                   User ann
                 """);
 
-        assertThat(configured("web").get("user")).isEqualTo(Values.text("ann"));
-        assertThatThrownBy(() -> configured("short")).hasMessageContaining("config:1: skep does not search");
+        assertThat(completeSettings("web").get("user")).isEqualTo(Values.text("ann"));
+        assertThatThrownBy(() -> completeSettings("short")).hasMessageContaining("config:1: skep does not search");
     }
 
-    private Entries configured(String alias) {
+    private Entries completeSettings(String alias) {
         return driver.completed(
-                Values.textEntries(Map.of("address", alias, "ssh_config", "config")), new Folder(folder));
+                Values.textEntries(Map.of("address", alias, "ssh_config", "config")), new LocalFiles(directory));
     }
 
     @Test
     void treats_a_forwarding_proxy_command_as_a_jump_host() throws IOException {
-        Files.writeString(folder.resolve("config"), "Host web\nProxyCommand ssh -q -p 2200 -W %h:%p bob@gate\n");
+        Files.writeString(directory.resolve("config"), "Host web\nProxyCommand ssh -q -p 2200 -W %h:%p bob@gate\n");
         Entries settings = Values.textEntries(Map.of("address", "web", "ssh_config", "config"));
 
         Jump.Machine jump = (Jump.Machine)
-                endpointOf(driver.completed(settings, new Folder(folder)).entries())
+                endpointOf(driver.completed(settings, new LocalFiles(directory)).entries())
                         .via()
                         .orElseThrow();
 
@@ -376,7 +376,7 @@ class GenericDriverTest {
         }
     }
 
-    private record Folder(Path folder) implements Beside {
+    private record LocalFiles(Path directory) implements Beside {
         @Override
         public SourceFile document(String path) throws IOException {
             throw new NoSuchFileException(path);
@@ -388,13 +388,13 @@ class GenericDriverTest {
         }
 
         @Override
-        public Path path(String written) {
-            return folder.resolve(written);
+        public Path path(String relativePath) {
+            return directory.resolve(relativePath);
         }
 
         @Override
         public Map<String, String> environment() {
-            return Map.of("HOME", folder.toString());
+            return Map.of("HOME", directory.toString());
         }
     }
 

@@ -3,10 +3,10 @@ package io.skep.drivers.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.drivers.DesiredSpecsPlanContext;
 import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
-import io.skep.drivers.FakePlanned;
-import io.skep.drivers.FakeWorld;
+import io.skep.drivers.FakeDriverContext;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
@@ -49,47 +49,47 @@ class HostTypeTest {
     private static final Address ALPHA = Address.of("host", "alpha");
 
     private final FakeMachines machines = new FakeMachines();
-    private final FakeWorld world = new FakeWorld();
+    private final FakeDriverContext context = new FakeDriverContext();
     private final HostType type = new HostType();
 
     @BeforeEach
     void register_the_fake_driver() {
-        Drivers.use(new FakeDriver(machines));
+        Drivers.register(new FakeDriver(machines));
     }
 
-    private static EvaluatedBlock item(Address address, String driver, Entries settings) {
+    private static EvaluatedBlock block(Address address, String driver, Entries settings) {
         Entries body = Entries.of(Map.of("driver", Entries.of(Map.of(driver, settings))));
-        SourceRange place = new SourceRange("main.hcl", new SourcePosition(3, 1, 0), new SourcePosition(3, 5, 4));
-        return new EvaluatedBlock(address, body, new TreeMap<>(), new TreeSet<>(), place, new Diagnostics(), Beside.NOTHING);
+        SourceRange range = new SourceRange("main.hcl", new SourcePosition(3, 1, 0), new SourcePosition(3, 5, 4));
+        return new EvaluatedBlock(address, body, new TreeMap<>(), new TreeSet<>(), range, new Diagnostics(), Beside.NOTHING);
     }
 
-    private static Entries wanted(String... settings) {
-        TreeMap<String, String> written = new TreeMap<>();
-        for (int at = 0; at < settings.length; at += 2) {
-            written.put(settings[at], settings[at + 1]);
+    private static Entries desiredSpec(String... settings) {
+        TreeMap<String, String> values = new TreeMap<>();
+        for (int index = 0; index < settings.length; index += 2) {
+            values.put(settings[index], settings[index + 1]);
         }
-        return HostType.resource(item(ALPHA, "fake", Values.textEntries(written)))
+        return HostType.resource(block(ALPHA, "fake", Values.textEntries(values)))
                 .spec();
     }
 
-    private Entries make(Entries spec) throws Exception {
-        return onlyStep(new Change.Create(ALPHA, spec, false)).run(world);
+    private Entries create(Entries spec) throws Exception {
+        return onlyStep(new Change.Create(ALPHA, spec, false)).run(context);
     }
 
     private Step onlyStep(Change change) {
-        List<Step> steps = type.steps(change, FakePlanned.nothing());
+        List<Step> steps = type.planSteps(change, DesiredSpecsPlanContext.empty());
         assertThat(steps).hasSize(1);
         return steps.getFirst();
     }
 
-    private Observed look(Optional<Entries> wanted, Optional<Entries> recorded) throws Exception {
-        return type.look(world, new RefreshTarget(ALPHA, wanted, recorded, Entries.NONE));
+    private Observed refresh(Optional<Entries> desired, Optional<Entries> stored) throws Exception {
+        return type.read(context, new RefreshTarget(ALPHA, desired, stored, Entries.NONE));
     }
 
-    private Observed adopted(int port, String id) throws Exception {
+    private Observed adopt(int port, String id) throws Exception {
         Entries settings = Entries.of(Map.of("address", Values.text("127.0.0.1"), "port", Values.number(port)));
-        Entries spec = HostType.resource(item(ALPHA, "generic", settings)).spec();
-        return type.adopt(world, new RefreshTarget(ALPHA, Optional.of(spec), Optional.empty(), Entries.NONE), id)
+        Entries spec = HostType.resource(block(ALPHA, "generic", settings)).spec();
+        return type.readForImport(context, new RefreshTarget(ALPHA, Optional.of(spec), Optional.empty(), Entries.NONE), id)
                 .orElseThrow();
     }
 
@@ -99,34 +99,34 @@ class HostTypeTest {
         try (java.net.ServerSocket machine = new java.net.ServerSocket(0)) {
             port = machine.getLocalPort();
 
-            assertThat(adopted(port, "127.0.0.1")).isInstanceOf(Observed.Present.class);
-            assertThat(adopted(port, "10.0.0.1")).isInstanceOf(Observed.Foreign.class);
+            assertThat(adopt(port, "127.0.0.1")).isInstanceOf(Observed.Present.class);
+            assertThat(adopt(port, "10.0.0.1")).isInstanceOf(Observed.Foreign.class);
         }
-        assertThat(adopted(port, "127.0.0.1")).isInstanceOf(Observed.Unreachable.class);
+        assertThat(adopt(port, "127.0.0.1")).isInstanceOf(Observed.Unreachable.class);
     }
 
     @Test
     void cannot_move_or_import_a_host_that_its_driver_identifies_by_resource_address() throws Exception {
         Address other = Address.of("host", "beta");
-        Entries generic = HostType.resource(item(ALPHA, "generic", Values.textEntries(Map.of("address", "h"))))
+        Entries generic = HostType.resource(block(ALPHA, "generic", Values.textEntries(Map.of("address", "h"))))
                 .spec();
 
-        assertThat(type.bound(ALPHA, other, generic)).isEmpty();
-        assertThat(type.bound(ALPHA, other, wanted("size", "s"))).isPresent();
-        assertThat(type.adopt(
-                        world,
-                        new RefreshTarget(ALPHA, Optional.of(wanted("size", "s")), Optional.empty(), Entries.NONE),
+        assertThat(type.moveRestriction(ALPHA, other, generic)).isEmpty();
+        assertThat(type.moveRestriction(ALPHA, other, desiredSpec("size", "s"))).isPresent();
+        assertThat(type.readForImport(
+                        context,
+                        new RefreshTarget(ALPHA, Optional.of(desiredSpec("size", "s")), Optional.empty(), Entries.NONE),
                         "alpha"))
                 .containsInstanceOf(Observed.Foreign.class);
     }
 
     @Test
     void lists_tagged_hosts_as_owned_resources() throws Exception {
-        machines.add(new HostTag(world.ownership(), ALPHA, "alpha"), Values.textEntries(Map.of("size", "big")));
+        machines.add(new HostTag(context.ownership(), ALPHA, "alpha"), Values.textEntries(Map.of("size", "big")));
 
-        assertThat(type.ours(world)).singleElement().satisfies(owned -> {
+        assertThat(type.listOwned(context)).singleElement().satisfies(owned -> {
             assertThat(owned.address()).isEqualTo(ALPHA);
-            assertThat(owned.owner()).isEqualTo(world.ownership());
+            assertThat(owned.owner()).isEqualTo(context.ownership());
             assertThat(HostSpec.of(ALPHA, owned.spec()).driver()).isEqualTo("fake");
             assertThat(Values.textOf(owned.outputs(), "name")).contains("alpha");
         });
@@ -135,8 +135,8 @@ class HostTypeTest {
     @Test
     void splits_settings_by_whether_they_force_replacement() {
         Resource resource =
-                HostType.resource(item(ALPHA, "fake", Values.textEntries(Map.of("size", "small", "user", "ann"))));
-        assertThat(resource.place()).isEqualTo("main.hcl:3:1");
+                HostType.resource(block(ALPHA, "fake", Values.textEntries(Map.of("size", "small", "user", "ann"))));
+        assertThat(resource.location()).isEqualTo("main.hcl:3:1");
         assertThat(resource.spec())
                 .isEqualTo(Entries.of(Map.of(
                         "driver", Values.text("fake"),
@@ -148,28 +148,28 @@ class HostTypeTest {
 
     @Test
     void names_a_host_by_its_name_attribute_key_or_label() {
-        assertThat(HostType.nameOf(item(ALPHA, "fake", Entries.NONE))).isEqualTo("alpha");
-        assertThat(HostType.nameOf(item(Address.each("host", "w", "charlie"), "fake", Entries.NONE)))
+        assertThat(HostType.nameOf(block(ALPHA, "fake", Entries.NONE))).isEqualTo("alpha");
+        assertThat(HostType.nameOf(block(Address.each("host", "w", "charlie"), "fake", Entries.NONE)))
                 .isEqualTo("charlie");
-        assertThat(HostType.nameOf(item(Address.counted("host", "w", 2), "fake", Entries.NONE)))
+        assertThat(HostType.nameOf(block(Address.counted("host", "w", 2), "fake", Entries.NONE)))
                 .isEqualTo("w-2");
-        EvaluatedBlock plain = item(ALPHA, "fake", Entries.NONE);
+        EvaluatedBlock plain = block(ALPHA, "fake", Entries.NONE);
         EvaluatedBlock named = new EvaluatedBlock(
                 ALPHA,
                 plain.body().with("name", Values.text("zulu")),
-                plain.written(),
-                plain.needs(),
-                plain.place(),
-                plain.problems(),
-                plain.beside());
+                plain.sourceRanges(),
+                plain.dependencies(),
+                plain.range(),
+                plain.diagnostics(),
+                plain.files());
         assertThat(HostType.nameOf(named)).isEqualTo("zulu");
     }
 
     @Test
     void reports_invalid_settings_at_the_block() {
-        EvaluatedBlock item = item(ALPHA, "generic", Entries.of(Map.of("port", Values.number(0))));
-        HostType.resource(item);
-        assertThat(item.problems().list())
+        EvaluatedBlock block = block(ALPHA, "generic", Entries.of(Map.of("port", Values.number(0))));
+        HostType.resource(block);
+        assertThat(block.diagnostics().list())
                 .singleElement()
                 .extracting(Diagnostic::toString)
                 .asString()
@@ -179,10 +179,10 @@ class HostTypeTest {
     @Test
     void a_host_depends_only_on_other_hosts() {
         Address bastion = Address.of("host", "bastion");
-        EvaluatedBlock item = item(ALPHA, "fake", Entries.NONE);
-        item.needs().add(Address.of("archive", "web"));
-        item.needs().add(bastion);
-        assertThat(HostType.resource(item).needs()).containsExactly(bastion);
+        EvaluatedBlock block = block(ALPHA, "fake", Entries.NONE);
+        block.dependencies().add(Address.of("archive", "web"));
+        block.dependencies().add(bastion);
+        assertThat(HostType.resource(block).dependencies()).containsExactly(bastion);
     }
 
     @Test
@@ -201,37 +201,37 @@ class HostTypeTest {
 
     @Test
     void a_host_is_absent_before_creation_and_matches_its_spec_afterwards() throws Exception {
-        Entries spec = wanted("size", "small");
-        assertThat(look(Optional.of(spec), Optional.empty())).isInstanceOf(Observed.Absent.class);
-        Entries outputs = make(spec);
-        assertThat(look(Optional.of(spec), Optional.of(spec))).isEqualTo(new Observed.Present(spec, outputs));
+        Entries spec = desiredSpec("size", "small");
+        assertThat(refresh(Optional.of(spec), Optional.empty())).isInstanceOf(Observed.Absent.class);
+        Entries outputs = create(spec);
+        assertThat(refresh(Optional.of(spec), Optional.of(spec))).isEqualTo(new Observed.Present(spec, outputs));
         assertThat(Endpoint.fromOutputs(outputs)).map(Endpoint::address).contains("10.9.0.1");
-        assertThat(outputs.entries().keySet()).containsAll(type.outputs());
+        assertThat(outputs.entries().keySet()).containsAll(type.outputNames());
     }
 
     @Test
     void a_host_that_is_stopped_or_not_in_the_state_is_not_ready() throws Exception {
-        Entries spec = wanted();
-        make(spec);
-        assertThat(((Observed.Present) look(Optional.of(spec), Optional.empty()))
+        Entries spec = desiredSpec();
+        create(spec);
+        assertThat(((Observed.Present) refresh(Optional.of(spec), Optional.empty()))
                         .values()
                         .get("ready"))
                 .isEqualTo(Values.bool(false));
-        machines.stop(new HostTag(world.ownership(), ALPHA, "alpha"));
-        assertThat(((Observed.Present) look(Optional.of(spec), Optional.of(spec)))
+        machines.stop(new HostTag(context.ownership(), ALPHA, "alpha"));
+        assertThat(((Observed.Present) refresh(Optional.of(spec), Optional.of(spec)))
                         .values()
                         .get("ready"))
                 .isEqualTo(Values.bool(false));
-        onlyStep(new Change.Update(ALPHA, spec, spec, List.of())).run(world);
-        assertThat(((Observed.Present) look(Optional.of(spec), Optional.of(spec))).values())
+        onlyStep(new Change.Update(ALPHA, spec, spec, List.of())).run(context);
+        assertThat(((Observed.Present) refresh(Optional.of(spec), Optional.of(spec))).values())
                 .isEqualTo(spec);
     }
 
     @Test
     void refresh_reads_the_settings_from_the_machine() throws Exception {
-        make(wanted("size", "small"));
-        Entries other = wanted("size", "large");
-        assertThat(((Observed.Present) look(Optional.of(other), Optional.of(other)))
+        create(desiredSpec("size", "small"));
+        Entries other = desiredSpec("size", "large");
+        assertThat(((Observed.Present) refresh(Optional.of(other), Optional.of(other)))
                         .values()
                         .get("settings"))
                 .isEqualTo(Values.textEntries(Map.of("size", "small")));
@@ -240,29 +240,29 @@ class HostTypeTest {
     @Test
     void a_host_of_another_lineage_is_foreign() throws Exception {
         machines.add(new HostTag(new Ownership("shop", "lineage-2"), ALPHA, "alpha"), Entries.NONE);
-        assertThat(look(Optional.of(wanted()), Optional.empty())).isInstanceOf(Observed.Foreign.class);
-        Step create = onlyStep(new Change.Create(ALPHA, wanted(), false));
-        assertThatThrownBy(() -> create.run(world)).isInstanceOf(ForeignHost.class);
+        assertThat(refresh(Optional.of(desiredSpec()), Optional.empty())).isInstanceOf(Observed.Foreign.class);
+        Step create = onlyStep(new Change.Create(ALPHA, desiredSpec(), false));
+        assertThatThrownBy(() -> create.run(context)).isInstanceOf(ForeignHost.class);
     }
 
     @Test
     void destroys_a_deleted_host_and_keeps_a_forgotten_one() throws Exception {
-        Entries spec = wanted();
-        make(spec);
-        assertThat(type.steps(new Change.Forget(ALPHA, "gone"), FakePlanned.nothing()))
+        Entries spec = desiredSpec();
+        create(spec);
+        assertThat(type.planSteps(new Change.Forget(ALPHA, "gone"), DesiredSpecsPlanContext.empty()))
                 .isEmpty();
-        assertThat(type.steps(new Change.NoOp(ALPHA), FakePlanned.nothing())).isEmpty();
+        assertThat(type.planSteps(new Change.NoOp(ALPHA), DesiredSpecsPlanContext.empty())).isEmpty();
         Step destroy = onlyStep(new Change.Delete(ALPHA, spec, "no longer in the configuration"));
         assertThat(destroy.title()).isEqualTo("Destroy host alpha (fake)");
-        destroy.run(world);
-        destroy.run(world);
+        destroy.run(context);
+        destroy.run(context);
         assertThat(machines.all()).isEmpty();
     }
 
     @Test
     void replacement_destroys_with_the_old_settings_and_creates_with_the_new() {
-        Change replace = new Change.Replace(ALPHA, wanted("size", "s"), wanted("size", "l"), List.of());
-        assertThat(type.steps(replace, FakePlanned.nothing()))
+        Change replace = new Change.Replace(ALPHA, desiredSpec("size", "s"), desiredSpec("size", "l"), List.of());
+        assertThat(type.planSteps(replace, DesiredSpecsPlanContext.empty()))
                 .containsExactly(
                         new DestroyHost(ALPHA, "fake", "alpha", Values.textEntries(Map.of("size", "s"))),
                         new CreateHost(ALPHA, "fake", "alpha", Values.textEntries(Map.of("size", "l"))));
@@ -273,27 +273,27 @@ class HostTypeTest {
         Difference stopped = new Difference("ready", Values.bool(false), Values.bool(true), false);
         Difference resized = new Difference("access.size", Values.text("s"), Values.text("l"), false);
 
-        assertThat(type.steps(new Change.Update(ALPHA, wanted(), wanted(), List.of(stopped)), FakePlanned.nothing()))
+        assertThat(type.planSteps(new Change.Update(ALPHA, desiredSpec(), desiredSpec(), List.of(stopped)), DesiredSpecsPlanContext.empty()))
                 .extracting(Step::title)
                 .containsExactly("Create host alpha (fake)", "Wait for host alpha");
-        assertThat(type.steps(new Change.Update(ALPHA, wanted(), wanted(), List.of(resized)), FakePlanned.nothing()))
+        assertThat(type.planSteps(new Change.Update(ALPHA, desiredSpec(), desiredSpec(), List.of(resized)), DesiredSpecsPlanContext.empty()))
                 .extracting(Step::title)
                 .containsExactly("Create host alpha (fake)");
     }
 
     @Test
     void waits_for_a_host_that_reboots_for_a_changed_setting() {
-        Entries spec = HostType.resource(item(ALPHA, "qemu", Entries.NONE)).spec();
+        Entries spec = HostType.resource(block(ALPHA, "qemu", Entries.NONE)).spec();
         Difference larger = new Difference("access[\"memory\"]", Values.number(1), Values.number(2), false);
 
-        assertThat(type.steps(new Change.Update(ALPHA, spec, spec, List.of(larger)), FakePlanned.nothing()))
+        assertThat(type.planSteps(new Change.Update(ALPHA, spec, spec, List.of(larger)), DesiredSpecsPlanContext.empty()))
                 .extracting(Step::title)
                 .containsExactly("Create host alpha (qemu)", "Wait for host alpha");
     }
 
     @Test
     void adopts_and_releases_an_existing_machine() {
-        Entries spec = HostType.resource(item(ALPHA, "generic", Values.textEntries(Map.of("address", "10.0.0.1"))))
+        Entries spec = HostType.resource(block(ALPHA, "generic", Values.textEntries(Map.of("address", "10.0.0.1"))))
                 .spec();
         assertThat(onlyStep(new Change.Create(ALPHA, spec, false)).title()).isEqualTo("Adopt host alpha (generic)");
         assertThat(onlyStep(new Change.Delete(ALPHA, spec, "")).title()).isEqualTo("Release host alpha (generic)");
@@ -301,30 +301,30 @@ class HostTypeTest {
 
     @Test
     void corrected_access_settings_apply_to_the_next_refresh() throws Exception {
-        Entries recorded = HostType.resource(
-                        item(ALPHA, "generic", Values.textEntries(Map.of("address", "10.0.0.1", "key", "/wrong"))))
+        Entries stored = HostType.resource(
+                        block(ALPHA, "generic", Values.textEntries(Map.of("address", "10.0.0.1", "key", "/wrong"))))
                 .spec();
-        Entries mended = HostType.resource(
-                        item(ALPHA, "generic", Values.textEntries(Map.of("address", "10.0.0.2", "key", "/right"))))
+        Entries corrected = HostType.resource(
+                        block(ALPHA, "generic", Values.textEntries(Map.of("address", "10.0.0.2", "key", "/right"))))
                 .spec();
-        Observed.Present seen = (Observed.Present) look(Optional.of(mended), Optional.of(recorded));
-        assertThat(Values.textOf(seen.outputs(), "key")).contains("/right");
-        assertThat(Values.textOf(seen.outputs(), "address")).contains("10.0.0.1");
-        assertThat(seen.values()).isEqualTo(recorded);
+        Observed.Present observed = (Observed.Present) refresh(Optional.of(corrected), Optional.of(stored));
+        assertThat(Values.textOf(observed.outputs(), "key")).contains("/right");
+        assertThat(Values.textOf(observed.outputs(), "address")).contains("10.0.0.1");
+        assertThat(observed.values()).isEqualTo(stored);
     }
 
     @Test
     void an_unavailable_driver_reports_a_host_in_the_state_as_unreachable() throws Exception {
-        Drivers.use(failing(new DriverUnavailableException("no engine here")));
-        assertThat(look(Optional.of(wanted()), Optional.empty())).isInstanceOf(Observed.Absent.class);
-        assertThat(look(Optional.of(wanted()), Optional.of(wanted())))
+        Drivers.register(failingDriver(new DriverUnavailableException("no engine here")));
+        assertThat(refresh(Optional.of(desiredSpec()), Optional.empty())).isInstanceOf(Observed.Absent.class);
+        assertThat(refresh(Optional.of(desiredSpec()), Optional.of(desiredSpec())))
                 .isEqualTo(new Observed.Unreachable("Cannot refresh host alpha (driver fake): no engine here"));
     }
 
     @Test
     void a_failed_read_is_never_reported_as_absent() throws Exception {
-        Drivers.use(failing(new RemoteException("access denied", false)));
-        assertThat(look(Optional.of(wanted()), Optional.empty())).isInstanceOf(Observed.Unreachable.class);
+        Drivers.register(failingDriver(new RemoteException("access denied", false)));
+        assertThat(refresh(Optional.of(desiredSpec()), Optional.empty())).isInstanceOf(Observed.Unreachable.class);
     }
 
     @Test
@@ -332,11 +332,11 @@ class HostTypeTest {
         Value secret = new Value.Secret(Values.text("hush"), new Value.Source("var.user", Entries.NONE));
         Step step = onlyStep(new Change.Create(
                 ALPHA,
-                HostType.resource(item(ALPHA, "fake", Entries.of(Map.of("user", secret))))
+                HostType.resource(block(ALPHA, "fake", Entries.of(Map.of("user", secret))))
                         .spec(),
                 false));
         assertThat(step.toString()).doesNotContain("hush");
-        step.run(world);
+        step.run(context);
         assertThat(machines.all())
                 .extractingByKey("shop-alpha")
                 .extracting(FakeMachines.Machine::settings)
@@ -348,19 +348,19 @@ class HostTypeTest {
         Value secret = new Value.Secret(Values.text("hush"), new Value.Source("var.pass", Entries.NONE));
         Entries settings = Entries.of(Map.of("address", Values.text("192.0.2.1"), "passphrase", secret));
         Step step = onlyStep(new Change.Create(
-                ALPHA, HostType.resource(item(ALPHA, "generic", settings)).spec(), false));
+                ALPHA, HostType.resource(block(ALPHA, "generic", settings)).spec(), false));
 
-        assertThat(step.run(world).get("passphrase")).isEqualTo(secret);
+        assertThat(step.run(context).get("passphrase")).isEqualTo(secret);
     }
 
     @Test
     void a_host_behind_a_missing_jump_host_is_absent_or_unreachable() throws Exception {
         Value jump = new Value.Items(List.of(Values.textEntries(Map.of("host", "gate"))));
         Entries settings = Entries.of(Map.of("address", Values.text("10.0.0.3"), "jump", jump));
-        Entries spec = HostType.resource(item(ALPHA, "generic", settings)).spec();
+        Entries spec = HostType.resource(block(ALPHA, "generic", settings)).spec();
 
-        assertThat(look(Optional.of(spec), Optional.empty())).isInstanceOf(Observed.Absent.class);
-        assertThat(look(Optional.of(spec), Optional.of(spec)))
+        assertThat(refresh(Optional.of(spec), Optional.empty())).isInstanceOf(Observed.Absent.class);
+        assertThat(refresh(Optional.of(spec), Optional.of(spec)))
                 .isEqualTo(new Observed.Unreachable("Host alpha is reached through host.gate, which does not exist"));
     }
 
@@ -368,11 +368,11 @@ class HostTypeTest {
     void clears_the_outputs_of_unset_access_settings() throws Exception {
         Step step = onlyStep(new Change.Create(
                 ALPHA,
-                HostType.resource(item(ALPHA, "generic", Values.textEntries(Map.of("address", "192.0.2.1"))))
+                HostType.resource(block(ALPHA, "generic", Values.textEntries(Map.of("address", "192.0.2.1"))))
                         .spec(),
                 false));
 
-        assertThat(step.run(world).entries())
+        assertThat(step.run(context).entries())
                 .containsEntry("key", Value.NOTHING)
                 .containsEntry("via", Value.NOTHING);
     }
@@ -383,10 +383,10 @@ class HostTypeTest {
                         .filter(Attribute::replaces)
                         .map(Attribute::name))
                 .containsExactly("driver", "name", "settings");
-        assertThat(type.acts()).containsOnlyKeys("CreateHost", "DestroyHost", "PowerHost", "ReachHost");
+        assertThat(type.stepClasses()).containsOnlyKeys("CreateHost", "DestroyHost", "PowerHost", "ReachHost");
     }
 
-    private static Driver failing(RemoteException failure) {
+    private static Driver failingDriver(RemoteException failure) {
         return new Driver() {
             @Override
             public String name() {

@@ -3,7 +3,7 @@ package io.skep.drivers.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.drivers.FakeWorld;
+import io.skep.drivers.FakeDriverContext;
 import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.fake.FakeDriver;
 import io.skep.drivers.fake.FakeMachines;
@@ -19,31 +19,31 @@ class PowerHostTest {
     private static final Address ALPHA = Address.of("host", "alpha");
 
     private final FakeMachines machines = new FakeMachines();
-    private final FakeWorld world = new FakeWorld();
+    private final FakeDriverContext context = new FakeDriverContext();
 
     @BeforeEach
     void register_the_fake_driver() {
-        Drivers.use(new FakeDriver(machines));
+        Drivers.register(new FakeDriver(machines));
     }
 
-    private static PowerHost step(String driver, Power wanted) {
-        return PowerHost.of(ALPHA, new HostSpec(driver, "alpha", Entries.NONE).toEntries(true), wanted);
+    private static PowerHost step(String driver, Power desired) {
+        return PowerHost.of(ALPHA, new HostSpec(driver, "alpha", Entries.NONE).toEntries(true), desired);
     }
 
     @Test
     void powers_a_host_off_and_returns_its_endpoint_after_powering_it_on() throws Exception {
-        Entries made = new CreateHost(ALPHA, "fake", "alpha", Entries.NONE).run(world);
+        Entries outputs = new CreateHost(ALPHA, "fake", "alpha", Entries.NONE).run(context);
 
-        assertThat(step("fake", Power.OFF).run(world)).isEqualTo(Entries.NONE);
+        assertThat(step("fake", Power.OFF).run(context)).isEqualTo(Entries.NONE);
         assertThat(machines.all().values())
                 .extracting(FakeMachines.Machine::running)
                 .containsExactly(false);
-        assertThat(step("fake", Power.ON).run(world)).isEqualTo(made);
+        assertThat(step("fake", Power.ON).run(context)).isEqualTo(outputs);
     }
 
     @Test
     void does_not_recreate_a_missing_host() {
-        assertThatThrownBy(() -> step("fake", Power.ON).run(world))
+        assertThatThrownBy(() -> step("fake", Power.ON).run(context))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("skep apply");
         assertThat(machines.all()).isEmpty();

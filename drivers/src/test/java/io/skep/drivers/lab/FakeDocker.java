@@ -22,7 +22,7 @@ final class FakeDocker implements DockerCli {
         String environment = "";
         String network;
         String status = "created";
-        int unpacked;
+        int extractedBytes;
 
         Container(String id, String name, Map<String, String> labels, String network) {
             this.id = id;
@@ -39,7 +39,7 @@ final class FakeDocker implements DockerCli {
 
     record Network(String id, String name, Map<String, String> labels, String subnet) {}
 
-    final List<String> lines = new ArrayList<>();
+    final List<String> commandLines = new ArrayList<>();
     final Map<String, Container> containers = new TreeMap<>();
     final Map<String, Network> networks = new TreeMap<>();
     final Set<String> images = new TreeSet<>(Set.of(
@@ -48,36 +48,36 @@ final class FakeDocker implements DockerCli {
             HostImage.name("trixie", LabKernel.OWN)));
     String url = "unix:///var/run/docker.sock";
     String statusAfterStart = "running";
-    String console = KernelBoot.RUNS + ": 6.12.1";
-    private int numbers;
+    String console = KernelBoot.BOOTED_LINE + ": 6.12.1";
+    private int lastId;
 
     @Override
     public synchronized CommandResult run(DockerCommand command) {
-        lines.add(command.toString());
-        List<String> words = command.words();
-        return switch (words.getFirst()) {
-            case "context" -> good(url);
+        commandLines.add(command.toString());
+        List<String> args = command.args();
+        return switch (args.getFirst()) {
+            case "context" -> success(url);
             case "ps" ->
-                good(containers.values().stream()
-                        .map(each -> marks(each.id, each.labels) + each.name)
+                success(containers.values().stream()
+                        .map(each -> formatLabels(each.id, each.labels) + each.name)
                         .collect(Collectors.joining("\n")));
-            case "network" -> network(words.get(1), words);
-            case "image" -> images.contains(words.getLast()) ? good("0123456789ab") : good("");
-            case "build" -> good("" + images.add(words.get(words.indexOf("--tag") + 1)));
-            case "create" -> create(words);
-            case "inspect" -> inspect(container(words.getLast()));
-            case "cp" -> unpack(words.getLast().replace(":/", ""), command);
-            case "start", "restart", "unpause" -> status(words.getLast(), statusAfterStart);
-            case "stop" -> status(words.getLast(), "exited");
-            case "rm" -> good("" + containers.remove(words.getLast()));
-            case "logs" -> good(words.contains("--since") ? console : "Failed to mount cgroup");
-            case "run" -> words.contains("SYS_RESOURCE") ? bad("operation not permitted") : good("");
+            case "network" -> network(args.get(1), args);
+            case "image" -> images.contains(args.getLast()) ? success("0123456789ab") : success("");
+            case "build" -> success("" + images.add(args.get(args.indexOf("--tag") + 1)));
+            case "create" -> create(args);
+            case "inspect" -> inspect(container(args.getLast()));
+            case "cp" -> unpack(args.getLast().replace(":/", ""), command);
+            case "start", "restart", "unpause" -> status(args.getLast(), statusAfterStart);
+            case "stop" -> status(args.getLast(), "exited");
+            case "rm" -> success("" + containers.remove(args.getLast()));
+            case "logs" -> success(args.contains("--since") ? console : "Failed to mount cgroup");
+            case "run" -> args.contains("SYS_RESOURCE") ? failure("operation not permitted") : success("");
             default -> throw new AssertionError("unknown: " + command);
         };
     }
 
     Container add(String name, Map<String, String> labels) {
-        Container container = new Container("c" + ++numbers, name, labels, "bridge");
+        Container container = new Container("c" + ++lastId, name, labels, "bridge");
         containers.put(container.id, container);
         return container;
     }
@@ -86,46 +86,46 @@ final class FakeDocker implements DockerCli {
         return Objects.requireNonNull(containers.get(id), id);
     }
 
-    private CommandResult network(String verb, List<String> words) {
+    private CommandResult network(String verb, List<String> args) {
         return switch (verb) {
             case "ls" ->
-                good(networks.values().stream()
+                success(networks.values().stream()
                         .filter(each ->
-                                each.name.contains(after("--filter", words).substring("name=".length())))
-                        .map(each -> marks(each.id, each.labels) + each.name)
+                                each.name.contains(optionValue("--filter", args).substring("name=".length())))
+                        .map(each -> formatLabels(each.id, each.labels) + each.name)
                         .collect(Collectors.joining("\n")));
-            case "inspect" -> good(Objects.requireNonNull(networks.get(words.getLast())).subnet);
+            case "inspect" -> success(Objects.requireNonNull(networks.get(args.getLast())).subnet);
             case "create" -> {
-                Network made = new Network("n" + ++numbers, words.getLast(), labels(words), after("--subnet", words));
-                networks.put(made.id, made);
-                yield good(made.id);
+                Network created = new Network("n" + ++lastId, args.getLast(), labels(args), optionValue("--subnet", args));
+                networks.put(created.id, created);
+                yield success(created.id);
             }
             case "rm" ->
-                containers.values().stream().anyMatch(each -> each.network.equals(words.getLast()))
-                        ? bad("has active endpoints")
-                        : good("" + networks.remove(words.getLast()));
-            case "disconnect" -> attach(words.getLast(), "");
-            case "connect" -> attach(words.getLast(), words.get(2));
-            default -> throw new AssertionError("unknown: " + words);
+                containers.values().stream().anyMatch(each -> each.network.equals(args.getLast()))
+                        ? failure("has active endpoints")
+                        : success("" + networks.remove(args.getLast()));
+            case "disconnect" -> attach(args.getLast(), "");
+            case "connect" -> attach(args.getLast(), args.get(2));
+            default -> throw new AssertionError("unknown: " + args);
         };
     }
 
-    private CommandResult create(List<String> words) {
-        String name = after("--name", words);
+    private CommandResult create(List<String> args) {
+        String name = optionValue("--name", args);
         if (containers.values().stream().anyMatch(each -> each.name.equals(name))) {
-            return bad("Conflict. The container name is already in use");
+            return failure("Conflict. The container name is already in use");
         }
-        if (!networks.containsKey(after("--network", words))) {
-            return bad("network not found");
+        if (!networks.containsKey(optionValue("--network", args))) {
+            return failure("network not found");
         }
-        Container made = add(name, labels(words));
-        made.network = after("--network", words);
-        made.environment = String.join("\n", all("--env", words));
-        return good(made.id);
+        Container created = add(name, labels(args));
+        created.network = optionValue("--network", args);
+        created.environment = String.join("\n", optionValues("--env", args));
+        return success(created.id);
     }
 
     private CommandResult inspect(Container container) {
-        return good(
+        return success(
                 "id=%s\nstatus=%s\nhost-key=%s\nsystem=%s\nwith-engine=%s\naddress=%s\nssh-port=%s\nmemory=0\nnano-cpus=0\ndisk=\nstarted=2026-12-01T10:00:00Z\n%s"
                         .formatted(
                                 container.id,
@@ -139,51 +139,51 @@ final class FakeDocker implements DockerCli {
     }
 
     private CommandResult unpack(String id, DockerCommand command) {
-        container(id).unpacked = command.input().orElseThrow().length;
-        return good("");
+        container(id).extractedBytes = command.input().orElseThrow().length;
+        return success("");
     }
 
     private CommandResult status(String id, String status) {
         container(id).status = status;
-        return good(id);
+        return success(id);
     }
 
     private CommandResult attach(String id, String network) {
         container(id).network = network;
-        return good("");
+        return success("");
     }
 
-    private static Map<String, String> labels(List<String> words) {
+    private static Map<String, String> labels(List<String> args) {
         Map<String, String> labels = new HashMap<>();
-        for (String label : all("--label", words)) {
+        for (String label : optionValues("--label", args)) {
             String[] pair = label.split("=", 2);
             labels.put(pair[0], pair[1]);
         }
         return labels;
     }
 
-    private static List<String> all(String option, List<String> words) {
-        return IntStream.range(1, words.size())
-                .filter(at -> words.get(at - 1).equals(option))
-                .mapToObj(words::get)
+    private static List<String> optionValues(String option, List<String> args) {
+        return IntStream.range(1, args.size())
+                .filter(index -> args.get(index - 1).equals(option))
+                .mapToObj(args::get)
                 .toList();
     }
 
-    private static String after(String option, List<String> words) {
-        int at = words.indexOf(option);
-        return at < 0 ? "" : words.get(at + 1);
+    private static String optionValue(String option, List<String> args) {
+        int index = args.indexOf(option);
+        return index < 0 ? "" : args.get(index + 1);
     }
 
-    private static String marks(String id, Map<String, String> labels) {
+    private static String formatLabels(String id, Map<String, String> labels) {
         return id + "\t" + labels.getOrDefault("io.skep.topology", "") + "\t"
                 + labels.getOrDefault("io.skep.lineage", "") + "\t" + labels.getOrDefault("io.skep.address", "") + "\t";
     }
 
-    private static CommandResult good(String out) {
+    private static CommandResult success(String out) {
         return new CommandResult(0, out + "\n", "");
     }
 
-    private static CommandResult bad(String err) {
+    private static CommandResult failure(String err) {
         return new CommandResult(1, "", err);
     }
 }

@@ -21,11 +21,11 @@ class LabCommandsTest {
     private static final HostTag TAG =
             new HostTag(new Ownership("shop", "0b1c"), Address.each("host", "worker", "charlie"), "charlie");
 
-    private static final String MARKS = "'{{.ID}}\t{{.Label \"io.skep.topology\"}}\t{{.Label \"io.skep.lineage\"}}\t"
+    private static final String LABELS_FORMAT = "'{{.ID}}\t{{.Label \"io.skep.topology\"}}\t{{.Label \"io.skep.lineage\"}}\t"
             + "{{.Label \"io.skep.address\"}}\t";
 
     private static String create(Entries settings, boolean publishSsh) {
-        return LabCommands.create(new LabCommands.Plan(
+        return LabCommands.create(new LabCommands.ContainerSpec(
                         TAG,
                         LabSettings.of(settings),
                         "shop-charlie",
@@ -106,9 +106,9 @@ class LabCommandsTest {
         assertThat(LabCommands.createNetwork("skep-shop", TAG, Optional.of("10.10.10.0/24"))
                         .toString())
                 .endsWith(" --label io.skep.topology=shop --subnet 10.10.10.0/24 skep-shop");
-        assertThat(LabCommands.networks("skep-shop"))
-                .hasToString("docker network ls --no-trunc --filter name=skep-shop --format " + MARKS + "{{.Name}}'");
-        assertThat(LabCommands.subnet("n1"))
+        assertThat(LabCommands.listNetworks("skep-shop"))
+                .hasToString("docker network ls --no-trunc --filter name=skep-shop --format " + LABELS_FORMAT + "{{.Name}}'");
+        assertThat(LabCommands.inspectSubnet("n1"))
                 .hasToString("docker network inspect --format '{{range .IPAM.Config}}{{.Subnet}}{{end}}' n1");
         assertThat(LabCommands.connect("n1", "c1")).hasToString("docker network connect n1 c1");
         assertThat(LabCommands.disconnect("n1", "c1")).hasToString("docker network disconnect --force n1 c1");
@@ -117,36 +117,36 @@ class LabCommandsTest {
 
     @Test
     void containers_are_listed_started_and_removed_with_their_volumes() {
-        assertThat(LabCommands.containers())
-                .hasToString("docker ps --all --no-trunc --format " + MARKS + "{{.Names}}'");
+        assertThat(LabCommands.listContainers())
+                .hasToString("docker ps --all --no-trunc --format " + LABELS_FORMAT + "{{.Names}}'");
         assertThat(LabCommands.start("c1")).hasToString("docker start c1");
         assertThat(LabCommands.unpause("c1")).hasToString("docker unpause c1");
         assertThat(LabCommands.remove("c1")).hasToString("docker rm --force --volumes c1");
-        assertThat(LabCommands.lastLines("c1")).hasToString("docker logs --tail 10 c1");
-        assertThat(LabCommands.facts("c1").toString())
+        assertThat(LabCommands.tailLogs("c1")).hasToString("docker logs --tail 10 c1");
+        assertThat(LabCommands.inspect("c1").toString())
                 .startsWith("docker inspect --type container --format 'id={{.Id}}\nstatus={{.State.Status}}\n")
                 // A missing label would otherwise be printed as "<no value>".
                 .contains("\nwith-engine={{with index .Config.Labels \"io.skep.with-engine\"}}{{.}}{{end}}\n")
                 .endsWith("disk={{index .HostConfig.Tmpfs \"/var/lib/docker\"}}\n"
                         + "{{range .Config.Env}}{{println .}}{{end}}' c1");
         assertThat(LabCommands.restart("c1")).hasToString("docker restart c1");
-        assertThat(LabCommands.linesSince("2026-12-01T10:00:00Z", "c1"))
+        assertThat(LabCommands.logsSince("2026-12-01T10:00:00Z", "c1"))
                 .hasToString("docker logs --since 2026-12-01T10:00:00Z c1");
     }
 
     @Test
     void keys_reach_a_container_through_standard_input() {
-        DockerCommand command = LabCommands.unpack("c1", "secret".getBytes(StandardCharsets.UTF_8));
+        DockerCommand command = LabCommands.extractTar("c1", "secret".getBytes(StandardCharsets.UTF_8));
         assertThat(command).hasToString("docker cp - c1:/");
         assertThat(command.input()).isPresent();
     }
 
     @Test
     void queries_the_engine_endpoint_images_and_capabilities() {
-        assertThat(LabCommands.engine()).hasToString("docker context inspect --format '{{.Endpoints.docker.Host}}'");
-        assertThat(LabCommands.hasImage("skep-host:bookworm-0"))
+        assertThat(LabCommands.engineEndpoint()).hasToString("docker context inspect --format '{{.Endpoints.docker.Host}}'");
+        assertThat(LabCommands.findImage("skep-host:bookworm-0"))
                 .hasToString("docker image ls --quiet skep-host:bookworm-0");
-        assertThat(LabCommands.tryCapabilities("image", List.of("SYS_TIME", "MKNOD")))
+        assertThat(LabCommands.probeCapabilities("image", List.of("SYS_TIME", "MKNOD")))
                 .hasToString("docker run --rm --network none --cap-add SYS_TIME --cap-add MKNOD image /bin/true");
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the driver contract and lab-specific tests against an in-memory engine. */
 class LabDriverTest extends PoweredContract {
 
-    private static final Map<String, Value> OWN =
+    private static final Map<String, Value> OWN_KERNEL =
             Map.of("system", Values.text("debian:trixie"), "kernel", Values.text("own"));
 
     private final FakeDocker docker = new FakeDocker();
@@ -37,8 +37,8 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        return new LabDriver(new DyingDocker(docker, acts), (_, _) -> {});
+    protected Driver dyingAfter(int mutations) {
+        return new LabDriver(new CrashingDocker(docker, mutations), (_, _) -> {});
     }
 
     @Override
@@ -67,14 +67,14 @@ class LabDriverTest extends PoweredContract {
     @Test
     void creates_a_host_with_commands_in_order_and_no_private_key_in_any_of_them() throws Exception {
         create("alpha", Map.of());
-        List<String> changing = docker.lines.stream()
+        List<String> mutatingCommands = docker.commandLines.stream()
                 .filter(line -> line.matches("docker (network create|create|cp|start|rm).*"))
                 .map(line -> line.replaceFirst("(create) --.*", "$1"))
                 .toList();
-        assertThat(changing)
+        assertThat(mutatingCommands)
                 .containsExactly("docker network create", "docker create", "docker cp - c2:/", "docker start c2");
-        assertThat(String.join("\n", docker.lines)).doesNotContain("PRIVATE");
-        assertThat(docker.container("c2").unpacked).isGreaterThan(2048);
+        assertThat(String.join("\n", docker.commandLines)).doesNotContain("PRIVATE");
+        assertThat(docker.container("c2").extractedBytes).isGreaterThan(2048);
     }
 
     @Test
@@ -85,10 +85,10 @@ class LabDriverTest extends PoweredContract {
 
         String image = HostImage.nameWithEngine("bookworm", LabKernel.SHARED);
         assertThat(image).matches(HostImage.name("bookworm", LabKernel.SHARED) + "-engine-[0-9a-f]{4}");
-        assertThat(docker.lines)
+        assertThat(docker.commandLines)
                 .filteredOn(line -> line.startsWith("docker build"))
                 .containsExactly("docker build --quiet --force-rm --network none --tag " + image + " -");
-        assertThat(docker.lines)
+        assertThat(docker.commandLines)
                 .filteredOn(line -> line.startsWith("docker create"))
                 .satisfiesExactly(
                         line -> assertThat(line).endsWith(image),
@@ -121,15 +121,15 @@ class LabDriverTest extends PoweredContract {
 
     @Test
     void concurrently_created_and_destroyed_hosts_share_one_network_and_leave_nothing() throws Exception {
-        Driver one = driver();
-        List<Future<?>> running = new ArrayList<>();
+        Driver sharedDriver = driver();
+        List<Future<?>> futures = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int number = 0; number < 20; number++) {
                 HostTag tag = sites().tag("h" + number);
-                running.add(threads.submit(() -> one.create(sites().site(Map.of()), tag)));
+                futures.add(threads.submit(() -> sharedDriver.create(sites().site(Map.of()), tag)));
             }
         }
-        for (Future<?> each : running) {
+        for (Future<?> each : futures) {
             each.get();
         }
         assertThat(docker.containers).hasSize(20);
@@ -137,13 +137,13 @@ class LabDriverTest extends PoweredContract {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int number = 0; number < 20; number++) {
                 HostTag tag = sites().tag("h" + number);
-                running.set(number, threads.submit(() -> {
-                    one.destroy(sites().site(Map.of()), tag);
+                futures.set(number, threads.submit(() -> {
+                    sharedDriver.destroy(sites().site(Map.of()), tag);
                     return tag;
                 }));
             }
         }
-        for (Future<?> each : running) {
+        for (Future<?> each : futures) {
             each.get();
         }
         assertThat(objects()).isZero();
@@ -157,7 +157,7 @@ class LabDriverTest extends PoweredContract {
         assertThat(host.endpoint()).map(Endpoint::address).contains("farm.example");
         assertThat(host.endpoint()).map(Endpoint::port).contains(32768);
         assertThat(host.privateAddress()).contains("172.20.0.2");
-        String create = docker.lines.stream()
+        String create = docker.commandLines.stream()
                 .filter(line -> line.startsWith("docker create"))
                 .findFirst()
                 .orElseThrow();
@@ -196,7 +196,7 @@ class LabDriverTest extends PoweredContract {
         docker.container(host.id()).status = "paused";
         docker.container(host.id()).network = "";
         assertThat(create("alpha", Map.of())).isEqualTo(host);
-        assertThat(docker.lines).contains("docker unpause c2", "docker network connect n1 c2");
+        assertThat(docker.commandLines).contains("docker unpause c2", "docker network connect n1 c2");
     }
 
     @Test
@@ -206,7 +206,7 @@ class LabDriverTest extends PoweredContract {
         Optional<Found> locked = driver().find(sites().site(Map.of()), sites().tag("alpha"));
         assertThat(locked).map(Found::ready).contains(false);
         assertThat(create("alpha", Map.of()).ready()).isTrue();
-        assertThat(docker.lines).filteredOn("docker cp - c2:/"::equals).hasSize(2);
+        assertThat(docker.commandLines).filteredOn("docker cp - c2:/"::equals).hasSize(2);
         assertThat(host.id()).isEqualTo("c2");
     }
 
@@ -221,9 +221,9 @@ class LabDriverTest extends PoweredContract {
 
     @Test
     void waits_for_the_kernel_of_a_host_with_its_own_kernel() throws Exception {
-        Found host = create("alpha", OWN);
+        Found host = create("alpha", OWN_KERNEL);
         assertThat(host.settings().get("kernel")).isEqualTo(Values.text("own"));
-        assertThat(docker.lines)
+        assertThat(docker.commandLines)
                 .anySatisfy(
                         line -> assertThat(line).startsWith("docker create ").contains("skep-host:trixie-own-"))
                 .contains("docker logs --since 2026-12-01T10:00:00Z c2");
@@ -231,18 +231,18 @@ class LabDriverTest extends PoweredContract {
 
     @Test
     void reports_why_a_kernel_cannot_start() {
-        docker.console = "Booting\n" + KernelBoot.REFUSED + "/tmp must be a tmpfs from which programs run\n";
-        assertThatThrownBy(() -> create("alpha", OWN))
+        docker.console = "Booting\n" + KernelBoot.FAILED_PREFIX + "/tmp must be a tmpfs from which programs run\n";
+        assertThatThrownBy(() -> create("alpha", OWN_KERNEL))
                 .isInstanceOf(RemoteException.class)
                 .hasMessage("The own kernel of host alpha did not start: /tmp must be a tmpfs from which programs run");
     }
 
     @Test
     void restarts_a_host_with_its_own_kernel_after_reconnecting_it() throws Exception {
-        Found host = create("alpha", OWN);
+        Found host = create("alpha", OWN_KERNEL);
         docker.container(host.id()).network = "";
-        assertThat(create("alpha", OWN)).isEqualTo(host);
-        assertThat(docker.lines).containsSubsequence("docker network connect n1 c2", "docker restart c2");
+        assertThat(create("alpha", OWN_KERNEL)).isEqualTo(host);
+        assertThat(docker.commandLines).containsSubsequence("docker network connect n1 c2", "docker restart c2");
     }
 
     @Test

@@ -26,20 +26,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LabPartsTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void a_tar_archive_is_read_by_tar_with_modes_and_contents() throws Exception {
         byte[] archive = new TarArchive()
-                .folder("root/.ssh", 0700)
-                .file("root/.ssh/authorized_keys", 0600, "key\n".getBytes(StandardCharsets.US_ASCII))
-                .bytes();
+                .addDirectory("root/.ssh", 0700)
+                .addFile("root/.ssh/authorized_keys", 0600, "key\n".getBytes(StandardCharsets.US_ASCII))
+                .toBytes();
         CommandResult listed = LocalProcess.quiet(
                         List.of("tar", "--list", "--verbose", "--numeric-owner", "--file", "-"), Duration.ofSeconds(10))
-                .fed(archive)
+                .withInput(archive)
                 .run();
-        assertThat(listed.err()).isEmpty();
-        assertThat(listed.out().lines().map(line -> line.replaceAll(" +", " ").replaceAll(" \\d{4}-\\S+ \\S+", "")))
+        assertThat(listed.stderr()).isEmpty();
+        assertThat(listed.stdout().lines().map(line -> line.replaceAll(" +", " ").replaceAll(" \\d{4}-\\S+ \\S+", "")))
                 .containsExactly("drwx------ 0/0 0 root/.ssh/", "-rw------- 0/0 4 root/.ssh/authorized_keys");
         assertThat(archive.length % 512).isZero();
     }
@@ -51,29 +51,29 @@ class LabPartsTest {
         "tcp://10.0.0.5:2376, false, 10.0.0.5",
         "ssh://root@farm.example, false, farm.example",
     })
-    void distinguishes_local_and_remote_engines(String url, boolean here, String host) {
-        assertThat(new DockerEndpoint(url).here()).isEqualTo(here);
+    void distinguishes_local_and_remote_engines(String url, boolean local, String host) {
+        assertThat(new DockerEndpoint(url).isLocal()).isEqualTo(local);
         assertThat(new DockerEndpoint(url).host()).isEqualTo(host);
     }
 
     @Test
     void an_engine_whose_socket_is_missing_is_stopped_but_a_remote_one_is_not() {
-        assertThat(new DockerEndpoint("unix://" + folder.resolve("docker.sock")).stopped())
+        assertThat(new DockerEndpoint("unix://" + directory.resolve("docker.sock")).isStopped())
                 .isTrue();
-        assertThat(new DockerEndpoint("tcp://10.0.0.5:2376").stopped()).isFalse();
+        assertThat(new DockerEndpoint("tcp://10.0.0.5:2376").isStopped()).isFalse();
     }
 
     @Test
     void parses_objects_with_missing_labels() {
-        assertThat(LabeledObject.read("c1\tshop\t0b1c\thost.a\tshop-a\nc2\t\t\t\tweb"))
+        assertThat(LabeledObject.parseAll("c1\tshop\t0b1c\thost.a\tshop-a\nc2\t\t\t\tweb"))
                 .containsExactly(
                         new LabeledObject("c1", "shop", "0b1c", "host.a", "shop-a"), new LabeledObject("c2", "", "", "", "web"));
-        assertThat(LabeledObject.read("\n")).isEmpty();
+        assertThat(LabeledObject.parseAll("\n")).isEmpty();
     }
 
     @Test
     void reads_the_settings_back_from_a_container() {
-        LabHost host = LabHost.read("""
+        LabHost host = LabHost.parse("""
                 id=c1
                 status=running
                 host-key=ssh-ed25519 AAAA= a
@@ -84,9 +84,9 @@ class LabPartsTest {
                 memory=536870912
                 nano-cpus=1500000000
                 disk=exec,dev,suid,size=62914560""");
-        Entries settings = host.found(
+        Entries settings = host.toFound(
                         new DockerEndpoint("unix:///s"),
-                        new LoginKey(new Sites(folder, "lab", "lineage").site(Map.of()), "lab"))
+                        new LoginKey(new Sites(directory, "lab", "lineage").site(Map.of()), "lab"))
                 .settings();
         assertThat(Values.textOf(settings, "system")).contains("debian:trixie");
         assertThat(Values.boolOf(settings, "with_engine")).contains(true);
@@ -97,7 +97,7 @@ class LabPartsTest {
 
     @Test
     void reads_the_own_kernel_and_its_sizes_back_from_a_container() {
-        LabHost host = LabHost.read("""
+        LabHost host = LabHost.parse("""
                 id=c1
                 status=running
                 system=debian:trixie
@@ -108,9 +108,9 @@ class LabPartsTest {
                 SKEP_KERNEL=own
                 SKEP_MEMORY=536870912
                 SKEP_DISK=62914560""");
-        assertThat(host.found(
+        assertThat(host.toFound(
                                 new DockerEndpoint("unix:///s"),
-                                new LoginKey(new Sites(folder, "lab", "lineage").site(Map.of()), "lab"))
+                                new LoginKey(new Sites(directory, "lab", "lineage").site(Map.of()), "lab"))
                         .settings())
                 .isEqualTo(Entries.of(Map.of(
                         "system", Values.text("debian:trixie"),
@@ -121,18 +121,18 @@ class LabPartsTest {
 
     @Test
     void an_own_kernel_requires_trixie_and_enough_memory() {
-        assertThat(LabSettings.problems(Values.textEntries(Map.of("kernel", "own", "system", "debian:bookworm"))))
+        assertThat(LabSettings.validate(Values.textEntries(Map.of("kernel", "own", "system", "debian:bookworm"))))
                 .singleElement()
                 .asString()
                 .contains("system = \"debian:trixie\"");
-        assertThat(LabSettings.problems(Entries.of(Map.of(
+        assertThat(LabSettings.validate(Entries.of(Map.of(
                         "kernel", Values.text("own"),
                         "system", Values.text("debian:trixie"),
                         "memory", Values.number(128 << 20)))))
                 .singleElement()
                 .asString()
                 .contains("256m");
-        assertThat(LabSettings.problems(Values.textEntries(Map.of("kernel", "own", "system", "debian:trixie"))))
+        assertThat(LabSettings.validate(Values.textEntries(Map.of("kernel", "own", "system", "debian:trixie"))))
                 .isEmpty();
     }
 
@@ -145,11 +145,11 @@ class LabPartsTest {
     @Test
     void settings_have_a_default_system_and_are_validated() {
         assertThat(LabSettings.of(Entries.NONE).suite()).isEqualTo("bookworm");
-        assertThat(LabSettings.problems(Values.textEntries(Map.of("address", "10.0.0.2"))))
+        assertThat(LabSettings.validate(Values.textEntries(Map.of("address", "10.0.0.2"))))
                 .singleElement()
                 .asString()
                 .contains("subnet");
-        assertThat(LabSettings.problems(
+        assertThat(LabSettings.validate(
                         Entries.of(Map.of("publish_ports", Values.texts(List.of("80", "8080:80/tcp", "web"))))))
                 .containsExactly("publish_ports: \"web\" is not a valid port mapping. Use a value such as \"8080:80\".");
     }
@@ -159,8 +159,8 @@ class LabPartsTest {
     void the_manual_build_script_uses_the_same_image_name(LabKernel kernel) throws Exception {
         Path script = Path.of(System.getProperty("skep.home"), "bin", "lab-image.sh");
         CommandResult output = LocalProcess.quiet(
-                        List.of("bash", script.toString(), "--name", "trixie", kernel.word()), Duration.ofSeconds(10))
+                        List.of("bash", script.toString(), "--name", "trixie", kernel.keyword()), Duration.ofSeconds(10))
                 .run();
-        assertThat(output.out().strip()).isEqualTo(HostImage.name("trixie", kernel));
+        assertThat(output.stdout().strip()).isEqualTo(HostImage.name("trixie", kernel));
     }
 }

@@ -29,7 +29,7 @@ class LabSetupTest {
 
     @Test
     void a_bare_machine_needs_the_engine_and_then_the_image_builder() throws Exception {
-        assertThat(needed(NO_ENGINE, true, Map.of()))
+        assertThat(requiredSetup(NO_ENGINE, true, Map.of()))
                 .containsExactly(LabSetup.INSTALL_ENGINE, LabSetup.INSTALL_IMAGE_BUILDER);
     }
 
@@ -37,17 +37,17 @@ class LabSetupTest {
     void an_engine_that_is_installed_is_only_started() throws Exception {
         install("docker", "dockerd", "mmdebstrap");
 
-        assertThat(needed(NO_ENGINE, true, Map.of())).containsExactly(LabSetup.START_ENGINE);
+        assertThat(requiredSetup(NO_ENGINE, true, Map.of())).containsExactly(LabSetup.START_ENGINE);
     }
 
     @Test
     void the_image_builder_is_needed_only_to_build_a_missing_image_from_packages() throws Exception {
-        assertThat(needed(engine, true, Map.of())).isEmpty();
+        assertThat(requiredSetup(engine, true, Map.of())).isEmpty();
 
         engine.images.clear();
 
-        assertThat(needed(engine, true, Map.of())).containsExactly(LabSetup.INSTALL_IMAGE_BUILDER);
-        assertThat(needed(engine, true, Map.of("from", "image"))).isEmpty();
+        assertThat(requiredSetup(engine, true, Map.of())).containsExactly(LabSetup.INSTALL_IMAGE_BUILDER);
+        assertThat(requiredSetup(engine, true, Map.of("from", "image"))).isEmpty();
     }
 
     @Test
@@ -56,11 +56,11 @@ class LabSetupTest {
             throw new RemoteException("connection refused", false);
         };
 
-        assertThat(needed(NO_ENGINE, false, Map.of())).isEmpty();
-        assertThat(needed(unreachable, true, Map.of())).isEmpty();
+        assertThat(requiredSetup(NO_ENGINE, false, Map.of())).isEmpty();
+        assertThat(requiredSetup(unreachable, true, Map.of())).isEmpty();
     }
 
-    private List<LocalSetup> needed(DockerCli docker, boolean root, Map<String, String> settings)
+    private List<LocalSetup> requiredSetup(DockerCli docker, boolean root, Map<String, String> settings)
             throws InterruptedException {
         return new LabDriver(docker, (_, _) -> {}, new LocalMachine(root, List.of(programs)))
                 .localSetup(Values.textEntries(settings));

@@ -31,14 +31,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RealHostTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final DockerCli docker = new DockerProcess();
-    private final LabDriver driver = new LabDriver(docker, SshReadiness.REAL);
+    private final LabDriver driver = new LabDriver(docker, SshReadiness.DEFAULT);
     private final String topology = "real" + Long.toString(System.nanoTime(), 36);
 
     private Sites sites() {
-        return new Sites(folder, topology, "lineage-1");
+        return new Sites(directory, topology, "lineage-1");
     }
 
     private Found create(Map<String, ? extends Value> settings) throws Exception {
@@ -48,8 +48,8 @@ class RealHostTest {
     @AfterEach
     void clean_up() throws Exception {
         driver.destroy(sites().site(Map.of()), sites().tag("alpha"));
-        assertThat(docker.need(LabCommands.containers())).doesNotContain(topology);
-        assertThat(docker.need(LabCommands.networks("skep-" + topology))).isEmpty();
+        assertThat(docker.runChecked(LabCommands.listContainers())).doesNotContain(topology);
+        assertThat(docker.runChecked(LabCommands.listNetworks("skep-" + topology))).isEmpty();
         assertThat(sites().ownFolder()).isEmptyDirectory();
     }
 
@@ -68,10 +68,10 @@ class RealHostTest {
         Found host = create(Map.of());
         String before = ssh(
                 host, "cat /etc/machine-id; touch /root/kept; systemctl show --property UserspaceTimestampMonotonic");
-        attempt(host, "systemctl reboot --force");
-        awaitAnotherBoot(host, before);
+        trySsh(host, "systemctl reboot --force");
+        awaitReboot(host, before);
         assertThat(driver.find(sites().site(Map.of()), sites().tag("alpha"))).contains(host);
-        docker.need(DockerCommand.of("restart", host.id()));
+        docker.runChecked(DockerCommand.of("restart", host.id()));
         assertThat(ssh(host, "ls /root/kept")).isEqualTo("/root/kept\n");
     }
 
@@ -89,13 +89,13 @@ class RealHostTest {
     @Test
     void a_stopped_host_with_a_lost_login_key_is_not_ready_until_create_runs_again() throws Exception {
         Found host = create(Map.of());
-        docker.need(DockerCommand.of("stop", "--time", "1", host.id()));
+        docker.runChecked(DockerCommand.of("stop", "--time", "1", host.id()));
         new LoginKey(sites().site(Map.of()), "lab").remove();
         Optional<Found> stopped = driver.find(sites().site(Map.of()), sites().tag("alpha"));
         assertThat(stopped).map(Found::ready).contains(false);
-        Found again = create(Map.of());
-        assertThat(again.id()).isEqualTo(host.id());
-        assertThat(ssh(again, "hostname")).isEqualTo("alpha\n");
+        Found restored = create(Map.of());
+        assertThat(restored.id()).isEqualTo(host.id());
+        assertThat(ssh(restored, "hostname")).isEqualTo("alpha\n");
     }
 
     @Test
@@ -115,23 +115,23 @@ class RealHostTest {
         assertThat(ssh(host, "findmnt -no SOURCE /var/lib/docker; touch /var/lib/docker/kept"))
                 .isEqualTo("/dev/ubdb\n");
 
-        docker.need(DockerCommand.of("restart", host.id()));
+        docker.runChecked(DockerCommand.of("restart", host.id()));
         assertThat(ssh(host, "ls /var/lib/docker/kept; touch /root/too; sync")).isEqualTo("/var/lib/docker/kept\n");
-        docker.need(DockerCommand.of("kill", host.id()));
+        docker.runChecked(DockerCommand.of("kill", host.id()));
         new LoginKey(sites().site(Map.of()), "lab").remove();
-        Found again = create(Map.of("system", Values.text("debian:trixie"), "kernel", Values.text("own")));
+        Found restored = create(Map.of("system", Values.text("debian:trixie"), "kernel", Values.text("own")));
 
-        assertThat(again.id()).isEqualTo(host.id());
-        assertThat(ssh(again, "ls /root/too")).isEqualTo("/root/too\n");
+        assertThat(restored.id()).isEqualTo(host.id());
+        assertThat(ssh(restored, "ls /root/too")).isEqualTo("/root/too\n");
     }
 
-    private void awaitAnotherBoot(Found host, String before) throws Exception {
+    private void awaitReboot(Found host, String before) throws Exception {
         for (int tries = 0; tries < 500; tries++) {
-            CommandResult output = attempt(
+            CommandResult output = trySsh(
                     host,
                     "cat /etc/machine-id; ls /root/kept >&2; systemctl show --property UserspaceTimestampMonotonic");
-            if (output.ok() && !output.out().equals(before)) {
-                assertThat(output.out()).startsWith(before.substring(0, 32));
+            if (output.isSuccess() && !output.stdout().equals(before)) {
+                assertThat(output.stdout()).startsWith(before.substring(0, 32));
                 return;
             }
             Thread.sleep(200);
@@ -141,28 +141,28 @@ class RealHostTest {
 
     private String ssh(Found host, String command) throws Exception {
         for (int tries = 0; ; tries++) {
-            CommandResult output = attempt(host, command);
+            CommandResult output = trySsh(host, command);
             // Exit status 255 comes from ssh itself and means that the host is still booting.
-            if (output.exit() != 255 || tries == 900) {
-                assertThat(output.exit()).as(output.err()).isLessThan(2);
-                return output.out();
+            if (output.exitCode() != 255 || tries == 900) {
+                assertThat(output.exitCode()).as(output.stderr()).isLessThan(2);
+                return output.stdout();
             }
             Thread.sleep(100);
         }
     }
 
-    private CommandResult attempt(Found host, String command) throws Exception {
+    private CommandResult trySsh(Found host, String command) throws Exception {
         Endpoint endpoint = host.endpoint().orElseThrow();
-        Path known = folder.resolve("known");
-        Files.writeString(known, endpoint.address() + " " + ((HostTrust.PublicKey) endpoint.trust()).line() + "\n");
-        List<String> words = List.of(
+        Path knownHosts = directory.resolve("known");
+        Files.writeString(knownHosts, endpoint.address() + " " + ((HostTrust.PublicKey) endpoint.trust()).line() + "\n");
+        List<String> args = List.of(
                 "ssh",
                 "-i",
                 endpoint.credentials().key().orElseThrow().toString(),
                 "-o",
                 "StrictHostKeyChecking=yes",
                 "-o",
-                "UserKnownHostsFile=" + known,
+                "UserKnownHostsFile=" + knownHosts,
                 "-o",
                 "BatchMode=yes",
                 "-o",
@@ -171,6 +171,6 @@ class RealHostTest {
                 "LogLevel=ERROR",
                 endpoint.user() + "@" + endpoint.address(),
                 command);
-        return LocalProcess.quiet(words, Duration.ofSeconds(60)).run();
+        return LocalProcess.quiet(args, Duration.ofSeconds(60)).run();
     }
 }

@@ -19,23 +19,23 @@ class RealLabTest extends PoweredContract {
 
     @Override
     protected Driver driver() {
-        return new LabDriver(docker, SshReadiness.REAL);
+        return new LabDriver(docker, SshReadiness.DEFAULT);
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        return new LabDriver(new DyingDocker(docker, acts), SshReadiness.REAL);
+    protected Driver dyingAfter(int mutations) {
+        return new LabDriver(new CrashingDocker(docker, mutations), SshReadiness.DEFAULT);
     }
 
     @Override
     protected int objects() throws Exception {
-        return ours().toList().size();
+        return ownedObjectIds().toList().size();
     }
 
-    private Stream<String> ours() throws Exception {
+    private Stream<String> ownedObjectIds() throws Exception {
         String label = "label=io.skep.topology=" + topology;
-        String containers = docker.need(DockerCommand.of("ps", "--all", "--quiet", "--filter", label));
-        String networks = docker.need(DockerCommand.of("network", "ls", "--quiet", "--filter", label));
+        String containers = docker.runChecked(DockerCommand.of("ps", "--all", "--quiet", "--filter", label));
+        String networks = docker.runChecked(DockerCommand.of("network", "ls", "--quiet", "--filter", label));
         return Stream.concat(containers.lines(), networks.lines());
     }
 
@@ -43,19 +43,19 @@ class RealLabTest extends PoweredContract {
     protected Object foreign(HostTag tag) throws Exception {
         String image = new HostImage(docker, LocalMachine.current())
                 .ensure(LabSettings.of(sites().site(settings()).settings()), sites().site(settings()));
-        docker.need(DockerCommand.of("create", "--name", LabContainers.nameFor(tag), image, "/bin/true"));
+        docker.runChecked(DockerCommand.of("create", "--name", LabContainers.nameFor(tag), image, "/bin/true"));
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) throws Exception {
-        return docker.need(DockerCommand.of("inspect", LabContainers.nameFor(tag)));
+        return docker.runChecked(DockerCommand.of("inspect", LabContainers.nameFor(tag)));
     }
 
     @AfterEach
     void clean_up() throws Exception {
         docker.run(DockerCommand.of("rm", "--force", "--volumes", topology + "-alpha", topology + "-beta"));
         docker.run(DockerCommand.of("network", "rm", "skep-" + topology));
-        assertThat(ours()).isEmpty();
+        assertThat(ownedObjectIds()).isEmpty();
     }
 }

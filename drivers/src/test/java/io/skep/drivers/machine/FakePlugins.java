@@ -26,43 +26,43 @@ final class FakePlugins implements Plugins {
     final List<String> calls = new ArrayList<>();
 
     /** The calls that fail, separated by spaces. */
-    String refuses = "";
+    String failingCalls = "";
 
-    private final Map<Entries, Running> processes = new TreeMap<>(java.util.Comparator.comparing(Entries::toString));
-    private int last;
+    private final Map<Entries, FakeProcess> processes = new TreeMap<>(java.util.Comparator.comparing(Entries::toString));
+    private int lastId;
 
     @Override
-    public boolean has(String name) {
+    public boolean isInstalled(String name) {
         return name.equals("folder");
     }
 
     @Override
-    public Plugin start(String name, Consumer<String> lines) {
-        Running plugin = new Running(Entries.NONE.with("pid", Values.number(++last)));
+    public Plugin start(String name, Consumer<String> progress) {
+        FakeProcess plugin = new FakeProcess(Entries.NONE.with("pid", Values.number(++lastId)));
         processes.put(plugin.process(), plugin);
         return plugin;
     }
 
     @Override
-    public Optional<String> ended(Entries process) {
-        return Optional.ofNullable(processes.remove(process)).map(plugin -> JsonEncoder.of(plugin.config));
+    public Optional<String> terminateOrphan(Entries process) {
+        return Optional.ofNullable(processes.remove(process)).map(plugin -> JsonEncoder.encode(plugin.config));
     }
 
-    int running() {
+    int runningCount() {
         return processes.size();
     }
 
-    private final class Running implements Plugin {
+    private final class FakeProcess implements Plugin {
         private final Entries process;
         private Entries config = Entries.NONE;
 
-        Running(Entries process) {
+        FakeProcess(Entries process) {
             this.process = process;
         }
 
-        private void called(String what) throws RemoteException {
-            calls.add(what);
-            if (List.of(refuses.split(" ")).contains(what)) {
+        private void recordCall(String call) throws RemoteException {
+            calls.add(call);
+            if (List.of(failingCalls.split(" ")).contains(call)) {
                 throw new RemoteException("The plugin folder failed: no", false);
             }
         }
@@ -70,40 +70,40 @@ final class FakePlugins implements Plugins {
         @Override
         public List<PluginFlag> flags() {
             return List.of(
-                    new PluginFlag("folder-token", PluginFlag.Kind.TEXT, List.of("FOLDER_TOKEN"), Values.text(""), ""),
-                    new PluginFlag("folder-size", PluginFlag.Kind.WHOLE, List.of(), Values.number(512), ""));
+                    new PluginFlag("folder-token", PluginFlag.Kind.STRING, List.of("FOLDER_TOKEN"), Values.text(""), ""),
+                    new PluginFlag("folder-size", PluginFlag.Kind.INT, List.of(), Values.number(512), ""));
         }
 
         @Override
         public void load(String text) {
-            config = (Entries) JsonDecoder.value(text);
+            config = (Entries) JsonDecoder.decode(text);
         }
 
         @Override
         public String config() {
-            return JsonEncoder.of(config);
+            return JsonEncoder.encode(config);
         }
 
         @Override
         public void configure(Entries options) throws RemoteException {
-            called("configure");
+            recordCall("configure");
             options.entries()
                     .forEach((name, value) ->
                             config = config.with(name, GobInterfaceValue.of(value).value()));
         }
 
         @Override
-        public void check() throws RemoteException {
-            called("check");
+        public void preCreateCheck() throws RemoteException {
+            recordCall("check");
         }
 
         @Override
-        public void create(Consumer<String> learned) throws RemoteException {
-            String id = "m" + ++last;
+        public void create(Consumer<String> configListener) throws RemoteException {
+            String id = "m" + ++lastId;
             machines.put(id, Power.RUNNING);
             config = config.with("ID", Values.text(id));
-            called("create");
-            learned.accept(config());
+            recordCall("create");
+            configListener.accept(config());
         }
 
         private String id() {
@@ -112,25 +112,25 @@ final class FakePlugins implements Plugins {
 
         @Override
         public void start() throws RemoteException {
-            called("start");
+            recordCall("start");
             machines.replace(id(), Power.RUNNING);
         }
 
         @Override
         public void stop() throws RemoteException {
-            called("stop");
+            recordCall("stop");
             machines.replace(id(), Power.STOPPED);
         }
 
         @Override
         public void kill() throws RemoteException {
-            called("kill");
+            recordCall("kill");
             machines.replace(id(), Power.STOPPED);
         }
 
         @Override
         public void restart() throws RemoteException {
-            called("restart");
+            recordCall("restart");
         }
 
         @Override
@@ -145,7 +145,7 @@ final class FakePlugins implements Plugins {
 
         @Override
         public void remove() throws RemoteException {
-            called("remove");
+            recordCall("remove");
             machines.remove(id());
         }
 

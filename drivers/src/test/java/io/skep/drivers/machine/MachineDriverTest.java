@@ -33,9 +33,9 @@ class MachineDriverTest extends PoweredContract {
         return Map.of("plugin", Values.text("folder"), "options", Entries.of(options));
     }
 
-    private Driver driver(Plugins some) {
+    private Driver driver(Plugins driverPlugins) {
         return new MachineDriver(
-                some, (address, port) -> "ssh-ed25519 AAAA", Map.of("FOLDER_TOKEN", "s3cret"), folder.resolve("store"));
+                driverPlugins, (address, port) -> "ssh-ed25519 AAAA", Map.of("FOLDER_TOKEN", "s3cret"), folder.resolve("store"));
     }
 
     @Override
@@ -44,30 +44,30 @@ class MachineDriverTest extends PoweredContract {
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        return driver(new DyingPlugins(plugins, new AtomicInteger(acts)));
+    protected Driver dyingAfter(int mutations) {
+        return driver(new CrashingPlugins(plugins, new AtomicInteger(mutations)));
     }
 
     @Override
     protected int objects() {
-        int folders = new MachineDirectories(folder.resolve("store")).all().size();
-        return folders + plugins.machines.size();
+        int directories = new MachineDirectories(folder.resolve("store")).all().size();
+        return directories + plugins.machines.size();
     }
 
-    private Path machineFolder() {
-        return new MachineDirectories(folder.resolve("store")).of(sites().tag("alpha"));
+    private Path machineDirectory() {
+        return new MachineDirectories(folder.resolve("store")).pathOf(sites().tag("alpha"));
     }
 
     @Override
     protected Object foreign(HostTag tag) throws Exception {
-        Files.createDirectories(machineFolder());
-        Files.writeString(machineFolder().resolve("id_rsa"), "mine");
+        Files.createDirectories(machineDirectory());
+        Files.writeString(machineDirectory().resolve("id_rsa"), "mine");
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) throws Exception {
-        return Files.readString(machineFolder().resolve("id_rsa"));
+        return Files.readString(machineDirectory().resolve("id_rsa"));
     }
 
     private Found create(Map<String, Value> options) throws Exception {
@@ -78,29 +78,29 @@ class MachineDriverTest extends PoweredContract {
     void sends_configured_environment_and_default_values_to_the_plugin() throws Exception {
         create(Map.of("folder-size", Values.text("9")));
 
-        assertThat(record())
+        assertThat(readMetadata())
                 .contains("\\\"folder-size\\\":9", "\\\"folder-token\\\":\\\"s3cret\\\"", "engine-install-url");
-        assertThat(Files.getPosixFilePermissions(machineFolder().resolve("skep.json")))
+        assertThat(Files.getPosixFilePermissions(machineDirectory().resolve("skep.json")))
                 .hasSize(2);
-        assertThat(Files.getPosixFilePermissions(machineFolder())).hasSize(3);
+        assertThat(Files.getPosixFilePermissions(machineDirectory())).hasSize(3);
     }
 
-    private String record() throws Exception {
-        return Files.readString(machineFolder().resolve("skep.json"));
+    private String readMetadata() throws Exception {
+        return Files.readString(machineDirectory().resolve("skep.json"));
     }
 
     @Test
     void rejects_an_unknown_option_before_creating_anything() throws Exception {
-        Entries wrong = Entries.of(settings(Map.of("folder-sise", Values.number(1), "folder-size", Values.text("x"))));
+        Entries invalid = Entries.of(settings(Map.of("folder-sise", Values.number(1), "folder-size", Values.text("x"))));
 
-        assertThat(driver().problems(wrong))
+        assertThat(driver().problems(invalid))
                 .containsExactly(
                         "The plugin folder has no option \"folder-sise\". Did you mean \"folder-size\"?",
                         "The option \"folder-size\" must be a whole number.");
         assertThatThrownBy(() -> create(Map.of("folder-sise", Values.number(1))))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("folder-sise");
-        assertThat(machineFolder()).isEmptyDirectory();
+        assertThat(machineDirectory()).isEmptyDirectory();
         assertThat(driver().find(sites().site(settings()), sites().tag("alpha")))
                 .isEmpty();
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
@@ -108,32 +108,32 @@ class MachineDriverTest extends PoweredContract {
 
     @Test
     void removes_the_leftovers_of_a_failed_creation_immediately() {
-        plugins.refuses = "create";
+        plugins.failingCalls = "create";
 
         assertThatThrownBy(() -> create(Map.of()))
                 .isInstanceOf(RemoteException.class)
                 .hasMessage("The plugin folder failed: no");
         assertThat(objects()).isZero();
-        assertThat(plugins.running()).isZero();
+        assertThat(plugins.runningCount()).isZero();
     }
 
     @Test
     void destroy_removes_leftovers_that_a_failed_creation_could_not() throws Exception {
-        plugins.refuses = "create remove";
+        plugins.failingCalls = "create remove";
         assertThatThrownBy(() -> create(Map.of())).isInstanceOf(RemoteException.class);
         assertThat(plugins.machines).hasSize(1);
 
-        plugins.refuses = "";
+        plugins.failingCalls = "";
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
         assertThat(objects()).isZero();
     }
 
     @Test
     void does_not_call_remove_after_a_failed_pre_create_check() throws Exception {
-        plugins.refuses = "check";
+        plugins.failingCalls = "check";
         assertThatThrownBy(() -> create(Map.of())).isInstanceOf(RemoteException.class);
 
-        plugins.refuses = "";
+        plugins.failingCalls = "";
         assertThat(create(Map.of()).ready()).isTrue();
         assertThat(plugins.calls).doesNotContain("remove");
     }
@@ -154,7 +154,7 @@ class MachineDriverTest extends PoweredContract {
     void reports_a_machine_created_on_another_computer_as_unavailable() throws Exception {
         assertThatThrownBy(() -> driver().find(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(DriverUnavailableException.class)
-                .hasMessageContaining("copy the directory " + machineFolder());
+                .hasMessageContaining("copy the directory " + machineDirectory());
         create(Map.of());
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
         assertThat(driver().find(sites().site(settings()), sites().tag("alpha")))
@@ -164,12 +164,12 @@ class MachineDriverTest extends PoweredContract {
     @Test
     void keeps_the_metadata_of_a_machine_that_its_plugin_cannot_remove() throws Exception {
         create(Map.of());
-        plugins.refuses = "remove";
+        plugins.failingCalls = "remove";
         assertThatThrownBy(() -> driver().destroy(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("empty the directory " + machineFolder());
+                .hasMessageContaining("empty the directory " + machineDirectory());
 
-        plugins.refuses = "";
+        plugins.failingCalls = "";
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
         assertThat(objects()).isZero();
     }

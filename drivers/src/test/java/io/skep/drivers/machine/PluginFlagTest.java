@@ -18,39 +18,39 @@ class PluginFlagTest {
 
     @Test
     void converts_values_as_a_command_line_would() {
-        assertThat(flag(PluginFlag.Kind.TEXT).read(Values.number(5))).contains(Values.text("5"));
-        assertThat(flag(PluginFlag.Kind.WHOLE).read(Values.text("-5"))).contains(Values.number(-5));
-        assertThat(flag(PluginFlag.Kind.TRUTH).read(Values.text("True"))).contains(Values.bool(true));
-        assertThat(flag(PluginFlag.Kind.TEXTS).read(Values.text("a"))).contains(Values.texts(List.of("a")));
-        assertThat(flag(PluginFlag.Kind.TEXTS).read(new Value.Items(List.of(Values.number(1)))))
+        assertThat(flag(PluginFlag.Kind.STRING).convert(Values.number(5))).contains(Values.text("5"));
+        assertThat(flag(PluginFlag.Kind.INT).convert(Values.text("-5"))).contains(Values.number(-5));
+        assertThat(flag(PluginFlag.Kind.BOOL).convert(Values.text("True"))).contains(Values.bool(true));
+        assertThat(flag(PluginFlag.Kind.STRING_LIST).convert(Values.text("a"))).contains(Values.texts(List.of("a")));
+        assertThat(flag(PluginFlag.Kind.STRING_LIST).convert(new Value.Items(List.of(Values.number(1)))))
                 .contains(Values.texts(List.of("1")));
     }
 
     @Test
     void rejects_values_of_the_wrong_type() {
-        assertThat(flag(PluginFlag.Kind.TEXT).read(Values.texts(List.of("a")))).isEmpty();
-        assertThat(flag(PluginFlag.Kind.WHOLE).read(Values.text("five"))).isEmpty();
-        assertThat(flag(PluginFlag.Kind.TRUTH).read(Values.number(1))).isEmpty();
-        assertThat(flag(PluginFlag.Kind.TEXTS).read(new Value.Items(List.of(Values.texts(List.of())))))
+        assertThat(flag(PluginFlag.Kind.STRING).convert(Values.texts(List.of("a")))).isEmpty();
+        assertThat(flag(PluginFlag.Kind.INT).convert(Values.text("five"))).isEmpty();
+        assertThat(flag(PluginFlag.Kind.BOOL).convert(Values.number(1))).isEmpty();
+        assertThat(flag(PluginFlag.Kind.STRING_LIST).convert(new Value.Items(List.of(Values.texts(List.of())))))
                 .isEmpty();
     }
 
     @Test
     void uses_the_first_variable_that_is_set() {
-        assertThat(flag(PluginFlag.Kind.TEXT).from(Map.of("FIRST", "", "SECOND", "b")))
+        assertThat(flag(PluginFlag.Kind.STRING).fromEnvironment(Map.of("FIRST", "", "SECOND", "b")))
                 .contains(Values.text("b"));
-        assertThat(flag(PluginFlag.Kind.TEXTS).from(Map.of("FIRST", "a, b"))).contains(Values.texts(List.of("a", "b")));
-        assertThat(flag(PluginFlag.Kind.WHOLE).from(Map.of())).isEmpty();
+        assertThat(flag(PluginFlag.Kind.STRING_LIST).fromEnvironment(Map.of("FIRST", "a, b"))).contains(Values.texts(List.of("a", "b")));
+        assertThat(flag(PluginFlag.Kind.INT).fromEnvironment(Map.of())).isEmpty();
     }
 
     @Test
     void picks_the_strongest_host_key() {
-        String said = """
+        String output = """
                 # 192.0.2.1:22 SSH-2.0-OpenSSH_9.2
                 [192.0.2.1]:2222 ssh-rsa AAAAB3
                 [192.0.2.1]:2222 ssh-ed25519 AAAAC3
                 """;
-        assertThat(HostKeyScanner.best(said)).contains("ssh-ed25519 AAAAC3");
-        assertThat(HostKeyScanner.best("")).isEqualTo(Optional.empty());
+        assertThat(HostKeyScanner.preferredKey(output)).contains("ssh-ed25519 AAAAC3");
+        assertThat(HostKeyScanner.preferredKey("")).isEqualTo(Optional.empty());
     }
 }

@@ -14,45 +14,45 @@ import org.junit.jupiter.api.io.TempDir;
 class PluginProgramsTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
-    private void program(String file, String script) throws IOException {
-        Path program = Files.writeString(folder.resolve(file), "#!/bin/sh\n" + script + "\n");
+    private void writeProgram(String file, String script) throws IOException {
+        Path program = Files.writeString(directory.resolve(file), "#!/bin/sh\n" + script + "\n");
         assertThat(program.toFile().setExecutable(true)).isTrue();
     }
 
-    private void fails(String name, String... words) {
-        assertThatThrownBy(() -> new PluginPrograms("/nowhere::" + folder).start(name, line -> {}))
+    private void assertStartFails(String name, String... messageParts) {
+        assertThatThrownBy(() -> new PluginPrograms("/nowhere::" + directory).start(name, line -> {}))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContainingAll(words);
+                .hasMessageContainingAll(messageParts);
     }
 
     @Test
     void names_the_executable_of_a_missing_plugin() {
-        fails("linode", "Cannot find docker-machine-driver-linode on the PATH. Install the plugin");
-        fails("softlayer", "docker-machine-driver-softlayer", "or docker-machine, which includes");
+        assertStartFails("linode", "Cannot find docker-machine-driver-linode on the PATH. Install the plugin");
+        assertStartFails("softlayer", "docker-machine-driver-softlayer", "or docker-machine, which includes");
     }
 
     @Test
     void docker_machine_provides_only_its_core_drivers() throws IOException {
-        program("docker-machine", "echo for $MACHINE_PLUGIN_DRIVER_NAME with $MACHINE_PLUGIN_TOKEN");
+        writeProgram("docker-machine", "echo for $MACHINE_PLUGIN_DRIVER_NAME with $MACHINE_PLUGIN_TOKEN");
 
-        fails("softlayer", "it is not a Docker Machine plugin. Its first line of output is: for softlayer with 42");
-        assertThat(new PluginPrograms("/nowhere::" + folder).has("linode")).isFalse();
+        assertStartFails("softlayer", "it is not a Docker Machine plugin. Its first line of output is: for softlayer with 42");
+        assertThat(new PluginPrograms("/nowhere::" + directory).isInstalled("linode")).isFalse();
     }
 
     @Test
     void skep_linked_as_docker_machine_provides_no_drivers() throws IOException {
-        program("skep", "echo skep");
-        Files.createSymbolicLink(folder.resolve("docker-machine"), folder.resolve("skep"));
+        writeProgram("skep", "echo skep");
+        Files.createSymbolicLink(directory.resolve("docker-machine"), directory.resolve("skep"));
 
-        fails("softlayer", "Cannot find docker-machine-driver-softlayer on the PATH, or docker-machine");
+        assertStartFails("softlayer", "Cannot find docker-machine-driver-softlayer on the PATH, or docker-machine");
     }
 
     @Test
     void reports_the_error_output_of_a_plugin_that_exits_immediately() throws IOException {
-        program("docker-machine-driver-linode", "echo no library >&2; exit 3");
+        writeProgram("docker-machine-driver-linode", "echo no library >&2; exit 3");
 
-        fails("linode", "): it exited immediately. Its last error output was: no library");
+        assertStartFails("linode", "): it exited immediately. Its last error output was: no library");
     }
 }

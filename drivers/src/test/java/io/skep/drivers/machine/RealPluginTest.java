@@ -70,8 +70,8 @@ class RealPluginTest extends PoweredContract {
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        return driver(new DyingPlugins(programs, new AtomicInteger(acts)));
+    protected Driver dyingAfter(int mutations) {
+        return driver(new CrashingPlugins(programs, new AtomicInteger(mutations)));
     }
 
     @Override
@@ -82,20 +82,20 @@ class RealPluginTest extends PoweredContract {
         }
     }
 
-    private Path machineFolder(HostTag tag) {
-        return new MachineDirectories(folder.resolve("store")).of(tag);
+    private Path machineDirectory(HostTag tag) {
+        return new MachineDirectories(folder.resolve("store")).pathOf(tag);
     }
 
     @Override
     protected Object foreign(HostTag tag) throws Exception {
-        Files.createDirectories(machineFolder(tag));
-        Files.writeString(machineFolder(tag).resolve("id_rsa"), "mine");
+        Files.createDirectories(machineDirectory(tag));
+        Files.writeString(machineDirectory(tag).resolve("id_rsa"), "mine");
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) throws Exception {
-        return Files.readString(machineFolder(tag).resolve("id_rsa"));
+        return Files.readString(machineDirectory(tag).resolve("id_rsa"));
     }
 
     @Test
@@ -104,12 +104,12 @@ class RealPluginTest extends PoweredContract {
         Thread apply = Thread.startVirtualThread(() -> assertThatThrownBy(
                         () -> driver().create(sites().site(settings("hang")), tag))
                 .isInstanceOf(RemoteException.class));
-        while (!Files.exists(machineFolder(tag).resolve("skep.json"))
-                || !Files.readString(machineFolder(tag).resolve("skep.json")).contains("machine-")) {
+        while (!Files.exists(machineDirectory(tag).resolve("skep.json"))
+                || !Files.readString(machineDirectory(tag).resolve("skep.json")).contains("machine-")) {
             Thread.sleep(20);
         }
-        MachineDirectory made = MachineDirectory.read(machineFolder(tag));
-        ProcessHandle.of(Values.longOf(Values.entriesOf(made.marks(), "process"), "pid")
+        MachineDirectory machine = MachineDirectory.read(machineDirectory(tag));
+        ProcessHandle.of(Values.longOf(Values.entriesOf(machine.metadata(), "process"), "pid")
                         .orElseThrow())
                 .orElseThrow()
                 .destroyForcibly();
@@ -139,7 +139,7 @@ class RealPluginTest extends PoweredContract {
                         Duration.ofMinutes(10))
                 .run();
 
-        assertThat(plan.out()).as(plan.err()).contains("Plan: 10 to add");
+        assertThat(plan.stdout()).as(plan.stderr()).contains("Plan: 10 to add");
         assertThat(objects()).isZero();
     }
 
@@ -157,7 +157,7 @@ class RealPluginTest extends PoweredContract {
         HostTag tag = sites().tag("alpha");
         driver().create(sites().site(settings()), tag);
         try (Plugin plugin = programs.start("folder", line -> {})) {
-            plugin.load(MachineDirectory.read(machineFolder(tag)).mark(MachineMetadata.CONFIG));
+            plugin.load(MachineDirectory.read(machineDirectory(tag)).metadataValue(MachineMetadata.CONFIG));
             plugin.stop();
             assertThat(plugin.power()).isEqualTo(Plugin.Power.STOPPED);
             plugin.restart();
@@ -178,35 +178,35 @@ class RealPluginTest extends PoweredContract {
                 PROGRAMS.resolve("docker-machine-driver-folder").toString());
         builder.environment().putAll(Map.of("MACHINE_PLUGIN_TOKEN", "42", "MACHINE_PLUGIN_DRIVER_NAME", "folder"));
         Process plugin = builder.start();
-        try (BufferedReader words = plugin.inputReader()) {
-            String address = words.readLine();
+        try (BufferedReader stdout = plugin.inputReader()) {
+            String address = stdout.readLine();
             int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 ByteArrayOutputStream sent = new ByteArrayOutputStream();
-                ByteArrayOutputStream answered = new ByteArrayOutputStream();
-                Talk.with(new RpcConnection(
-                        socket, copied(socket.getInputStream(), answered), copied(socket.getOutputStream(), sent)));
-                assertThat(List.of(record(Talk.SENT, sent), record(Talk.ANSWERED, answered)))
-                        .containsExactly(recorded(Talk.SENT), recorded(Talk.ANSWERED));
+                ByteArrayOutputStream received = new ByteArrayOutputStream();
+                RecordedRpcSession.run(new RpcConnection(
+                        socket, tee(socket.getInputStream(), received), tee(socket.getOutputStream(), sent)));
+                assertThat(List.of(saveRecording(RecordedRpcSession.SENT, sent), saveRecording(RecordedRpcSession.RECEIVED, received)))
+                        .containsExactly(loadRecording(RecordedRpcSession.SENT), loadRecording(RecordedRpcSession.RECEIVED));
             }
         } finally {
             plugin.destroyForcibly();
         }
     }
 
-    private static String record(String name, ByteArrayOutputStream content) throws IOException {
+    private static String saveRecording(String name, ByteArrayOutputStream content) throws IOException {
         String lines = HexFormat.of().formatHex(content.toByteArray()).replaceAll("(.{120})", "$1\n") + "\n";
         Files.writeString(PROGRAMS.resolve(Path.of(name).getFileName()), lines);
         return lines;
     }
 
-    private static String recorded(String name) throws IOException {
+    private static String loadRecording(String name) throws IOException {
         try (InputStream file = RealPluginTest.class.getResourceAsStream(name)) {
             return file == null ? "" : new String(file.readAllBytes(), StandardCharsets.US_ASCII);
         }
     }
 
-    private static InputStream copied(InputStream in, OutputStream copy) {
+    private static InputStream tee(InputStream in, OutputStream copy) {
         return new FilterInputStream(in) {
             @Override
             public int read() throws IOException {
@@ -216,15 +216,15 @@ class RealPluginTest extends PoweredContract {
             }
 
             @Override
-            public int read(byte[] into, int from, int most) throws IOException {
-                int count = super.read(into, from, most);
-                copy.write(into, from, Math.max(0, count));
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                int count = super.read(buffer, offset, length);
+                copy.write(buffer, offset, Math.max(0, count));
                 return count;
             }
         };
     }
 
-    private static OutputStream copied(OutputStream out, OutputStream copy) {
+    private static OutputStream tee(OutputStream out, OutputStream copy) {
         return new FilterOutputStream(out) {
             @Override
             public void write(int next) throws IOException {

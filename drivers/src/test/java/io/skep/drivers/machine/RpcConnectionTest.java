@@ -20,71 +20,71 @@ import org.junit.jupiter.api.Test;
 /** Replays a session with a Go plugin that {@code ./dev plugins} recorded. */
 class RpcConnectionTest {
 
-    private static byte[] recorded(String name) throws IOException {
+    private static byte[] loadRecording(String name) throws IOException {
         try (InputStream file = Objects.requireNonNull(RpcConnectionTest.class.getResourceAsStream(name))) {
             String text = new String(file.readAllBytes(), StandardCharsets.US_ASCII);
             return HexFormat.of().parseHex(text.replaceAll("\\s", ""));
         }
     }
 
-    private static RpcConnection connection(byte[] answers, ByteArrayOutputStream sent) throws IOException {
-        return new RpcConnection(() -> {}, new ByteArrayInputStream(answers), sent);
+    private static RpcConnection connection(byte[] responses, ByteArrayOutputStream sent) throws IOException {
+        return new RpcConnection(() -> {}, new ByteArrayInputStream(responses), sent);
     }
 
     @Test
     void decodes_the_recorded_responses_and_sends_the_recorded_requests() throws Exception {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
-        List<Value> answers = Talk.with(connection(recorded(Talk.ANSWERED), sent));
+        List<Value> responses = RecordedRpcSession.run(connection(loadRecording(RecordedRpcSession.RECEIVED), sent));
 
-        assertThat(sent.toByteArray()).isEqualTo(recorded(Talk.SENT));
-        assertThat(answers.getFirst()).isEqualTo(Values.number(1));
-        assertThat(((Items) answers.get(1)).items().stream().flatMap(flag -> PluginFlag.of(flag).stream()))
+        assertThat(sent.toByteArray()).isEqualTo(loadRecording(RecordedRpcSession.SENT));
+        assertThat(responses.getFirst()).isEqualTo(Values.number(1));
+        assertThat(((Items) responses.get(1)).items().stream().flatMap(flag -> PluginFlag.of(flag).stream()))
                 .containsExactly(
                         new PluginFlag(
                                 "folder-root",
-                                PluginFlag.Kind.TEXT,
+                                PluginFlag.Kind.STRING,
                                 List.of("FOLDER_ROOT"),
                                 Values.text(""),
                                 "where machines are made"),
                         new PluginFlag(
                                 "folder-token",
-                                PluginFlag.Kind.TEXT,
+                                PluginFlag.Kind.STRING,
                                 List.of("FOLDER_TOKEN"),
                                 Values.text(""),
                                 "a secret"),
                         new PluginFlag(
                                 "folder-fault",
-                                PluginFlag.Kind.TEXT,
+                                PluginFlag.Kind.STRING,
                                 List.of(""),
                                 Values.text("none"),
                                 "what goes wrong: refuse, exit, hang"),
                         new PluginFlag(
-                                "folder-size", PluginFlag.Kind.WHOLE, List.of(""), Values.number(512), "a number"),
+                                "folder-size", PluginFlag.Kind.INT, List.of(""), Values.number(512), "a number"),
                         new PluginFlag(
                                 "folder-tag",
-                                PluginFlag.Kind.TEXTS,
+                                PluginFlag.Kind.STRING_LIST,
                                 List.of(""),
                                 Values.texts(List.of("usual")),
                                 "some words"),
                         new PluginFlag(
                                 "folder-large",
-                                PluginFlag.Kind.TRUTH,
+                                PluginFlag.Kind.BOOL,
                                 List.of(""),
                                 Values.bool(false),
                                 "true or false"));
-        assertThat(RunningPlugin.text(answers.get(4)))
+        assertThat(RunningPlugin.text(responses.get(4)))
                 .isEqualTo(
                         "{\"MachineName\":\"alpha\",\"StorePath\":\"\",\"Root\":\"/folders/ä\",\"Token\":\"\","
                                 + "\"Fault\":\"none\",\"Size\":-123456789012,\"Tags\":[\"a\",\"\",\"c\"],\"Large\":true,\"ID\":\"\"}");
-        assertThat(answers.subList(5, 7)).containsExactly(Values.text("folder-token is missing"), Values.number(2222));
+        assertThat(responses.subList(5, 7)).containsExactly(Values.text("folder-token is missing"), Values.number(2222));
     }
 
     @Test
     void a_truncated_response_fails_the_call() throws Exception {
-        byte[] whole = recorded(Talk.ANSWERED);
-        for (int length = 0; length < whole.length; length++) {
-            byte[] part = Arrays.copyOf(whole, length);
-            assertThatThrownBy(() -> Talk.with(connection(part, new ByteArrayOutputStream())))
+        byte[] complete = loadRecording(RecordedRpcSession.RECEIVED);
+        for (int length = 0; length < complete.length; length++) {
+            byte[] truncated = Arrays.copyOf(complete, length);
+            assertThatThrownBy(() -> RecordedRpcSession.run(connection(truncated, new ByteArrayOutputStream())))
                     .as("the first %d bytes", length)
                     .isInstanceOf(IOException.class);
         }

@@ -30,11 +30,11 @@ final class FakeKeystone {
     synchronized Map.Entry<String, Reply> login(JsonNode body) {
         JsonNode auth = body.path("auth");
         JsonNode identity = auth.path("identity");
-        refuseUnknown(body, Set.of("auth"));
-        refuseUnknown(auth, Set.of("identity", "scope"));
-        refuseUnknown(identity, Set.of("methods", "password", "application_credential"));
-        boolean known = switch (identity.path("methods").path(0).asString("")) {
-            case "password" -> password(identity.path("password")) && scope(auth.path("scope"));
+        rejectUnknownFields(body, Set.of("auth"));
+        rejectUnknownFields(auth, Set.of("identity", "scope"));
+        rejectUnknownFields(identity, Set.of("methods", "password", "application_credential"));
+        boolean authenticated = switch (identity.path("methods").path(0).asString("")) {
+            case "password" -> isValidPassword(identity.path("password")) && isValidScope(auth.path("scope"));
             // An application credential is already scoped, so Keystone rejects a request with a scope.
             case "application_credential" ->
                 identity.path("application_credential").path("id").asString("").equals("app1")
@@ -45,34 +45,34 @@ final class FakeKeystone {
                         && auth.path("scope").isMissingNode();
             default -> false;
         };
-        if (!known) {
-            throw Reply.keystone(401, "Unauthorized", "The request you have made requires authentication.");
+        if (!authenticated) {
+            throw Reply.keystoneError(401, "Unauthorized", "The request you have made requires authentication.");
         }
         String token = "token" + ++logins;
         tokens.add(token);
         return Map.entry(token, Reply.of(201, "token", Map.of("methods", List.of("password"), "catalog", catalog())));
     }
 
-    private static boolean password(JsonNode password) {
+    private static boolean isValidPassword(JsonNode password) {
         JsonNode user = password.path("user");
-        refuseUnknown(user, Set.of("id", "name", "password", "domain"));
+        rejectUnknownFields(user, Set.of("id", "name", "password", "domain"));
         return user.path("name").asString("").equals("ada")
                 && user.path("password").asString("").equals("s3cret-word")
                 && user.path("domain").path("name").asString("").equals("people");
     }
 
-    private static boolean scope(JsonNode scope) {
+    private static boolean isValidScope(JsonNode scope) {
         JsonNode project = scope.path("project");
-        refuseUnknown(scope, Set.of("project", "domain", "system"));
-        refuseUnknown(project, Set.of("id", "name", "domain"));
+        rejectUnknownFields(scope, Set.of("project", "domain", "system"));
+        rejectUnknownFields(project, Set.of("id", "name", "domain"));
         return project.path("name").asString("").equals("bees")
                 && project.path("domain").path("id").asString("").equals("default");
     }
 
-    private static void refuseUnknown(JsonNode object, Set<String> known) {
-        List<String> unknown = Asked.unknown(object, known);
+    private static void rejectUnknownFields(JsonNode object, Set<String> allowed) {
+        List<String> unknown = FakeOpenStackRequest.unknownFields(object, allowed);
         if (!unknown.isEmpty()) {
-            throw Reply.keystone(400, "Bad Request", "Additional properties are not allowed " + unknown);
+            throw Reply.keystoneError(400, "Bad Request", "Additional properties are not allowed " + unknown);
         }
     }
 
@@ -96,7 +96,7 @@ final class FakeKeystone {
                                 endpoint("public", "north", url + path)));
     }
 
-    private static Map<String, String> endpoint(String side, String region, String url) {
-        return Map.of("interface", side, "region", region, "region_id", region, "url", url, "id", side + region);
+    private static Map<String, String> endpoint(String endpointInterface, String region, String url) {
+        return Map.of("interface", endpointInterface, "region", region, "region_id", region, "url", url, "id", endpointInterface + region);
     }
 }

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 /** Mocks the parts of the Neutron v2.0 API that hosts need, following the Networking API reference. */
 final class FakeNeutron {
 
-    private static final Map<String, Set<String>> KNOWN = Map.of(
+    private static final Map<String, Set<String>> ALLOWED_FIELDS = Map.of(
             "port", Set.of("network_id", "name", "description", "security_groups"),
             "floatingip", Set.of("floating_network_id", "port_id", "description"),
             "security_group", Set.of("name", "description"),
@@ -30,9 +30,9 @@ final class FakeNeutron {
     final Map<String, Map<String, Object>> objects = new TreeMap<>();
 
     /** The resource type whose quota is exhausted. */
-    String full = "";
+    String exhaustedKind = "";
 
-    private int numbers;
+    private int lastId;
 
     FakeNeutron() {
         objects.put(
@@ -49,32 +49,32 @@ final class FakeNeutron {
                 .toList();
     }
 
-    Reply answer(Asked asked) {
-        String[] words = asked.line().split(" /", 2);
-        String many = words[1].replaceAll("/.*", "");
-        String kind = many.replaceAll("s$", "").replace('-', '_');
-        return switch (words[0] + (words[1].endsWith("/*") ? " one" : "")) {
-            case "GET" -> Reply.of(200, many.replace('-', '_'), fitting(kind, asked.query()));
-            case "POST" -> Reply.of(201, kind, create(kind, asked.body().path(kind)));
+    Reply handle(FakeOpenStackRequest request) {
+        String[] parts = request.requestLine().split(" /", 2);
+        String collection = parts[1].replaceAll("/.*", "");
+        String kind = collection.replaceAll("s$", "").replace('-', '_');
+        return switch (parts[0] + (parts[1].endsWith("/*") ? " one" : "")) {
+            case "GET" -> Reply.of(200, collection.replace('-', '_'), list(kind, request.query()));
+            case "POST" -> Reply.of(201, kind, create(kind, request.body().path(kind)));
             case "PUT one" ->
-                Reply.of(200, kind, change(kind, asked.id(), asked.body().path(kind)));
-            case "DELETE one" -> delete(kind, asked.id());
-            default -> throw new AssertionError("unexpected Neutron request: " + asked);
+                Reply.of(200, kind, update(kind, request.id(), request.body().path(kind)));
+            case "DELETE one" -> delete(kind, request.id());
+            default -> throw new AssertionError("unexpected Neutron request: " + request);
         };
     }
 
-    private List<Map<String, Object>> fitting(String kind, Map<String, String> query) {
-        List<Map<String, Object>> fitting = new ArrayList<>();
+    private List<Map<String, Object>> list(String kind, Map<String, String> query) {
+        List<Map<String, Object>> matches = new ArrayList<>();
         for (Map<String, Object> object : all(kind)) {
             if (query.entrySet().stream()
                     .allMatch(each ->
                             Objects.toString(object.get(each.getKey()), "").equalsIgnoreCase(each.getValue()))) {
-                TreeMap<String, Object> shown = new TreeMap<>(object);
-                shown.put("security_group_rules", kind.equals("security_group") ? rulesOf(object) : List.of());
-                fitting.add(shown);
+                TreeMap<String, Object> view = new TreeMap<>(object);
+                view.put("security_group_rules", kind.equals("security_group") ? rulesOf(object) : List.of());
+                matches.add(view);
             }
         }
-        return fitting;
+        return matches;
     }
 
     private List<Map<String, Object>> rulesOf(Map<String, Object> group) {
@@ -83,40 +83,40 @@ final class FakeNeutron {
                 .toList();
     }
 
-    private Map<String, Object> create(String kind, JsonNode wanted) {
-        refuseUnknown(kind, wanted);
-        if (kind.equals(full)) {
-            throw Reply.neutron(409, "OverQuota", "Quota exceeded for resources: ['" + kind + "'].");
+    private Map<String, Object> create(String kind, JsonNode body) {
+        rejectUnknownFields(kind, body);
+        if (kind.equals(exhaustedKind)) {
+            throw Reply.neutronError(409, "OverQuota", "Quota exceeded for resources: ['" + kind + "'].");
         }
-        Map<String, Object> made = new TreeMap<>();
-        wanted.properties()
-                .forEach(entry -> made.put(entry.getKey(), Asked.JSON.convertValue(entry.getValue(), Object.class)));
+        Map<String, Object> resource = new TreeMap<>();
+        body.properties()
+                .forEach(entry -> resource.put(entry.getKey(), FakeOpenStackRequest.JSON.convertValue(entry.getValue(), Object.class)));
         switch (kind) {
-            case "port" -> need("network", text(made, "network_id"));
-            case "floatingip" -> address(made);
-            case "security_group_rule" -> refuseTwin(made);
+            case "port" -> require("network", text(resource, "network_id"));
+            case "floatingip" -> initFloatingIp(resource);
+            case "security_group_rule" -> rejectDuplicateRule(resource);
             default -> {}
         }
-        String id = kind.charAt(0) + "" + ++numbers;
-        made.put("id", id);
-        made.put("kind", kind);
-        objects.put(id, made);
-        return made;
+        String id = kind.charAt(0) + "" + ++lastId;
+        resource.put("id", id);
+        resource.put("kind", kind);
+        objects.put(id, resource);
+        return resource;
     }
 
-    private void address(Map<String, Object> made) {
-        need("network", text(made, "floating_network_id"));
-        need("port", text(made, "port_id"));
-        if (all("floatingip").stream().anyMatch(each -> Objects.equals(each.get("port_id"), made.get("port_id")))) {
-            throw Reply.neutron(409, "FloatingIPPortAlreadyAssociated", "The port has a floating IP already");
+    private void initFloatingIp(Map<String, Object> resource) {
+        require("network", text(resource, "floating_network_id"));
+        require("port", text(resource, "port_id"));
+        if (all("floatingip").stream().anyMatch(each -> Objects.equals(each.get("port_id"), resource.get("port_id")))) {
+            throw Reply.neutronError(409, "FloatingIPPortAlreadyAssociated", "The port has a floating IP already");
         }
-        made.put("floating_ip_address", "203.0.113." + ++numbers);
+        resource.put("floating_ip_address", "203.0.113." + ++lastId);
     }
 
-    private void refuseTwin(Map<String, Object> made) {
+    private void rejectDuplicateRule(Map<String, Object> resource) {
         for (Map<String, Object> rule : all("security_group_rule")) {
-            if (made.entrySet().stream().allMatch(each -> each.getValue().equals(rule.get(each.getKey())))) {
-                throw Reply.neutron(
+            if (resource.entrySet().stream().allMatch(each -> each.getValue().equals(rule.get(each.getKey())))) {
+                throw Reply.neutronError(
                         409,
                         "SecurityGroupRuleExists",
                         "Security group rule already exists. Rule id is " + rule.get("id") + ".");
@@ -124,21 +124,21 @@ final class FakeNeutron {
         }
     }
 
-    private Map<String, Object> change(String kind, String id, JsonNode wanted) {
-        refuseUnknown(kind, wanted);
-        Map<String, Object> object = need(kind, id);
-        wanted.properties()
-                .forEach(entry -> object.put(entry.getKey(), Asked.JSON.convertValue(entry.getValue(), Object.class)));
+    private Map<String, Object> update(String kind, String id, JsonNode body) {
+        rejectUnknownFields(kind, body);
+        Map<String, Object> object = require(kind, id);
+        body.properties()
+                .forEach(entry -> object.put(entry.getKey(), FakeOpenStackRequest.JSON.convertValue(entry.getValue(), Object.class)));
         return object;
     }
 
     private Reply delete(String kind, String id) {
-        need(kind, id);
+        require(kind, id);
         if (kind.equals("security_group")) {
             if (all("port").stream()
                     .anyMatch(port ->
                             Objects.toString(port.get("security_groups")).matches(".*\\b" + id + "\\b.*"))) {
-                throw Reply.neutron(409, "SecurityGroupInUse", "Security Group " + id + " in use.");
+                throw Reply.neutronError(409, "SecurityGroupInUse", "Security Group " + id + " in use.");
             }
             objects.values().removeIf(object -> id.equals(object.get("security_group_id")));
         }
@@ -148,20 +148,20 @@ final class FakeNeutron {
                     .filter(each -> id.equals(each.get("port_id")))
                     .forEach(each -> each.put("port_id", ""));
         }
-        return Reply.nothing(204);
+        return Reply.empty(204);
     }
 
     /** Attaches a port to a server, as Nova does, and returns the port's address. */
-    String plug(String id, String server) {
-        Map<String, Object> port = need("port", id);
+    String attachPort(String id, String server) {
+        Map<String, Object> port = require("port", id);
         if (!Objects.toString(port.get("device_id"), "").isEmpty()) {
-            throw Reply.nova(409, "conflictingRequest", "Port " + id + " is still in use.");
+            throw Reply.novaError(409, "conflictingRequest", "Port " + id + " is still in use.");
         }
         port.put("device_id", server);
         return "10.0.0." + id.substring(1);
     }
 
-    void release(String server) {
+    void detachPorts(String server) {
         all("port").stream()
                 .filter(port -> server.equals(port.get("device_id")))
                 .forEach(port -> port.put("device_id", ""));
@@ -171,18 +171,18 @@ final class FakeNeutron {
         return Objects.toString(object.get(name), "");
     }
 
-    private Map<String, Object> need(String kind, String id) {
+    private Map<String, Object> require(String kind, String id) {
         Map<String, Object> object = objects.get(id);
         if (object == null || !kind.equals(object.get("kind"))) {
-            throw Reply.neutron(404, kind + "NotFound", kind + " " + id + " could not be found.");
+            throw Reply.neutronError(404, kind + "NotFound", kind + " " + id + " could not be found.");
         }
         return object;
     }
 
-    private static void refuseUnknown(String kind, JsonNode wanted) {
-        List<String> unknown = Asked.unknown(wanted, KNOWN.getOrDefault(kind, Set.of()));
+    private static void rejectUnknownFields(String kind, JsonNode body) {
+        List<String> unknown = FakeOpenStackRequest.unknownFields(body, ALLOWED_FIELDS.getOrDefault(kind, Set.of()));
         if (!unknown.isEmpty()) {
-            throw Reply.neutron(
+            throw Reply.neutronError(
                     400, "HTTPBadRequest", "Unrecognized attribute(s) '" + String.join(", ", unknown) + "'");
         }
     }

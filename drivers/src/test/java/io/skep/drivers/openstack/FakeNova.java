@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class FakeNova {
 
-    private static final Set<String> SERVER = Set.of(
+    private static final Set<String> SERVER_FIELDS = Set.of(
             "name",
             "imageRef",
             "flavorRef",
@@ -28,28 +28,28 @@ final class FakeNova {
             "key_name",
             "security_groups",
             "adminPass");
-    private static final int PAGE = 2;
+    private static final int PAGE_SIZE = 2;
 
     final Map<String, Map<String, Object>> servers = new TreeMap<>();
-    final List<JsonNode> created = new ArrayList<>();
-    private final FakeNeutron network;
-    private final Map<String, Integer> looks = new TreeMap<>();
+    final List<JsonNode> createRequests = new ArrayList<>();
+    private final FakeNeutron neutron;
+    private final Map<String, Integer> readCounts = new TreeMap<>();
     int quota = 10;
     String fault = "";
-    private int numbers;
+    private int lastId;
 
-    FakeNova(FakeNeutron network) {
-        this.network = network;
+    FakeNova(FakeNeutron neutron) {
+        this.neutron = neutron;
     }
 
-    Reply answer(Asked asked) {
-        return switch (asked.line()) {
-            case "GET /servers/detail" -> list(asked.query());
-            case "GET /servers/*" -> Reply.of(200, "server", look(asked.id()));
-            case "POST /servers" -> create(asked.body().path("server"));
-            case "DELETE /servers/*" -> delete(asked.id());
-            case "POST /servers/*/metadata" -> mark(asked.id(), asked.body().path("metadata"));
-            case "POST /servers/*/action" -> act(asked.id(), asked.body());
+    Reply handle(FakeOpenStackRequest request) {
+        return switch (request.requestLine()) {
+            case "GET /servers/detail" -> list(request.query());
+            case "GET /servers/*" -> Reply.of(200, "server", read(request.id()));
+            case "POST /servers" -> create(request.body().path("server"));
+            case "DELETE /servers/*" -> delete(request.id());
+            case "POST /servers/*/metadata" -> updateMetadata(request.id(), request.body().path("metadata"));
+            case "POST /servers/*/action" -> runAction(request.id(), request.body());
             case "GET /flavors/detail" ->
                 Reply.of(
                         200,
@@ -66,14 +66,14 @@ final class FakeNova {
                                 image("i1", "debian-13-a", "2026-01-01T00:00:00Z"),
                                 image("i2", "debian-13-b", "2026-06-01T00:00:00Z"),
                                 image("i3", "windows", "2026-07-01T00:00:00Z")));
-            default -> throw new AssertionError("unexpected Nova request: " + asked);
+            default -> throw new AssertionError("unexpected Nova request: " + request);
         };
     }
 
     Map<String, Object> server(String id) {
         Map<String, Object> server = servers.get(id);
         if (server == null) {
-            throw Reply.nova(404, "itemNotFound", "Instance " + id + " could not be found.");
+            throw Reply.novaError(404, "itemNotFound", "Instance " + id + " could not be found.");
         }
         return server;
     }
@@ -81,83 +81,83 @@ final class FakeNova {
     /** Lists servers in pages. The name filter is a regular expression. */
     private Reply list(Map<String, String> query) {
         Pattern name = Pattern.compile(query.getOrDefault("name", ""));
-        List<Map<String, Object>> fitting = servers.values().stream()
+        List<Map<String, Object>> matches = servers.values().stream()
                 .filter(server ->
                         name.matcher(Objects.toString(server.get("name"))).find())
                 .filter(server -> Objects.toString(server.get("id")).compareTo(query.getOrDefault("marker", "")) > 0)
                 .toList();
-        if (fitting.size() <= PAGE) {
-            return Reply.of(200, "servers", fitting);
+        if (matches.size() <= PAGE_SIZE) {
+            return Reply.of(200, "servers", matches);
         }
         String next = "http://elsewhere/servers/detail?name=" + name + "&marker="
-                + fitting.get(PAGE - 1).get("id");
+                + matches.get(PAGE_SIZE - 1).get("id");
         return new Reply(
                 200,
                 Map.of(
                         "servers",
-                        fitting.subList(0, PAGE),
+                        matches.subList(0, PAGE_SIZE),
                         "servers_links",
                         List.of(Map.of("rel", "next", "href", next))));
     }
 
     /** Returns a server. A build or a deletion completes only on every second read. */
-    private Map<String, Object> look(String id) {
+    private Map<String, Object> read(String id) {
         Map<String, Object> server = server(id);
-        if (looks.merge(id, 1, Integer::sum) % 2 == 0) {
+        if (readCounts.merge(id, 1, Integer::sum) % 2 == 0) {
             if (Objects.equals(server.get("status"), "BUILD")) {
                 server.put("status", "ACTIVE");
                 server.put("OS-SRV-USG:launched_at", "2026-12-01T10:00:00.000000");
             } else if (Objects.equals(server.get("OS-EXT-STS:task_state"), "deleting")) {
                 servers.remove(id);
-                network.release(id);
+                neutron.detachPorts(id);
             }
         }
         return server;
     }
 
     private Reply create(JsonNode server) {
-        created.add(server);
-        List<String> unknown = Asked.unknown(server, SERVER);
+        createRequests.add(server);
+        List<String> unknown = FakeOpenStackRequest.unknownFields(server, SERVER_FIELDS);
         if (!unknown.isEmpty()) {
-            throw Reply.nova(
+            throw Reply.novaError(
                     400, "badRequest", "Additional properties are not allowed (" + unknown + " were unexpected)");
         }
         if (server.path("user_data").asString("").length() > 65535
                 || server.path("metadata")
                         .valueStream()
                         .anyMatch(value -> value.asString("").length() > 255)) {
-            throw Reply.nova(400, "badRequest", "Invalid input: too long");
+            throw Reply.novaError(400, "badRequest", "Invalid input: too long");
         }
         if (servers.size() >= quota) {
-            throw Reply.nova(
+            throw Reply.novaError(
                     403,
                     "forbidden",
                     "Quota exceeded for instances: Requested 1, but already used " + quota + " of " + quota
                             + " instances");
         }
-        String id = "s" + ++numbers;
+        String id = "s" + ++lastId;
         String address =
-                network.plug(server.path("networks").path(0).path("port").asString(""), id);
-        TreeMap<String, Object> made = new TreeMap<>(Map.of(
+                neutron.attachPort(server.path("networks").path(0).path("port").asString(""), id);
+        TreeMap<String, Object> stored = new TreeMap<>(Map.of(
                 "id", id,
                 "name", server.path("name").asString(),
                 "status", fault.isEmpty() ? "BUILD" : "ERROR",
-                "metadata", texts(server.path("metadata")),
+                "metadata", toStringMap(server.path("metadata")),
                 "addresses",
                         Map.of("inner", List.of(Map.of("addr", address, "version", 4, "OS-EXT-IPS:type", "fixed")))));
         if (!fault.isEmpty()) {
-            made.put("fault", Map.of("code", 500, "message", fault));
+            stored.put("fault", Map.of("code", 500, "message", fault));
         }
-        servers.put(id, made);
+        servers.put(id, stored);
         return Reply.of(202, "server", Map.of("id", id, "adminPass", "never-shown", "links", List.of()));
     }
 
     private Reply delete(String id) {
         server(id).put("OS-EXT-STS:task_state", "deleting");
-        return Reply.nothing(204);
+        return Reply.empty(204);
     }
 
-    private static Map<String, Object> texts(JsonNode metadata) {
+    private static Map<String, Object> toStringMap(JsonNode metadata) {
         TreeMap<String, Object> texts = new TreeMap<>();
         metadata.properties()
                 .forEach(entry -> texts.put(entry.getKey(), entry.getValue().asString()));
@@ -165,29 +165,29 @@ final class FakeNova {
     }
 
     @SuppressWarnings("unchecked") // create() stores a map here
-    private Reply mark(String id, JsonNode metadata) {
-        Map<String, Object> all =
+    private Reply updateMetadata(String id, JsonNode metadata) {
+        Map<String, Object> merged =
                 (Map<String, Object>) Objects.requireNonNull(server(id).get("metadata"));
-        all.putAll(texts(metadata));
-        return Reply.of(200, "metadata", all);
+        merged.putAll(toStringMap(metadata));
+        return Reply.of(200, "metadata", merged);
     }
 
-    private Reply act(String id, JsonNode action) {
-        String wanted = action.properties().iterator().next().getKey();
-        String needed = Map.of("os-stop", "ACTIVE", "os-start", "SHUTOFF", "unpause", "PAUSED", "resume", "SUSPENDED")
-                .get(wanted);
-        if (!Objects.equals(server(id).get("status"), needed)) {
-            throw Reply.nova(409, "conflictingRequest", "Cannot '" + wanted + "' instance " + id + " now");
+    private Reply runAction(String id, JsonNode action) {
+        String actionName = action.properties().iterator().next().getKey();
+        String requiredStatus = Map.of("os-stop", "ACTIVE", "os-start", "SHUTOFF", "unpause", "PAUSED", "resume", "SUSPENDED")
+                .get(actionName);
+        if (!Objects.equals(server(id).get("status"), requiredStatus)) {
+            throw Reply.novaError(409, "conflictingRequest", "Cannot '" + actionName + "' instance " + id + " now");
         }
-        server(id).put("status", wanted.equals("os-stop") ? "SHUTOFF" : "ACTIVE");
-        return Reply.nothing(202);
+        server(id).put("status", actionName.equals("os-stop") ? "SHUTOFF" : "ACTIVE");
+        return Reply.empty(202);
     }
 
     private static Map<String, Object> flavor(String id, String name, int cpus, int memory) {
         return Map.of("id", id, "name", name, "vcpus", cpus, "ram", memory, "disk", 10);
     }
 
-    private static Map<String, Object> image(String id, String name, String created) {
-        return Map.of("id", id, "name", name, "created", created, "status", "ACTIVE");
+    private static Map<String, Object> image(String id, String name, String createdAt) {
+        return Map.of("id", id, "name", name, "created", createdAt, "status", "ACTIVE");
     }
 }

@@ -20,9 +20,9 @@ final class FakeOpenStack implements AutoCloseable {
     final FakeNeutron neutron = new FakeNeutron();
     final FakeNova nova = new FakeNova(neutron);
     /** The request lines, such as {@code POST /servers}, of all requests except authentication. */
-    final List<String> lines = new CopyOnWriteArrayList<>();
+    final List<String> requestLines = new CopyOnWriteArrayList<>();
     /** The request line whose next response is dropped after the request has been processed. */
-    volatile String losing = "";
+    volatile String dropResponseTo = "";
 
     FakeOpenStack() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -46,7 +46,7 @@ final class FakeOpenStack implements AutoCloseable {
     }
 
     /** Counts the resources that topologies have created. */
-    int objects() {
+    int countResources() {
         return nova.servers.size()
                 + neutron.all("port").size()
                 + neutron.all("floatingip").size()
@@ -55,39 +55,39 @@ final class FakeOpenStack implements AutoCloseable {
 
     private void login(HttpExchange exchange) throws IOException {
         try {
-            Map.Entry<String, Reply> done =
-                    keystone.login(Asked.read(exchange, "").body());
-            exchange.getResponseHeaders().add("X-Subject-Token", done.getKey());
-            send(exchange, done.getValue());
-        } catch (Reply.Refusal refusal) {
-            send(exchange, refusal.reply);
+            Map.Entry<String, Reply> result =
+                    keystone.login(FakeOpenStackRequest.read(exchange, "").body());
+            exchange.getResponseHeaders().add("X-Subject-Token", result.getKey());
+            send(exchange, result.getValue());
+        } catch (Reply.ApiError e) {
+            send(exchange, e.reply);
         }
     }
 
-    private void serve(HttpExchange exchange, String beginning) throws IOException {
+    private void serve(HttpExchange exchange, String prefix) throws IOException {
         String token = Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Auth-Token"))
                 .orElse("");
         if (!keystone.tokens.contains(token)) {
             send(
                     exchange,
-                    Reply.keystone(401, "Unauthorized", "The request you have made requires authentication.").reply);
+                    Reply.keystoneError(401, "Unauthorized", "The request you have made requires authentication.").reply);
             return;
         }
-        Asked asked = Asked.read(exchange, beginning);
-        lines.add(asked.line());
+        FakeOpenStackRequest request = FakeOpenStackRequest.read(exchange, prefix);
+        requestLines.add(request.requestLine());
         Reply reply;
         byte[] content;
         synchronized (this) {
             try {
-                reply = beginning.startsWith("/network") ? neutron.answer(asked) : nova.answer(asked);
-            } catch (Reply.Refusal refusal) {
-                reply = refusal.reply;
+                reply = prefix.startsWith("/network") ? neutron.handle(request) : nova.handle(request);
+            } catch (Reply.ApiError e) {
+                reply = e.reply;
             }
             // Serialize under the lock: the reply refers to maps that the next request may modify.
-            content = content(reply);
+            content = serialize(reply);
         }
-        if (asked.line().equals(losing)) {
-            losing = "";
+        if (request.requestLine().equals(dropResponseTo)) {
+            dropResponseTo = "";
             exchange.close();
             return;
         }
@@ -95,11 +95,11 @@ final class FakeOpenStack implements AutoCloseable {
     }
 
     private static void send(HttpExchange exchange, Reply reply) throws IOException {
-        send(exchange, reply.status(), content(reply));
+        send(exchange, reply.status(), serialize(reply));
     }
 
-    private static byte[] content(Reply reply) {
-        return reply.body().isEmpty() ? new byte[0] : Asked.JSON.writeValueAsBytes(reply.body());
+    private static byte[] serialize(Reply reply) {
+        return reply.body().isEmpty() ? new byte[0] : FakeOpenStackRequest.JSON.writeValueAsBytes(reply.body());
     }
 
     private static void send(HttpExchange exchange, int status, byte[] content) throws IOException {

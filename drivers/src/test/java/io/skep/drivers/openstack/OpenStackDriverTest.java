@@ -47,7 +47,7 @@ import tools.jackson.databind.JsonNode;
  */
 class OpenStackDriverTest extends PoweredContract {
 
-    private static final RetryPolicy NONE = RetryPolicy.ofAttempts(10, Duration.ZERO);
+    private static final RetryPolicy NO_DELAY = RetryPolicy.ofAttempts(10, Duration.ZERO);
 
     private final FakeOpenStack cloud = new FakeOpenStack();
 
@@ -60,17 +60,17 @@ class OpenStackDriverTest extends PoweredContract {
 
     @Override
     protected Driver driver() {
-        return new OpenStackDriver(cloud.environment(), JdkHttpTransport.forCloud(Optional.empty()), NONE);
+        return new OpenStackDriver(cloud.environment(), JdkHttpTransport.forCloud(Optional.empty()), NO_DELAY);
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        return new OpenStackDriver(cloud.environment(), new DyingWire(acts), NONE);
+    protected Driver dyingAfter(int mutations) {
+        return new OpenStackDriver(cloud.environment(), new DyingTransport(mutations), NO_DELAY);
     }
 
     @Override
     protected int objects() {
-        return cloud.objects();
+        return cloud.countResources();
     }
 
     @Override
@@ -102,21 +102,21 @@ class OpenStackDriverTest extends PoweredContract {
                 "ssh_from", Values.texts(List.of("198.51.100.7/32")));
     }
 
-    private Found create(String name, Map<String, ? extends Value> more) throws Exception {
-        return driver().create(sites().site(with(more)), sites().tag(name));
+    private Found create(String name, Map<String, ? extends Value> overrides) throws Exception {
+        return driver().create(sites().site(settingsWith(overrides)), sites().tag(name));
     }
 
-    private Map<String, Value> with(Map<String, ? extends Value> more) {
-        TreeMap<String, Value> all = new TreeMap<>(settings());
-        all.putAll(more);
-        return all;
+    private Map<String, Value> settingsWith(Map<String, ? extends Value> overrides) {
+        TreeMap<String, Value> merged = new TreeMap<>(settings());
+        merged.putAll(overrides);
+        return merged;
     }
 
-    private List<String> changes() {
-        return cloud.lines.stream().filter(line -> !line.startsWith("GET")).toList();
+    private List<String> mutatingRequests() {
+        return cloud.requestLines.stream().filter(line -> !line.startsWith("GET")).toList();
     }
 
-    private List<String> opened() {
+    private List<String> inboundRules() {
         return cloud.neutron.all("security_group_rule").stream()
                 .map(rule -> rule.get("port_range_min") + "/" + rule.get("protocol") + " "
                         + rule.getOrDefault("remote_ip_prefix", "members"))
@@ -128,16 +128,16 @@ class OpenStackDriverTest extends PoweredContract {
     void creates_resources_in_order_and_knows_the_host_key_in_advance() throws Exception {
         Found host = create("alpha", Map.of());
 
-        assertThat(changes().subList(0, 4))
+        assertThat(mutatingRequests().subList(0, 4))
                 .containsExactly("POST /security-groups", "POST /ports", "POST /floatingips", "POST /servers");
-        JsonNode asked = cloud.nova.created.getFirst();
-        assertThat(asked.path("imageRef").asString()).isEqualTo("i2");
-        assertThat(asked.path("flavorRef").asString()).isEqualTo("2");
-        String told =
-                new String(Base64.getDecoder().decode(asked.path("user_data").asString()), StandardCharsets.UTF_8);
+        JsonNode request = cloud.nova.createRequests.getFirst();
+        assertThat(request.path("imageRef").asString()).isEqualTo("i2");
+        assertThat(request.path("flavorRef").asString()).isEqualTo("2");
+        String userData =
+                new String(Base64.getDecoder().decode(request.path("user_data").asString()), StandardCharsets.UTF_8);
         Endpoint endpoint = host.endpoint().orElseThrow();
-        String hostKey = asked.path("metadata").path(OpenStackMetadata.HOST_KEY).asString();
-        assertThat(told).contains(hostKey, "name: skep");
+        String hostKey = request.path("metadata").path(OpenStackMetadata.HOST_KEY).asString();
+        assertThat(userData).contains(hostKey, "name: skep");
         assertThat(endpoint.trust()).isEqualTo(new HostTrust.PublicKey(hostKey));
         assertThat(endpoint.address()).startsWith("203.0.113.");
         assertThat(host.privateAddress())
@@ -150,7 +150,7 @@ class OpenStackDriverTest extends PoweredContract {
         create(
                 "beta",
                 Map.of("ssh_from", Values.texts(List.of("192.0.2.0/24")), "open_ports", Values.texts(List.of("443"))));
-        assertThat(opened())
+        assertThat(inboundRules())
                 .containsExactly(
                         "22/tcp 192.0.2.0/24",
                         "22/tcp 198.51.100.7/32",
@@ -161,7 +161,7 @@ class OpenStackDriverTest extends PoweredContract {
                         "7946/udp members");
 
         driver().destroy(sites().site(settings()), sites().tag("beta"));
-        assertThat(opened())
+        assertThat(inboundRules())
                 .doesNotContain("22/tcp 192.0.2.0/24", "443/tcp 0.0.0.0/0")
                 .hasSize(5);
     }
@@ -172,7 +172,7 @@ class OpenStackDriverTest extends PoweredContract {
         assertThat(create("alpha", Map.of("ssh_from", Values.texts(List.of("192.0.2.0/24"))))
                         .id())
                 .isEqualTo(host.id());
-        assertThat(opened()).contains("22/tcp 192.0.2.0/24").doesNotContain("22/tcp 198.51.100.7/32");
+        assertThat(inboundRules()).contains("22/tcp 192.0.2.0/24").doesNotContain("22/tcp 198.51.100.7/32");
     }
 
     @ParameterizedTest
@@ -184,21 +184,21 @@ class OpenStackDriverTest extends PoweredContract {
                 "POST /servers",
                 "POST /security-group-rules"
             })
-    void a_lost_response_at_any_point_causes_no_duplicate(String act) throws Exception {
+    void a_lost_response_at_any_point_causes_no_duplicate(String requestLine) throws Exception {
         create("alpha", Map.of());
         int objects = objects();
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
 
-        cloud.losing = act;
+        cloud.dropResponseTo = requestLine;
         try {
             create("alpha", Map.of());
-        } catch (RemoteException lost) {
-            assertThat(lost.retryable()).isTrue();
+        } catch (RemoteException e) {
+            assertThat(e.retryable()).isTrue();
         }
-        assertThat(cloud.losing).isEmpty();
+        assertThat(cloud.dropResponseTo).isEmpty();
         assertThat(create("alpha", Map.of()).ready()).isTrue();
         assertThat(objects()).isEqualTo(objects);
-        assertThat(cloud.nova.created).hasSize(2);
+        assertThat(cloud.nova.createRequests).hasSize(2);
     }
 
     @Test
@@ -217,7 +217,7 @@ class OpenStackDriverTest extends PoweredContract {
                 "OS_APPLICATION_CREDENTIAL_ID", "app1",
                 "OS_APPLICATION_CREDENTIAL_SECRET", "app-secret",
                 "OS_REGION_NAME", "north");
-        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NONE);
+        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NO_DELAY);
         assertThat(driver.find(sites().site(settings()), sites().tag("alpha"))).isEmpty();
         assertThat(cloud.keystone.logins).isEqualTo(1);
     }
@@ -243,7 +243,7 @@ class OpenStackDriverTest extends PoweredContract {
         Path secure = Files.writeString(
                 config.resolve("secure.yaml"), "clouds: { hive: { auth: { password: s3cret-word } } }");
         Map<String, String> environment = new TreeMap<>(Map.of("HOME", home.toString(), "OS_CLOUD", "hive"));
-        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NONE);
+        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NO_DELAY);
 
         assertThat(driver.create(sites().site(settings()), sites().tag("alpha")).ready())
                 .isTrue();
@@ -258,7 +258,7 @@ class OpenStackDriverTest extends PoweredContract {
     void reports_a_wrong_password_without_printing_it() {
         Map<String, String> environment = new TreeMap<>(cloud.environment());
         environment.put("OS_PASSWORD", "wrong-word");
-        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NONE);
+        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NO_DELAY);
         assertThatThrownBy(() -> driver.find(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("rejected the credentials")
@@ -270,9 +270,9 @@ class OpenStackDriverTest extends PoweredContract {
         cloud.nova.quota = 0;
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .hasMessage("No tiny is to be had in north (Quota exceeded)")
-                .isInstanceOfSatisfying(CapacityException.class, full -> {
-                    assertThat(full.shortage().said()).startsWith("Quota exceeded for instances");
-                    assertThat(full.shortage().advice()).contains("larger quota");
+                .isInstanceOfSatisfying(CapacityException.class, e -> {
+                    assertThat(e.shortage().message()).startsWith("Quota exceeded for instances");
+                    assertThat(e.shortage().advice()).contains("larger quota");
                 });
         assertThat(driver().remains(sites().site(settings()), sites().tag("alpha")))
                 .contains("its floating IP");
@@ -296,9 +296,9 @@ class OpenStackDriverTest extends PoweredContract {
         cloud.nova.fault = "No valid host was found. There are not enough hosts available.";
         assertThatThrownBy(() -> create("alpha", Map.of("zone", Values.text("north-2"))))
                 .hasMessage("No tiny is to be had in north-2 (No valid host was found)")
-                .isInstanceOfSatisfying(CapacityException.class, full -> {
-                    assertThat(full.shortage().said()).endsWith("not enough hosts available.");
-                    assertThat(full.shortage().advice()).contains("another zone or flavor");
+                .isInstanceOfSatisfying(CapacityException.class, e -> {
+                    assertThat(e.shortage().message()).endsWith("not enough hosts available.");
+                    assertThat(e.shortage().advice()).contains("another zone or flavor");
                 });
         cloud.nova.fault = "";
         assertThat(create("alpha", Map.of()).ready()).isTrue();
@@ -307,7 +307,7 @@ class OpenStackDriverTest extends PoweredContract {
 
     @Test
     void reports_an_exhausted_floating_ip_quota_with_the_neutron_code() {
-        cloud.neutron.full = "floatingip";
+        cloud.neutron.exhaustedKind = "floatingip";
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .isInstanceOf(CapacityException.class)
                 .hasMessage("No tiny is to be had in north (OverQuota)");
@@ -336,30 +336,30 @@ class OpenStackDriverTest extends PoweredContract {
 
     @Test
     void concurrent_hosts_share_one_group_and_leave_nothing_behind() throws Exception {
-        Driver one = driver();
-        List<Future<?>> running = new ArrayList<>();
+        Driver sharedDriver = driver();
+        List<Future<?>> futures = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int number = 0; number < 8; number++) {
                 HostTag tag = sites().tag("h" + number);
-                running.add(threads.submit(() -> one.create(sites().site(settings()), tag)));
+                futures.add(threads.submit(() -> sharedDriver.create(sites().site(settings()), tag)));
             }
         }
-        for (Future<?> each : running) {
-            each.get();
+        for (Future<?> future : futures) {
+            future.get();
         }
         assertThat(cloud.neutron.all("security_group")).hasSize(1);
-        assertThat(one.ours(sites().site(Map.of()))).hasSize(8);
+        assertThat(sharedDriver.ours(sites().site(Map.of()))).hasSize(8);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int number = 0; number < 8; number++) {
                 HostTag tag = sites().tag("h" + number);
-                running.set(number, threads.submit(() -> {
-                    one.destroy(sites().site(settings()), tag);
+                futures.set(number, threads.submit(() -> {
+                    sharedDriver.destroy(sites().site(settings()), tag);
                     return tag;
                 }));
             }
         }
-        for (Future<?> each : running) {
-            each.get();
+        for (Future<?> future : futures) {
+            future.get();
         }
         assertThat(objects()).isZero();
         assertThat(sites().ownFolder()).isEmptyDirectory();
@@ -399,7 +399,7 @@ class OpenStackDriverTest extends PoweredContract {
                 .singleElement()
                 .asString()
                 .contains("ssh_from");
-        assertThat(driver().problems(Entries.of(with(Map.of("open_ports", Values.texts(List.of("http")))))))
+        assertThat(driver().problems(Entries.of(settingsWith(Map.of("open_ports", Values.texts(List.of("http")))))))
                 .hasSize(1);
     }
 

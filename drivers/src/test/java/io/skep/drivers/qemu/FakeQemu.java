@@ -18,41 +18,41 @@ import java.util.TreeMap;
  */
 final class FakeQemu implements Qemu {
 
-    final List<String> lines = new ArrayList<>();
+    final List<String> commandLines = new ArrayList<>();
     /** The status of each running machine, by its socket. */
     final Map<Path, String> running = new TreeMap<>();
 
-    private int left = Integer.MAX_VALUE;
+    private int remaining = Integer.MAX_VALUE;
 
     /** Simulates a killed process after the given number of mutating operations. */
-    FakeQemu dyingAfter(int acts) {
-        left = acts;
+    FakeQemu crashAfter(int mutations) {
+        remaining = mutations;
         return this;
     }
 
     @Override
     public synchronized CommandResult run(QemuCommand command) {
-        lines.add(command.toString());
-        List<String> words = command.words();
-        switch (words.getFirst()) {
-            case "qemu-img" -> create(Path.of(words.get(words.size() - 2)));
-            case "qemu-system-x86_64" -> start(words);
+        commandLines.add(command.toString());
+        List<String> args = command.args();
+        switch (args.getFirst()) {
+            case "qemu-img" -> create(Path.of(args.get(args.size() - 2)));
+            case "qemu-system-x86_64" -> start(args);
             default -> throw new AssertionError("unknown: " + command);
         }
-        act(command.toString());
+        countOperation(command.toString());
         return new CommandResult(0, "", "");
     }
 
     private static void create(Path disk) {
         try {
             Files.createFile(disk);
-        } catch (IOException failed) {
-            throw new AssertionError(failed);
+        } catch (IOException e) {
+            throw new AssertionError(e);
         }
     }
 
-    private void start(List<String> words) {
-        String socket = words.get(words.indexOf("-qmp") + 1).replaceAll("unix:|,server.*", "");
+    private void start(List<String> args) {
+        String socket = args.get(args.indexOf("-qmp") + 1).replaceAll("unix:|,server.*", "");
         if (running.containsKey(Path.of(socket))) {
             throw new AssertionError("already running: " + socket);
         }
@@ -60,29 +60,29 @@ final class FakeQemu implements Qemu {
     }
 
     @Override
-    public synchronized Optional<String> tell(Path socket, String order) {
+    public synchronized Optional<String> sendQmp(Path socket, String qmpCommand) {
         if (!running.containsKey(socket)) {
             return Optional.empty();
         }
-        switch (order) {
+        switch (qmpCommand) {
             case "query-status" -> {
                 return Optional.of("{\"return\": {\"status\": \"" + running.get(socket) + "\"}}");
             }
             case "cont" -> running.put(socket, "running");
             case "quit", "system_powerdown" -> running.remove(socket);
-            default -> throw new AssertionError("unknown: " + order);
+            default -> throw new AssertionError("unknown: " + qmpCommand);
         }
-        lines.add(order);
-        if (Set.of("quit", "system_powerdown").contains(order)) {
-            act(order);
+        commandLines.add(qmpCommand);
+        if (Set.of("quit", "system_powerdown").contains(qmpCommand)) {
+            countOperation(qmpCommand);
         }
         return Optional.of("{\"return\": {}}");
     }
 
-    private void act(String what) {
-        if (--left == 0) {
-            left = Integer.MAX_VALUE;
-            throw new Killed(what);
+    private void countOperation(String operation) {
+        if (--remaining == 0) {
+            remaining = Integer.MAX_VALUE;
+            throw new Killed(operation);
         }
     }
 }

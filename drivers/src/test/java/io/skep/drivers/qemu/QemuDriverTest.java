@@ -38,21 +38,21 @@ class QemuDriverTest extends PoweredContract {
 
     @Override
     protected Driver driver() {
-        qemu.dyingAfter(Integer.MAX_VALUE);
+        qemu.crashAfter(Integer.MAX_VALUE);
         return new QemuDriver(qemu, (host, endpoint) -> {}, folder.resolve("cache"), folder.resolve("machines"));
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
+    protected Driver dyingAfter(int mutations) {
         Driver driver = driver();
-        qemu.dyingAfter(acts);
+        qemu.crashAfter(mutations);
         return driver;
     }
 
     @Override
     protected int objects() throws IOException {
-        try (Stream<Path> folders = Files.list(folder.resolve("machines"))) {
-            return (int) folders.count() + qemu.running.size();
+        try (Stream<Path> directories = Files.list(folder.resolve("machines"))) {
+            return (int) directories.count() + qemu.running.size();
         }
     }
 
@@ -70,9 +70,9 @@ class QemuDriverTest extends PoweredContract {
                 new QemuDirectories(folder.resolve("machines")).of(tag).resolve("disk.qcow2"));
     }
 
-    private Found create(String name, Map<String, Value> more) throws Exception {
+    private Found create(String name, Map<String, Value> overrides) throws Exception {
         Map<String, Value> all = new HashMap<>(settings());
-        all.putAll(more);
+        all.putAll(overrides);
         return driver().create(sites().site(all), sites().tag(name));
     }
 
@@ -82,10 +82,10 @@ class QemuDriverTest extends PoweredContract {
         int port = host.endpoint().orElseThrow().port();
         String home = host.id();
 
-        assertThat(qemu.lines.getFirst())
+        assertThat(qemu.commandLines.getFirst())
                 .isEqualTo("qemu-img create -q -f qcow2 -F raw -b " + folder.resolve("small.img") + " " + home
                         + "/disk.qcow2 20480M");
-        assertThat(qemu.lines.get(1))
+        assertThat(qemu.commandLines.get(1))
                 .startsWith(
                         "qemu-system-x86_64 -name " + topology + "-alpha -machine q35 -accel kvm -accel tcg -cpu max"
                                 + " -smp 1 -m 1024 -display none -daemonize -pidfile " + home + "/pid -qmp unix:" + home
@@ -111,11 +111,11 @@ class QemuDriverTest extends PoweredContract {
         assertThat(hosts)
                 .extracting(host -> host.endpoint().orElseThrow().port())
                 .doesNotHaveDuplicates();
-        assertThat(qemu.lines.stream()
+        assertThat(qemu.commandLines.stream()
                         .filter(line -> line.contains("mcast="))
                         .map(line -> line.replaceAll(".*mcast=([^ ]+).*", "$1")))
                 .hasSize(2)
-                .containsOnly(qemu.lines.get(1).replaceAll(".*mcast=([^ ]+).*", "$1"));
+                .containsOnly(qemu.commandLines.get(1).replaceAll(".*mcast=([^ ]+).*", "$1"));
     }
 
     @Test
@@ -130,7 +130,7 @@ class QemuDriverTest extends PoweredContract {
 
         qemu.running.remove(socket);
         assertThat(create("alpha", Map.of())).isEqualTo(host);
-        assertThat(qemu.lines).filteredOn(line -> line.startsWith("qemu-img")).hasSize(1);
+        assertThat(qemu.commandLines).filteredOn(line -> line.startsWith("qemu-img")).hasSize(1);
     }
 
     @Test
@@ -138,17 +138,17 @@ class QemuDriverTest extends PoweredContract {
         Found host = create("alpha", Map.of());
         new LoginKey(sites().site(Map.of()), "qemu").remove();
 
-        Found again = create("alpha", Map.of());
+        Found rekeyed = create("alpha", Map.of());
         Found larger = create("alpha", Map.of("memory", Values.number(2L << 30)));
 
-        assertThat(again.endpoint().orElseThrow().trust())
+        assertThat(rekeyed.endpoint().orElseThrow().trust())
                 .isNotEqualTo(host.endpoint().orElseThrow().trust());
-        assertThat(larger.endpoint()).isEqualTo(again.endpoint());
+        assertThat(larger.endpoint()).isEqualTo(rekeyed.endpoint());
         assertThat(larger.settings().get("memory")).isEqualTo(Values.number(2L << 30));
-        assertThat(qemu.lines)
+        assertThat(qemu.commandLines)
                 .filteredOn(line -> line.equals("system_powerdown"))
                 .hasSize(2);
-        assertThat(qemu.lines).filteredOn(line -> line.startsWith("qemu-img")).hasSize(1);
+        assertThat(qemu.commandLines).filteredOn(line -> line.startsWith("qemu-img")).hasSize(1);
     }
 
     @Test
@@ -163,10 +163,10 @@ class QemuDriverTest extends PoweredContract {
     @Test
     void disabling_kvm_restarts_the_host_without_it() throws Exception {
         Found host = create("alpha", Map.of());
-        Found imitated = create("alpha", Map.of("kvm", Values.bool(false)));
+        Found emulated = create("alpha", Map.of("kvm", Values.bool(false)));
 
-        assertThat(imitated.endpoint()).isEqualTo(host.endpoint());
-        assertThat(qemu.lines)
+        assertThat(emulated.endpoint()).isEqualTo(host.endpoint());
+        assertThat(qemu.commandLines)
                 .filteredOn(line -> line.startsWith("qemu-system"))
                 .last()
                 .asString()

@@ -34,7 +34,7 @@ class RealQemuTest extends DriverContract {
     @AfterEach
     void stop_all_machines() throws Exception {
         for (QemuDirectory machine : new QemuDirectories(folder.resolve("machines")).all()) {
-            qemu.tell(machine.socket(), "quit");
+            qemu.sendQmp(machine.socket(), "quit");
         }
     }
 
@@ -44,8 +44,8 @@ class RealQemuTest extends DriverContract {
                 "image", Values.text(folder.resolve("empty.img").toString()), "memory", Values.number(256L << 20));
     }
 
-    private Driver driver(Qemu its) {
-        return new QemuDriver(its, (host, endpoint) -> {}, folder.resolve("cache"), folder.resolve("machines"));
+    private Driver driver(Qemu driverQemu) {
+        return new QemuDriver(driverQemu, (host, endpoint) -> {}, folder.resolve("cache"), folder.resolve("machines"));
     }
 
     @Override
@@ -54,40 +54,40 @@ class RealQemuTest extends DriverContract {
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        return driver(new Dying(qemu, new AtomicInteger(acts)));
+    protected Driver dyingAfter(int mutations) {
+        return driver(new CrashingQemu(qemu, new AtomicInteger(mutations)));
     }
 
     /** Runs QEMU and simulates a killed process after a given number of mutating operations. */
-    private record Dying(Qemu real, AtomicInteger left) implements Qemu {
+    private record CrashingQemu(Qemu delegate, AtomicInteger remaining) implements Qemu {
 
         @Override
         public CommandResult run(QemuCommand command) throws RemoteException, InterruptedException {
-            CommandResult output = real.run(command);
-            act(command.toString());
+            CommandResult output = delegate.run(command);
+            countOperation(command.toString());
             return output;
         }
 
         @Override
-        public Optional<String> tell(Path socket, String order) throws RemoteException, InterruptedException {
-            Optional<String> answer = real.tell(socket, order);
-            if (answer.isPresent() && order.equals("quit")) {
-                act(order);
+        public Optional<String> sendQmp(Path socket, String qmpCommand) throws RemoteException, InterruptedException {
+            Optional<String> response = delegate.sendQmp(socket, qmpCommand);
+            if (response.isPresent() && qmpCommand.equals("quit")) {
+                countOperation(qmpCommand);
             }
-            return answer;
+            return response;
         }
 
-        private void act(String what) {
-            if (left.decrementAndGet() == 0) {
-                throw new Killed(what);
+        private void countOperation(String operation) {
+            if (remaining.decrementAndGet() == 0) {
+                throw new Killed(operation);
             }
         }
     }
 
     @Override
     protected int objects() throws IOException {
-        try (Stream<Path> folders = Files.list(folder.resolve("machines"))) {
-            return (int) folders.count();
+        try (Stream<Path> directories = Files.list(folder.resolve("machines"))) {
+            return (int) directories.count();
         }
     }
 

@@ -32,7 +32,7 @@ class DriverDirectoriesTest {
      * A driver whose {@code remains} reports its thread's context class loader, and whether it can see a library of
      * skep's tests.
      */
-    private static final String SHED = """
+    private static final String DRIVER_SOURCE = """
             import io.skep.drivers.*;
             import io.skep.plans.remote.RemoteException;
             import io.skep.plans.schema.Schema;
@@ -58,28 +58,28 @@ class DriverDirectoriesTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @TempDir
     private Path classes;
 
     @Test
     void lists_user_and_bundled_drivers_without_loading_them() throws Exception {
-        Files.createDirectories(folder.resolve("shed"));
+        Files.createDirectories(directory.resolve("shed"));
 
-        DriverDirectories folders = folders("cloud");
+        DriverDirectories directories = directories("cloud");
 
-        assertThat(folders.names()).containsExactly("cloud", "shed");
-        assertThat(folders.load("barn")).isEmpty();
+        assertThat(directories.names()).containsExactly("cloud", "shed");
+        assertThat(directories.load("barn")).isEmpty();
     }
 
     @Test
     void a_user_driver_is_isolated_from_the_libraries_of_skep() throws Exception {
-        jar(folder.resolve("shed"), SHED);
+        buildJar(directory.resolve("shed"), DRIVER_SOURCE);
 
-        Driver shed = folders().load("shed").orElseThrow();
+        Driver shed = directories().load("shed").orElseThrow();
 
-        Site site = new Site(new Ownership("t", "l"), folder, folder, Entries.NONE, line -> {});
+        Site site = new Site(new Ownership("t", "l"), directory, directory, Entries.NONE, line -> {});
         HostTag tag = new HostTag(site.owner(), Address.of("host", "alpha"), "alpha");
         assertThat(shed.name()).isEqualTo("shed");
         assertThat(shed.remains(site, tag)).contains("shed");
@@ -91,51 +91,51 @@ class DriverDirectoriesTest {
 
     @Test
     void a_bundled_driver_is_loaded_from_the_installation() throws Exception {
-        Path installed = folder.resolve("installed");
-        jar(installed.resolve("shed"), SHED);
-        DriverDirectories folders = new DriverDirectories(folder.resolve("none"), List.of("shed"), Optional.of(installed));
+        Path installed = directory.resolve("installed");
+        buildJar(installed.resolve("shed"), DRIVER_SOURCE);
+        DriverDirectories directories = new DriverDirectories(directory.resolve("none"), List.of("shed"), Optional.of(installed));
 
-        assertThat(folders.load("shed")).map(Driver::name).contains("shed");
+        assertThat(directories.load("shed")).map(Driver::name).contains("shed");
     }
 
     @Test
     void rejects_a_directory_with_no_driver_or_a_differently_named_one() throws Exception {
-        Files.createDirectories(folder.resolve("empty"));
-        jar(folder.resolve("barn"), SHED);
+        Files.createDirectories(directory.resolve("empty"));
+        buildJar(directory.resolve("barn"), DRIVER_SOURCE);
 
-        assertThatThrownBy(() -> folders().load("empty"))
+        assertThatThrownBy(() -> directories().load("empty"))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("META-INF/services/io.skep.drivers.Driver");
-        assertThatThrownBy(() -> folders().load("barn"))
+        assertThatThrownBy(() -> directories().load("barn"))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("contains the driver \"shed\"");
     }
 
     @Test
     void a_bundled_driver_that_is_missing_is_reported_by_name() {
-        assertThatThrownBy(() -> folders("cloud").load("cloud"))
+        assertThatThrownBy(() -> directories("cloud").load("cloud"))
                 .isInstanceOf(UserError.class)
-                .hasMessage("The driver \"cloud\" is missing: " + folder.resolve("installed/cloud")
+                .hasMessage("The driver \"cloud\" is missing: " + directory.resolve("installed/cloud")
                         + " does not exist. Reinstall skep.");
-        assertThatThrownBy(() -> new DriverDirectories(folder, List.of("cloud"), Optional.empty()).load("cloud"))
+        assertThatThrownBy(() -> new DriverDirectories(directory, List.of("cloud"), Optional.empty()).load("cloud"))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("skep.installation");
     }
 
-    private DriverDirectories folders(String... bundled) {
-        return new DriverDirectories(folder, List.of(bundled), Optional.of(folder.resolve("installed")));
+    private DriverDirectories directories(String... bundled) {
+        return new DriverDirectories(directory, List.of(bundled), Optional.of(directory.resolve("installed")));
     }
 
-    private void jar(Path into, String source) throws IOException {
+    private void buildJar(Path target, String source) throws IOException {
         Path file = Files.writeString(classes.resolve("Shed.java"), source);
-        int verdict = ToolProvider.getSystemJavaCompiler()
+        int exitCode = ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, "-proc:none", "-cp", System.getProperty("java.class.path"), file.toString());
-        assertThat(verdict).isZero();
-        Files.createDirectories(into);
+        assertThat(exitCode).isZero();
+        Files.createDirectories(target);
         Map<String, byte[]> entries = Map.of(
                 "Shed.class", Files.readAllBytes(classes.resolve("Shed.class")),
                 "META-INF/services/io.skep.drivers.Driver", "Shed\n".getBytes(StandardCharsets.UTF_8));
-        try (OutputStream out = Files.newOutputStream(into.resolve("shed.jar"));
+        try (OutputStream out = Files.newOutputStream(target.resolve("shed.jar"));
                 JarOutputStream jar = new JarOutputStream(out)) {
             for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
                 jar.putNextEntry(new JarEntry(entry.getKey()));

@@ -2,7 +2,7 @@ package io.skep.drivers.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.drivers.FakePlanned;
+import io.skep.drivers.DesiredSpecsPlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
@@ -26,7 +26,7 @@ class DistinctHostsTest {
         }
 
         @Override
-        public void after(Node later, Node earlier) {
+        public void orderAfter(Node later, Node earlier) {
             throw new AssertionError("this rule adds no edges");
         }
 
@@ -43,11 +43,11 @@ class DistinctHostsTest {
                 "access", Entries.of(Map.of("port", Values.number(port)))));
     }
 
-    private static List<Diagnostic> check(Entries one, Entries other) {
+    private static List<Diagnostic> check(Entries first, Entries second) {
         return new DistinctHosts()
-                .order(
+                .apply(
                         NO_STEPS,
-                        FakePlanned.nothing().and(Address.of("host", "a"), one).and(Address.of("host", "b"), other));
+                        DesiredSpecsPlanContext.empty().with(Address.of("host", "a"), first).with(Address.of("host", "b"), second));
     }
 
     @Test

@@ -23,36 +23,36 @@ class SimulatedDriverTest extends PoweredContract {
 
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
 
-    private final TreeMap<String, String> pieces = new TreeMap<>();
-    private int left = Integer.MAX_VALUE;
+    private final TreeMap<String, String> stored = new TreeMap<>();
+    private int remaining = Integer.MAX_VALUE;
 
-    private final SimulationStore keeper = new SimulationStore() {
+    private final SimulationStore store = new SimulationStore() {
         @Override
-        public void keep(String key, Supplier<String> text) {
-            pieces.put(key, text.get());
+        public void put(String key, Supplier<String> text) {
+            stored.put(key, text.get());
         }
 
         @Override
-        public void drop(String key) {
-            pieces.remove(key);
+        public void remove(String key) {
+            stored.remove(key);
         }
     };
 
-    private final Fate fate = new Fate() {
+    private final Fate faultInjector = new Fate() {
         @Override
-        public void before(String place, String act) {}
+        public void before(String place, String operation) {}
 
         @Override
-        public void after(String place, String act) {
-            if (--left == 0) {
-                throw new Killed(act);
+        public void after(String place, String operation) {
+            if (--remaining == 0) {
+                throw new Killed(operation);
             }
         }
     };
 
-    private Driver after(int acts) {
-        left = acts;
-        SimulatedMachines machines = new SimulatedMachines(pieces, keeper, () -> NOON, fate, _ -> {});
+    private Driver after(int mutations) {
+        remaining = mutations;
+        SimulatedMachines machines = new SimulatedMachines(stored, store, () -> NOON, faultInjector, _ -> {});
         SimulatedMachines.open(sites().ownFolder(), () -> machines);
         SimulatedMachines.open(sites().ofLineage("lineage-2").ownFolder(), () -> machines);
         return new SimulatedDriver();
@@ -64,26 +64,26 @@ class SimulatedDriverTest extends PoweredContract {
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        return after(acts);
+    protected Driver dyingAfter(int mutations) {
+        return after(mutations);
     }
 
     @Override
     protected int objects() {
-        return pieces.size();
+        return stored.size();
     }
 
     @Override
     protected Object foreign(HostTag tag) throws RemoteException, InterruptedException {
-        Ownership someone = new Ownership(tag.owner().topology(), "someone-else");
-        HostTag other = new HostTag(someone, Address.of("host", "other"), tag.name());
-        new SimulatedMachines(pieces, keeper, () -> NOON, Fate.KIND, _ -> {}).make(other, "debian-12", "", Duration.ZERO, "");
+        Ownership otherOwner = new Ownership(tag.owner().topology(), "someone-else");
+        HostTag other = new HostTag(otherOwner, Address.of("host", "other"), tag.name());
+        new SimulatedMachines(stored, store, () -> NOON, Fate.KIND, _ -> {}).create(other, "debian-12", "", Duration.ZERO, "");
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) {
-        return List.copyOf(pieces.values());
+        return List.copyOf(stored.values());
     }
 
     @Test
@@ -93,7 +93,7 @@ class SimulatedDriverTest extends PoweredContract {
         driver().destroy(sites().site(settings()), sites().tag("a"));
         driver().create(sites().site(settings()), sites().tag("c"));
 
-        assertThat(pieces.values()).extracting(text -> text.split("\t", 2)[0]).containsExactlyInAnyOrder("2", "3");
+        assertThat(stored.values()).extracting(text -> text.split("\t", 2)[0]).containsExactlyInAnyOrder("2", "3");
     }
 
     @Test

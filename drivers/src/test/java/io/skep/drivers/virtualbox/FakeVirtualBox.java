@@ -20,49 +20,49 @@ import java.util.stream.Collectors;
 final class FakeVirtualBox implements VBoxManage {
 
     /** The values that showvminfo and getextradata print for a machine. */
-    record Machine(Map<String, String> facts, Map<String, String> marks) {}
+    record Machine(Map<String, String> properties, Map<String, String> extraData) {}
 
-    final List<String> lines = new ArrayList<>();
+    final List<String> commandLines = new ArrayList<>();
     final Map<String, Machine> machines = new TreeMap<>();
     final TreeSet<String> media = new TreeSet<>();
-    Optional<String> hindrance = Optional.empty();
+    Optional<String> unavailableReason = Optional.empty();
     String stateAfterStart = "running";
-    private final Path folder;
+    private final Path directory;
 
-    FakeVirtualBox(Path folder) {
-        this.folder = folder;
+    FakeVirtualBox(Path directory) {
+        this.directory = directory;
     }
 
     @Override
-    public Optional<String> hindrance() {
-        return hindrance;
+    public Optional<String> unavailableReason() {
+        return unavailableReason;
     }
 
     @Override
     public synchronized CommandResult run(VBoxCommand command) {
-        lines.add(command.toString());
-        List<String> words = command.words();
-        String second = words.get(1);
-        return switch (words.getFirst()) {
+        commandLines.add(command.toString());
+        List<String> args = command.args();
+        String second = args.get(1);
+        return switch (args.getFirst()) {
             case "list" ->
-                good(machines.entrySet().stream()
-                        .map(each -> "\"" + each.getValue().facts.get("name") + "\" {" + each.getKey() + "}")
+                success(machines.entrySet().stream()
+                        .map(each -> "\"" + each.getValue().properties.get("name") + "\" {" + each.getKey() + "}")
                         .collect(Collectors.joining("\n")));
-            case "showvminfo" -> good(told(machine(second).facts, "%s=\"%s\""));
-            case "getextradata" -> good(told(machine(second).marks, "Key: %s, Value: %s"));
-            case "setextradata" -> good("" + machine(second).marks.put(words.get(2), words.get(3)));
-            case "createvm" -> create(words);
-            case "modifyvm" -> modify(machine(second), words);
-            case "sharedfolder" -> set(machine(words.get(2)), "SharedFolder", after("--hostpath", words));
-            case "storagectl" -> set(machine(second), "storagecontrollername0", after("--name", words));
-            case "storageattach" -> attach(machine(second), words);
-            case "createmedium" -> medium(Path.of(after("--filename", words)), Path.of(after("--diffparent", words)));
-            case "modifymedium" -> media.contains(words.get(2)) ? good("") : bad("Could not find file for the medium");
-            case "closemedium" -> close(words.get(2), words.contains("--delete"));
-            case "convertfromraw" -> convert(Path.of(second), Path.of(words.get(2)));
-            case "startvm" -> state(machine(second), stateAfterStart);
-            case "controlvm" -> control(machine(second), words.get(2));
-            case "discardstate" -> state(machine(second), "poweroff");
+            case "showvminfo" -> success(formatPairs(machine(second).properties, "%s=\"%s\""));
+            case "getextradata" -> success(formatPairs(machine(second).extraData, "Key: %s, Value: %s"));
+            case "setextradata" -> success("" + machine(second).extraData.put(args.get(2), args.get(3)));
+            case "createvm" -> create(args);
+            case "modifyvm" -> modify(machine(second), args);
+            case "sharedfolder" -> set(machine(args.get(2)), "SharedFolder", optionValue("--hostpath", args));
+            case "storagectl" -> set(machine(second), "storagecontrollername0", optionValue("--name", args));
+            case "storageattach" -> attach(machine(second), args);
+            case "createmedium" -> createMedium(Path.of(optionValue("--filename", args)), Path.of(optionValue("--diffparent", args)));
+            case "modifymedium" -> media.contains(args.get(2)) ? success("") : failure("Could not find file for the medium");
+            case "closemedium" -> close(args.get(2), args.contains("--delete"));
+            case "convertfromraw" -> convert(Path.of(second), Path.of(args.get(2)));
+            case "startvm" -> setState(machine(second), stateAfterStart);
+            case "controlvm" -> control(machine(second), args.get(2));
+            case "discardstate" -> setState(machine(second), "poweroff");
             case "unregistervm" -> remove(second);
             default -> throw new AssertionError("unknown: " + command);
         };
@@ -73,44 +73,44 @@ final class FakeVirtualBox implements VBoxManage {
     }
 
     Machine add(String name, String id) {
-        Machine made = new Machine(new TreeMap<>(), new TreeMap<>());
-        Path own = folder.resolve(name);
-        set(made, "name", name);
-        set(made, "UUID", id);
-        set(made, "VMState", "poweroff");
-        set(made, "CfgFile", own.resolve(name + ".vbox").toString());
-        set(made, "cpus", "1");
-        set(made, "memory", "128");
-        machines.put(id, made);
+        Machine created = new Machine(new TreeMap<>(), new TreeMap<>());
+        Path machineDirectory = directory.resolve(name);
+        set(created, "name", name);
+        set(created, "UUID", id);
+        set(created, "VMState", "poweroff");
+        set(created, "CfgFile", machineDirectory.resolve(name + ".vbox").toString());
+        set(created, "cpus", "1");
+        set(created, "memory", "128");
+        machines.put(id, created);
         try {
-            Files.createDirectories(own);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            Files.createDirectories(machineDirectory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return made;
+        return created;
     }
 
-    private CommandResult create(List<String> words) {
-        String name = after("--name", words);
-        if (Files.exists(folder.resolve(name))) {
-            return bad("Machine settings file '" + name + ".vbox' already exists");
+    private CommandResult create(List<String> args) {
+        String name = optionValue("--name", args);
+        if (Files.exists(directory.resolve(name))) {
+            return failure("Machine settings file '" + name + ".vbox' already exists");
         }
-        add(name, after("--uuid", words));
-        return good("is created and registered");
+        add(name, optionValue("--uuid", args));
+        return success("is created and registered");
     }
 
-    private static CommandResult modify(Machine machine, List<String> words) {
-        if (!Objects.equals(machine.facts.get("VMState"), "poweroff")) {
-            return bad("The machine is not mutable (state is Running)");
+    private static CommandResult modify(Machine machine, List<String> args) {
+        if (!Objects.equals(machine.properties.get("VMState"), "poweroff")) {
+            return failure("The machine is not mutable (state is Running)");
         }
-        for (int at = 2; at < words.size(); at++) {
-            switch (words.get(at)) {
-                case "--cpus", "--memory" -> set(machine, words.get(at).substring(2), words.get(at + 1));
+        for (int index = 2; index < args.size(); index++) {
+            switch (args.get(index)) {
+                case "--cpus", "--memory" -> set(machine, args.get(index).substring(2), args.get(index + 1));
                 case "--natpf1" -> {
-                    if (words.get(at + 1).equals("delete")) {
-                        machine.facts.values().removeIf(rule -> rule.startsWith(words.getLast() + ","));
+                    if (args.get(index + 1).equals("delete")) {
+                        machine.properties.values().removeIf(rule -> rule.startsWith(args.getLast() + ","));
                     } else {
-                        set(machine, "Forwarding(" + at + ")", words.get(at + 1));
+                        set(machine, "Forwarding(" + index + ")", args.get(index + 1));
                     }
                 }
                 default -> {
@@ -118,95 +118,95 @@ final class FakeVirtualBox implements VBoxManage {
                 }
             }
         }
-        return good("");
+        return success("");
     }
 
-    private CommandResult attach(Machine machine, List<String> words) {
-        String medium = after("--medium", words);
-        String place = after("--storagectl", words) + "-" + after("--port", words) + "-0";
+    private CommandResult attach(Machine machine, List<String> args) {
+        String medium = optionValue("--medium", args);
+        String slot = optionValue("--storagectl", args) + "-" + optionValue("--port", args) + "-0";
         if (!medium.matches("emptydrive|none") && !Files.exists(Path.of(medium))) {
-            return bad("Could not find file for the medium '" + medium + "'");
+            return failure("Could not find file for the medium '" + medium + "'");
         }
         if (medium.endsWith(".iso")) {
             media.add(medium);
         }
-        return set(machine, place, medium);
+        return set(machine, slot, medium);
     }
 
-    private CommandResult medium(Path disk, Path base) {
+    private CommandResult createMedium(Path disk, Path base) {
         if (!Files.exists(base)) {
-            return bad("Could not find file for the medium '" + base + "'");
+            return failure("Could not find file for the medium '" + base + "'");
         }
         media.add(disk.toString());
         return convert(base, disk);
     }
 
     private CommandResult close(String medium, boolean delete) {
-        if (machines.values().stream().anyMatch(each -> each.facts.containsValue(medium))) {
-            return bad("medium '" + medium + "' is still attached");
+        if (machines.values().stream().anyMatch(each -> each.properties.containsValue(medium))) {
+            return failure("medium '" + medium + "' is still attached");
         }
         try {
             media.remove(medium);
-            return good("" + (delete && Files.deleteIfExists(Path.of(medium))));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            return success("" + (delete && Files.deleteIfExists(Path.of(medium))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     private static CommandResult convert(Path from, Path to) {
         try {
             Files.copy(from, to);
-            return good("");
-        } catch (IOException failed) {
-            return bad(failed.toString());
+            return success("");
+        } catch (IOException e) {
+            return failure(e.toString());
         }
     }
 
-    private static CommandResult control(Machine machine, String word) {
-        if (!machine.facts.getOrDefault("VMState", "").matches("running|paused")) {
-            return bad("Machine is not currently running.");
+    private static CommandResult control(Machine machine, String action) {
+        if (!machine.properties.getOrDefault("VMState", "").matches("running|paused")) {
+            return failure("Machine is not currently running.");
         }
-        return state(machine, Map.of("resume", "running", "savestate", "saved").getOrDefault(word, "poweroff"));
+        return setState(machine, Map.of("resume", "running", "savestate", "saved").getOrDefault(action, "poweroff"));
     }
 
-    static CommandResult state(Machine machine, String state) {
+    static CommandResult setState(Machine machine, String state) {
         return set(machine, "VMState", state);
     }
 
     private CommandResult remove(String id) {
         Machine machine = machine(id);
-        if (!Objects.equals(machine.facts.get("VMState"), "poweroff")) {
-            return bad("Cannot unregister the machine while it is locked");
+        if (!Objects.equals(machine.properties.get("VMState"), "poweroff")) {
+            return failure("Cannot unregister the machine while it is locked");
         }
         try {
-            Files.deleteIfExists(folder.resolve(machine.facts.get("name")));
+            Files.deleteIfExists(directory.resolve(machine.properties.get("name")));
         } catch (IOException notEmpty) {
             throw new AssertionError("a file would be left behind", notEmpty);
         }
         machines.remove(id);
-        return good("");
+        return success("");
     }
 
-    private static CommandResult set(Machine machine, String fact, String value) {
-        machine.facts.put(fact, value);
-        return good("");
+    private static CommandResult set(Machine machine, String property, String value) {
+        machine.properties.put(property, value);
+        return success("");
     }
 
-    private static String told(Map<String, String> pairs, String form) {
+    private static String formatPairs(Map<String, String> pairs, String format) {
         return pairs.entrySet().stream()
-                .map(pair -> form.formatted(pair.getKey(), pair.getValue()))
+                .map(pair -> format.formatted(pair.getKey(), pair.getValue()))
                 .collect(Collectors.joining("\n"));
     }
 
-    private static String after(String option, List<String> words) {
-        return words.get(words.indexOf(option) + 1);
+    private static String optionValue(String option, List<String> args) {
+        return args.get(args.indexOf(option) + 1);
     }
 
-    private static CommandResult good(String out) {
+    private static CommandResult success(String out) {
         return new CommandResult(0, out + "\n", "");
     }
 
-    private static CommandResult bad(String err) {
+    private static CommandResult failure(String err) {
         return new CommandResult(
                 1, "", "WARNING: The character device /dev/vboxdrv does not exist.\nVBoxManage: error: " + err + "\n");
     }

@@ -36,31 +36,31 @@ class RealVirtualBoxTest extends PoweredContract {
     void create_an_image_and_start_virtualbox() throws Exception {
         Files.write(folder.resolve("empty.img"), new byte[1 << 20]);
         Files.createDirectory(machines());
-        script("start");
+        runScript("start");
     }
 
     @AfterEach
     void stop_virtualbox() throws Exception {
-        script("stop");
+        runScript("stop");
     }
 
-    private void script(String verb) throws Exception {
+    private void runScript(String verb) throws Exception {
         String script = System.getProperty("skep.home") + "/bin/virtualbox.sh";
-        CommandResult said = LocalProcess.quiet(List.of(script, verb, folder.toString()), Duration.ofMinutes(20))
+        CommandResult result = LocalProcess.quiet(List.of(script, verb, folder.toString()), Duration.ofMinutes(20))
                 .run();
-        assertThat(said.exit()).as(said.err()).isZero();
+        assertThat(result.exitCode()).as(result.stderr()).isZero();
     }
 
     private Path machines() {
         return folder.resolve("VirtualBox VMs");
     }
 
-    private VBoxManage box() {
+    private VBoxManage vboxManage() {
         return new VBoxProcess(folder.resolve("powered/VBoxManage").toString());
     }
 
-    private Driver driver(VBoxManage box) {
-        return new VirtualBoxDriver(box, (_, _) -> {}, folder.resolve("cache"));
+    private Driver driver(VBoxManage vboxManage) {
+        return new VirtualBoxDriver(vboxManage, (_, _) -> {}, folder.resolve("cache"));
     }
 
     @Override
@@ -76,31 +76,31 @@ class RealVirtualBoxTest extends PoweredContract {
 
     @Override
     protected Driver driver() {
-        return driver(box());
+        return driver(vboxManage());
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        return driver(new DyingVirtualBox(box(), new AtomicInteger(acts)));
+    protected Driver dyingAfter(int mutations) {
+        return driver(new CrashingVirtualBox(vboxManage(), new AtomicInteger(mutations)));
     }
 
     @Override
     protected int objects() throws Exception {
-        int known = 0;
+        int registered = 0;
         for (String kind : List.of("vms", "hdds", "dvds")) {
-            known += (int) box().need(VBoxCommand.of("list", kind))
+            registered += (int) vboxManage().runChecked(VBoxCommand.of("list", kind))
                     .lines()
                     .filter(line -> line.contains(topology))
                     .count();
         }
-        try (Stream<Path> folders = Files.list(machines())) {
-            return known + (int) folders.count();
+        try (Stream<Path> directories = Files.list(machines())) {
+            return registered + (int) directories.count();
         }
     }
 
     @Override
     protected Object foreign(HostTag tag) throws Exception {
-        box().need(VBoxCommands.create(VirtualMachines.nameFor(tag), FOREIGN));
+        vboxManage().runChecked(VBoxCommands.create(VirtualMachines.nameFor(tag), FOREIGN));
         return foreignNow(tag);
     }
 

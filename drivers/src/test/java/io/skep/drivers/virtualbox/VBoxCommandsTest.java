@@ -27,10 +27,10 @@ class VBoxCommandsTest {
         return VirtualBoxSettings.of(Entries.of(settings));
     }
 
-    private static String equip(Map<String, Value> settings) {
-        VirtualBoxSettings its = settings(settings);
-        NoCloudSeed.Lan lan = its.machine().lan("192.168.94.11");
-        return VBoxCommands.equip("ID", its, lan, "skep-shop", 22222, Path.of("/vms/shop-charlie/console.log"))
+    private static String configureHardware(Map<String, Value> settings) {
+        VirtualBoxSettings parsed = settings(settings);
+        NoCloudSeed.Lan lan = parsed.machine().lan("192.168.94.11");
+        return VBoxCommands.configureHardware("ID", parsed, lan, "skep-shop", 22222, Path.of("/vms/shop-charlie/console.log"))
                 .toString();
     }
 
@@ -45,13 +45,13 @@ class VBoxCommandsTest {
 
     @Test
     void a_machine_gets_virtio_devices_and_the_network_of_its_topology() {
-        assertThat(equip(Map.of()))
+        assertThat(configureHardware(Map.of()))
                 .isEqualTo("VBoxManage modifyvm ID --rtc-use-utc on --graphicscontroller vmsvga --vram 16"
                         + " --audio-enabled off --uart1 0x3F8 4 --uart-mode1 file /vms/shop-charlie/console.log"
                         + " --nic1 nat --nic-type1 virtio --mac-address1 0653c0a85e0b"
                         + " --natpf1 ssh,tcp,127.0.0.1,22222,,22"
                         + " --nic2 intnet --intnet2 skep-shop --nic-type2 virtio --mac-address2 0253c0a85e0b");
-        assertThat(VBoxCommands.addDisks("ID"))
+        assertThat(VBoxCommands.addStorageController("ID"))
                 .hasToString("VBoxManage storagectl ID --name disks --add virtio --controller VirtIO --bootable on");
     }
 
@@ -59,7 +59,7 @@ class VBoxCommandsTest {
     void forwards_published_ports_and_uses_a_host_only_interface_instead_of_the_internal_network() {
         Map<String, Value> settings = Map.of(
                 "publish_ports", Values.texts(List.of("8080:80", "53:53/udp")), "adapter", Values.text("vboxnet0"));
-        assertThat(equip(settings))
+        assertThat(configureHardware(settings))
                 .contains(" --natpf1 port-8080-80,tcp,,8080,,80 --natpf1 port-53-53-udp,udp,,53,,53 ")
                 .contains(" --nic2 hostonly --host-only-adapter2 vboxnet0 ")
                 .doesNotContain("intnet");
@@ -86,7 +86,7 @@ class VBoxCommandsTest {
 
     @Test
     void names_a_shared_folder_after_its_mount_point() {
-        assertThat(VBoxCommands.share("ID", FirstBootConfig.share("/src/app"), Path.of("/home/me/app")))
+        assertThat(VBoxCommands.addSharedFolder("ID", FirstBootConfig.shareName("/src/app"), Path.of("/home/me/app")))
                 .hasToString("VBoxManage sharedfolder add ID --name src-app --hostpath /home/me/app");
     }
 
@@ -96,17 +96,17 @@ class VBoxCommandsTest {
                 VBoxManage: error: Could not find a registered machine named 'nope'
                 VBoxManage: error: Details: code VBOX_E_OBJECT_NOT_FOUND (0x80bb0001)
                 """);
-        assertThat(VBoxManage.reason(output)).isEqualTo("Could not find a registered machine named 'nope'");
+        assertThat(VBoxManage.failureReason(output)).isEqualTo("Could not find a registered machine named 'nope'");
     }
 
     @Test
     void settings_have_defaults_and_are_validated() {
-        VmSettings usual = settings(Map.of()).machine();
-        assertThat(usual.cpus()).isEqualTo(1);
-        assertThat(usual.memory()).isEqualTo(1024);
-        assertThat(usual.disk()).isEqualTo(20480);
-        assertThat(usual.image().source()).endsWith("debian-13-genericcloud-amd64.qcow2");
-        assertThat(VirtualBoxSettings.problems(Entries.of(Map.of(
+        VmSettings defaults = settings(Map.of()).machine();
+        assertThat(defaults.cpus()).isEqualTo(1);
+        assertThat(defaults.memory()).isEqualTo(1024);
+        assertThat(defaults.disk()).isEqualTo(20480);
+        assertThat(defaults.image().source()).endsWith("debian-13-genericcloud-amd64.qcow2");
+        assertThat(VirtualBoxSettings.validate(Entries.of(Map.of(
                         "subnet", Values.text("10.0.0.1/24"),
                         "memory", Values.number(1 << 20),
                         "disk", Values.number(1_500_000_000),

@@ -29,12 +29,12 @@ import org.junit.jupiter.api.Test;
 /** Runs the driver contract and VirtualBox-specific tests against an in-memory VirtualBox. */
 class VirtualBoxDriverTest extends PoweredContract {
 
-    private FakeVirtualBox box;
+    private FakeVirtualBox virtualBox;
 
     @BeforeEach
     void create_an_image_and_a_fake_virtualbox() throws IOException {
         Files.write(folder.resolve("small.img"), new byte[4096]);
-        box = new FakeVirtualBox(folder.resolve("machines"));
+        virtualBox = new FakeVirtualBox(folder.resolve("machines"));
     }
 
     @Override
@@ -42,46 +42,46 @@ class VirtualBoxDriverTest extends PoweredContract {
         return Map.of("image", Values.text(folder.resolve("small.img").toString()), "disk", Values.number(1 << 20));
     }
 
-    private Driver driver(VBoxManage manage) {
-        return new VirtualBoxDriver(manage, (host, endpoint) -> {}, folder.resolve("cache"));
+    private Driver driver(VBoxManage vboxManage) {
+        return new VirtualBoxDriver(vboxManage, (host, endpoint) -> {}, folder.resolve("cache"));
     }
 
     @Override
     protected Driver driver() {
-        return driver(box);
+        return driver(virtualBox);
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        return driver(new DyingVirtualBox(box, new AtomicInteger(acts)));
+    protected Driver dyingAfter(int mutations) {
+        return driver(new CrashingVirtualBox(virtualBox, new AtomicInteger(mutations)));
     }
 
     @Override
     protected int objects() throws Exception {
-        try (var folders = Files.list(folder.resolve("machines"))) {
-            return box.machines.size() + (int) folders.count() + box.media.size();
+        try (var directories = Files.list(folder.resolve("machines"))) {
+            return virtualBox.machines.size() + (int) directories.count() + virtualBox.media.size();
         }
     }
 
     @Override
     protected Object foreign(HostTag tag) {
-        box.add(VirtualMachines.nameFor(tag), "11111111-2222-3333-4444-555555555555");
+        virtualBox.add(VirtualMachines.nameFor(tag), "11111111-2222-3333-4444-555555555555");
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) {
-        return box.machines.toString();
+        return virtualBox.machines.toString();
     }
 
-    private Found create(String name, Map<String, Value> more) throws Exception {
+    private Found create(String name, Map<String, Value> overrides) throws Exception {
         Map<String, Value> all = new HashMap<>(settings());
-        all.putAll(more);
+        all.putAll(overrides);
         return driver().create(sites().site(all), sites().tag(name));
     }
 
     private FakeVirtualBox.Machine machine(Found host) {
-        return box.machine(host.id());
+        return virtualBox.machine(host.id());
     }
 
     @Test
@@ -113,7 +113,7 @@ class VirtualBoxDriverTest extends PoweredContract {
         create("alpha", Map.of());
         create("beta", Map.of());
 
-        assertThat(box.lines)
+        assertThat(virtualBox.commandLines)
                 .filteredOn(line -> line.contains("convertfromraw"))
                 .hasSize(1);
         assertThat(folder.resolve("cache/virtualbox")).isDirectoryContaining("glob:**.vdi");
@@ -128,7 +128,7 @@ class VirtualBoxDriverTest extends PoweredContract {
         assertThat(Files.readString(seed, java.nio.charset.StandardCharsets.ISO_8859_1))
                 .contains("PRIVATE KEY", "local-hostname: alpha", "192.168.94.11/24");
         assertThat(Files.getPosixFilePermissions(seed)).hasSize(2);
-        assertThat(String.join("\n", box.lines)).doesNotContain("PRIVATE");
+        assertThat(String.join("\n", virtualBox.commandLines)).doesNotContain("PRIVATE");
         assertThat(host.endpoint().orElseThrow().trust().toString()).contains("ssh-ed25519");
     }
 
@@ -136,7 +136,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     void create_starts_a_host_that_was_stopped_saved_or_paused() throws Exception {
         Found host = create("alpha", Map.of());
         for (String state : List.of("poweroff", "saved", "paused", "aborted")) {
-            FakeVirtualBox.state(machine(host), state);
+            FakeVirtualBox.setState(machine(host), state);
             assertThat(driver().find(sites().site(settings()), sites().tag("alpha")))
                     .map(Found::ready)
                     .as(state)
@@ -149,7 +149,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     void picks_a_new_port_if_the_old_one_was_taken_while_the_host_was_off() throws Exception {
         Found host = create("alpha", Map.of());
         int port = host.endpoint().orElseThrow().port();
-        FakeVirtualBox.state(machine(host), "poweroff");
+        FakeVirtualBox.setState(machine(host), "poweroff");
         try (ServerSocket other = new ServerSocket(port, 1, java.net.InetAddress.getLoopbackAddress())) {
             assertThat(other.isBound()).isTrue();
             assertThat(create("alpha", Map.of()).endpoint().orElseThrow().port())
@@ -165,13 +165,13 @@ class VirtualBoxDriverTest extends PoweredContract {
                 .map(Found::ready)
                 .contains(false);
 
-        Found again = create("alpha", Map.of());
+        Found rekeyed = create("alpha", Map.of());
 
-        assertThat(again.id()).isEqualTo(host.id());
-        assertThat(again.ready()).isTrue();
-        assertThat(again.endpoint().orElseThrow().trust())
+        assertThat(rekeyed.id()).isEqualTo(host.id());
+        assertThat(rekeyed.ready()).isTrue();
+        assertThat(rekeyed.endpoint().orElseThrow().trust())
                 .isNotEqualTo(host.endpoint().orElseThrow().trust());
-        assertThat(box.lines).noneMatch(line -> line.contains("unregistervm"));
+        assertThat(virtualBox.commandLines).noneMatch(line -> line.contains("unregistervm"));
     }
 
     @Test
@@ -181,7 +181,7 @@ class VirtualBoxDriverTest extends PoweredContract {
 
         assertThat(larger.id()).isEqualTo(host.id());
         assertThat(larger.settings().get("memory")).isEqualTo(Values.number(2L << 30));
-        assertThat(box.lines)
+        assertThat(virtualBox.commandLines)
                 .containsSubsequence(
                         "VBoxManage controlvm " + host.id() + " acpipowerbutton",
                         "VBoxManage modifyvm " + host.id() + " --cpus 2 --memory 2048",
@@ -203,21 +203,21 @@ class VirtualBoxDriverTest extends PoweredContract {
     void does_not_store_the_checksum_or_the_image_url_on_the_machine() {
         Map<String, Value> settings = Map.of(
                 "image", Values.text("https://me:secret@example.com/a.img"), "checksum", Values.text("0".repeat(64)));
-        assertThat(VmSettings.kept(Entries.of(settings))).isEqualTo(Entries.NONE);
+        assertThat(VmSettings.storableSettings(Entries.of(settings))).isEqualTo(Entries.NONE);
     }
 
     @Test
     void a_missing_kernel_driver_is_reported_before_anything_is_created() {
-        box.hindrance = java.util.Optional.of("VirtualBox's kernel driver is not loaded");
+        virtualBox.unavailableReason = java.util.Optional.of("VirtualBox's kernel driver is not loaded");
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("kernel driver");
-        assertThat(box.machines).isEmpty();
+        assertThat(virtualBox.machines).isEmpty();
     }
 
     @Test
     void a_machine_that_stops_after_starting_fails_with_the_location_of_its_console_log() {
-        box.stateAfterStart = "aborted";
+        virtualBox.stateAfterStart = "aborted";
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("alpha is aborted")

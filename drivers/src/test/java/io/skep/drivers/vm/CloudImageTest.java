@@ -30,23 +30,23 @@ import org.junit.jupiter.api.io.TempDir;
 class CloudImageTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final byte[] image = new byte[300_000];
-    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<String> requestedRanges = new CopyOnWriteArrayList<>();
     private HttpServer server;
     private String url;
 
     @BeforeEach
     void start_the_server() throws IOException {
-        for (int at = 0; at < image.length; at++) {
-            image[at] = (byte) ((at * 31) >> 3);
+        for (int index = 0; index < image.length; index++) {
+            image[index] = (byte) ((index * 31) >> 3);
         }
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/small.img", this::answer);
+        server.createContext("/small.img", this::serveImage);
         server.createContext(
                 "/SHA256SUMS",
-                exchange -> send(exchange, 200, (sum() + " *small.img\n").getBytes(StandardCharsets.US_ASCII)));
+                exchange -> send(exchange, 200, (checksum() + " *small.img\n").getBytes(StandardCharsets.US_ASCII)));
         server.start();
         url = "http://127.0.0.1:" + server.getAddress().getPort() + "/";
     }
@@ -56,9 +56,9 @@ class CloudImageTest {
         server.stop(0);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void serveImage(HttpExchange exchange) throws IOException {
         String range = exchange.getRequestHeaders().getFirst("Range");
-        asked.add("" + range);
+        requestedRanges.add("" + range);
         exchange.getResponseHeaders().add("ETag", "\"1\"");
         if (range != null && "\"1\"".equals(exchange.getRequestHeaders().getFirst("If-Range"))) {
             int from = Integer.parseInt(range.replaceAll("\\D", ""));
@@ -74,51 +74,51 @@ class CloudImageTest {
         exchange.close();
     }
 
-    private String sum() throws IOException {
-        Path copy = folder.resolve("copy");
+    private String checksum() throws IOException {
+        Path copy = directory.resolve("copy");
         Files.write(copy, image);
         return Sha256.hex(image);
     }
 
     private Path fetch(Optional<String> checksum) throws Exception {
-        Site site = new Sites(folder, "shop", "lineage-1").site(Map.of());
-        return new CloudImage(url + "small.img", checksum).file(site, folder.resolve("images"));
+        Site site = new Sites(directory, "shop", "lineage-1").site(Map.of());
+        return new CloudImage(url + "small.img", checksum).fetch(site, directory.resolve("images"));
     }
 
-    private Path part() throws Exception {
-        Site site = new Sites(folder, "shop", "lineage-1").site(Map.of());
-        String id = new CloudImage(url + "small.img", Optional.of(sum())).id(site);
-        return folder.resolve("images").resolve(id + "-small.img.part");
+    private Path partialFile() throws Exception {
+        Site site = new Sites(directory, "shop", "lineage-1").site(Map.of());
+        String id = new CloudImage(url + "small.img", Optional.of(checksum())).id(site);
+        return directory.resolve("images").resolve(id + "-small.img.part");
     }
 
-    private void left(byte[] bytes, String version) throws Exception {
-        Files.createDirectories(part().getParent());
-        Files.write(part(), bytes);
-        Files.writeString(Path.of(part().toString().replace(".part", ".version")), version);
+    private void writePartialDownload(byte[] bytes, String version) throws Exception {
+        Files.createDirectories(partialFile().getParent());
+        Files.write(partialFile(), bytes);
+        Files.writeString(Path.of(partialFile().toString().replace(".part", ".version")), version);
     }
 
     @Test
     void downloads_an_image_once_and_verifies_it_against_a_checksum_list() throws Exception {
         assertThat(fetch(Optional.of(url + "SHA256SUMS"))).hasBinaryContent(image);
         assertThat(fetch(Optional.of(url + "SHA256SUMS"))).hasBinaryContent(image);
-        assertThat(asked).containsExactly("null");
+        assertThat(requestedRanges).containsExactly("null");
     }
 
     @Test
     void resumes_a_partial_download() throws Exception {
-        left(Arrays.copyOf(image, 100_000), "\"1\"");
-        assertThat(fetch(Optional.of(sum()))).hasBinaryContent(image);
-        assertThat(asked).containsExactly("bytes=100000-");
+        writePartialDownload(Arrays.copyOf(image, 100_000), "\"1\"");
+        assertThat(fetch(Optional.of(checksum()))).hasBinaryContent(image);
+        assertThat(requestedRanges).containsExactly("bytes=100000-");
     }
 
     @Test
     void discards_a_partial_download_that_is_outdated_or_corrupt() throws Exception {
-        left(new byte[100_000], "\"0\"");
-        assertThat(fetch(Optional.of(sum()))).hasBinaryContent(image);
-        Files.delete(fetch(Optional.of(sum())));
-        left(new byte[100_000], "\"1\"");
-        assertThat(fetch(Optional.of(sum()))).hasBinaryContent(image);
-        assertThat(asked).containsExactly("bytes=100000-", "bytes=100000-", "null");
+        writePartialDownload(new byte[100_000], "\"0\"");
+        assertThat(fetch(Optional.of(checksum()))).hasBinaryContent(image);
+        Files.delete(fetch(Optional.of(checksum())));
+        writePartialDownload(new byte[100_000], "\"1\"");
+        assertThat(fetch(Optional.of(checksum()))).hasBinaryContent(image);
+        assertThat(requestedRanges).containsExactly("bytes=100000-", "bytes=100000-", "null");
     }
 
     @Test
@@ -127,7 +127,7 @@ class CloudImageTest {
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("small.img")
                 .hasMessageContaining("checksum");
-        assertThat(folder.resolve("images")).isDirectoryNotContaining("glob:**.{img,part}");
+        assertThat(directory.resolve("images")).isDirectoryNotContaining("glob:**.{img,part}");
     }
 
     @Test
@@ -138,8 +138,8 @@ class CloudImageTest {
 
     @Test
     void a_missing_image_file_is_reported_with_the_setting_to_fix() {
-        Site site = new Sites(folder, "shop", "lineage-1").site(Map.of());
-        assertThatThrownBy(() -> new CloudImage("nope.img", Optional.empty()).file(site, folder))
+        Site site = new Sites(directory, "shop", "lineage-1").site(Map.of());
+        assertThatThrownBy(() -> new CloudImage("nope.img", Optional.empty()).fetch(site, directory))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("nope.img")
                 .hasMessageContaining("image =");

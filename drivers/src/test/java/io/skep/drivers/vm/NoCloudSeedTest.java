@@ -26,11 +26,11 @@ class NoCloudSeedTest {
         ByteBuffer bytes = ByteBuffer.wrap(image).order(ByteOrder.LITTLE_ENDIAN);
         int root = bytes.getInt(16 * 2048 + 156 + 2) * 2048;
         Map<String, String> files = new TreeMap<>();
-        for (int at = root; bytes.get(at) != 0; at += bytes.get(at)) {
-            String name = new String(image, at + 33, bytes.get(at + 32), StandardCharsets.US_ASCII);
-            if ((bytes.get(at + 25) & 2) == 0) {
-                int sector = bytes.getInt(at + 2);
-                files.put(name, new String(image, sector * 2048, bytes.getInt(at + 10), StandardCharsets.UTF_8));
+        for (int offset = root; bytes.get(offset) != 0; offset += bytes.get(offset)) {
+            String name = new String(image, offset + 33, bytes.get(offset + 32), StandardCharsets.US_ASCII);
+            if ((bytes.get(offset + 25) & 2) == 0) {
+                int sector = bytes.getInt(offset + 2);
+                files.put(name, new String(image, sector * 2048, bytes.getInt(offset + 10), StandardCharsets.UTF_8));
             }
         }
         return files;

@@ -26,13 +26,13 @@ public interface ApplyContext extends ReadContext {
     Entries resolve(Entries entries);
 
     /** Returns the entries with every deferred value resolved. Sensitive values stay sensitive. */
-    Entries known(Entries entries);
+    Entries resolveDeferred(Entries entries);
 
     /**
      * Returns the secret in an environment variable without surrounding whitespace, or empty if there is none. The
      * secret is redacted from all later output.
      */
-    default Optional<String> secret(String variable) {
+    default Optional<String> secretFromEnvironment(String variable) {
         return Optional.empty();
     }
 
@@ -43,18 +43,18 @@ public interface ApplyContext extends ReadContext {
     String stepId();
 
     /** Reports a line of progress to the user. The line must not contain secrets. */
-    void say(String line);
+    void progress(String line);
 
     /**
      * Sleeps for the given duration.
      *
      * @throws InterruptedException if the run is interrupted
      */
-    void pause(Duration duration) throws InterruptedException;
+    void sleep(Duration duration) throws InterruptedException;
 
     /** Starts a series of attempts on this run's clock. */
     default Backoff backoff(Duration timeout, Duration delay) {
-        return RetryPolicy.ofTimeout(timeout, delay).start(this::now, this::pause);
+        return RetryPolicy.ofTimeout(timeout, delay).start(this::now, this::sleep);
     }
 
     /**

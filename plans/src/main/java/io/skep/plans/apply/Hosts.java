@@ -1,8 +1,7 @@
 package io.skep.plans.apply;
 
-import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.Connection;
-
+import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -29,7 +28,7 @@ public interface Hosts {
      * Connects like {@link #connect(Address, Entries)}, and passes the reason to {@code onWait} while the host is
      * unreachable.
      */
-    default Connection connect(Address host, Entries outputs, Consumer<String> waiting)
+    default Connection connect(Address host, Entries outputs, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
         return connect(host, outputs);
     }

@@ -23,10 +23,10 @@ public interface ReadContext {
     Ownership ownership();
 
     /** Returns the topology's directory, against which its relative paths are resolved. */
-    Path folder();
+    Path directory();
 
     /** Returns the directory in which skep stores its own files for this topology, such as keys and caches. */
-    Path ownFolder();
+    Path dataDirectory();
 
     /** Returns the current time. */
     Instant now();
@@ -35,13 +35,13 @@ public interface ReadContext {
      * Returns the state of a resource as observed earlier in this run, or {@link Observed.Absent} if it has not been
      * read.
      */
-    Observed seen(Address address);
+    Observed observed(Address address);
 
     /**
      * Returns whether a resource is known to be slated for removal: during planning, because the topology omits it; in
      * a step, because the plan deletes it.
      */
-    default boolean unwanted(Address address) {
+    default boolean isBeingRemoved(Address address) {
         return false;
     }
 
@@ -52,14 +52,14 @@ public interface ReadContext {
      * Returns the resources of a kind whose named output currently equals {@code text}, such as the managers among
      * thousands of nodes.
      */
-    default SortedSet<Address> having(String kind, String output, String text) {
-        TreeSet<Address> having = new TreeSet<>();
+    default SortedSet<Address> findByOutput(String kind, String output, String text) {
+        TreeSet<Address> matches = new TreeSet<>();
         outputs(kind).forEach((address, outputs) -> {
             if (Values.textOf(outputs, output).filter(text::equals).isPresent()) {
-                having.add(address);
+                matches.add(address);
             }
         });
-        return having;
+        return matches;
     }
 
     /** Returns the latest outputs of a resource, which are empty if nothing is known about it. */
@@ -69,7 +69,7 @@ public interface ReadContext {
      * Looks up the credentials that this machine stores for a registry, if any. Callers request them at the time of
      * use.
      */
-    default Optional<RegistryCredentials> login(String server) throws RemoteException, InterruptedException {
+    default Optional<RegistryCredentials> registryCredentials(String server) throws RemoteException, InterruptedException {
         return Optional.empty();
     }
 
@@ -77,7 +77,7 @@ public interface ReadContext {
      * Returns the hints that earlier reads left for later ones. A context need not retain hints. A step's context does
      * not, because the infrastructure changes during an apply.
      */
-    default RefreshCache hints() {
+    default RefreshCache cache() {
         return new RefreshCache();
     }
 
@@ -85,5 +85,5 @@ public interface ReadContext {
      * Returns a read-only connection to the resource of kind {@code host} at this address. Connections are cached and
      * shared.
      */
-    ReadOnlyConnection look(Address host) throws RemoteException, InterruptedException;
+    ReadOnlyConnection connectReadOnly(Address host) throws RemoteException, InterruptedException;
 }

@@ -11,20 +11,20 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class RefreshCache {
 
-    private final Map<Class<?>, Record> newest = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Record> hintsByType = new ConcurrentHashMap<>();
 
     /** Stores a hint, replacing any earlier hint of the same class. */
-    public void leave(Record hint) {
-        newest.put(hint.getClass(), hint);
+    public void put(Record hint) {
+        hintsByType.put(hint.getClass(), hint);
     }
 
     /** Returns the latest hint of a class. */
-    public <T extends Record> Optional<T> of(Class<T> type) {
-        return Optional.ofNullable(newest.get(type)).map(type::cast);
+    public <T extends Record> Optional<T> get(Class<T> type) {
+        return Optional.ofNullable(hintsByType.get(type)).map(type::cast);
     }
 
     /** Removes a hint that proved wrong, unless a newer one has already replaced it. */
-    public void drop(Record hint) {
-        newest.remove(hint.getClass(), hint);
+    public void invalidate(Record hint) {
+        hintsByType.remove(hint.getClass(), hint);
     }
 }

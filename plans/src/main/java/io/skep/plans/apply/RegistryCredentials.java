@@ -23,7 +23,7 @@ public final class RegistryCredentials {
     }
 
     /** Creates credentials from a token, which replaces both the user name and the password. */
-    public static RegistryCredentials byToken(String token) {
+    public static RegistryCredentials ofToken(String token) {
         return new RegistryCredentials("", "", Optional.of(token));
     }
 

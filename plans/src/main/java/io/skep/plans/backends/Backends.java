@@ -5,7 +5,7 @@ import io.skep.plans.backends.http.HttpBackendType;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.backends.postgres.PostgresBackendType;
 import io.skep.plans.backends.remote.BackendType;
-import io.skep.plans.backends.remote.BackendType.Asked;
+import io.skep.plans.backends.remote.BackendType.BackendConfig;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
 import io.skep.plans.backends.remote.RemoteStateStore;
 import io.skep.plans.backends.remote.WorkspaceRegistry;
@@ -36,44 +36,44 @@ public final class Backends {
     /**
      * Creates the state store of a topology: a local one unless the settings name a remote backend.
      *
-     * @param around the result of {@link #around}, which has no backend attributes yet
+     * @param baseConfig the result of {@link #baseConfig}, which has no backend attributes yet
      */
-    public static BackendStateStore of(StateSettings settings, Path ownFolder, StateCodec texts, Asked around) {
-        Optional<StateSettings.Place> place = settings.place();
-        if (place.isEmpty()) {
-            return new LocalStateStore(ownFolder, texts, around.pace(), LocalStateStore.LEASE);
+    public static BackendStateStore createStore(StateSettings settings, Path dataDirectory, StateCodec codec, BackendConfig baseConfig) {
+        Optional<StateSettings.BackendConfig> block = settings.backend();
+        if (block.isEmpty()) {
+            return new LocalStateStore(dataDirectory, codec, baseConfig.pace(), LocalStateStore.LEASE);
         }
         RemoteStateStore store = new RemoteStateStore(
-                shelf(settings, around),
-                texts,
-                around.pace(),
-                type(place.get().type()).generations(),
-                ownFolder,
+                createBackend(settings, baseConfig),
+                codec,
+                baseConfig.pace(),
+                findType(block.get().type()).retainedGenerations(),
+                dataDirectory,
                 settings.workspace(),
-                () -> workspaces(settings, around).orElseThrow());
-        if (keyedByDirectory(settings)) {
+                () -> workspaces(settings, baseConfig).orElseThrow());
+        if (isKeyedByDirectory(settings)) {
             acceptOnlyExistingState(store, settings);
         }
         return store;
     }
 
     /** Returns the backend's list of workspaces, or nothing for the local backend, where they are directories. */
-    public static Optional<WorkspaceRegistry> workspaces(StateSettings settings, Asked around) {
-        return settings.place().map(_ -> new WorkspaceRegistry(shelf(settings.inWorkspace(StateSettings.DEFAULT_WORKSPACE), around)));
+    public static Optional<WorkspaceRegistry> workspaces(StateSettings settings, BackendConfig baseConfig) {
+        return settings.backend().map(_ -> new WorkspaceRegistry(createBackend(settings.inWorkspace(StateSettings.DEFAULT_WORKSPACE), baseConfig)));
     }
 
     /** Returns whether a remote backend holds a state for these settings. Needs no encryption key. */
-    public static boolean hasRemoteState(StateSettings settings, Asked around) {
-        return !ObjectName.SNAPSHOT.numbersIn(shelf(settings, around).names()).isEmpty();
+    public static boolean hasRemoteState(StateSettings settings, BackendConfig baseConfig) {
+        return !ObjectName.SNAPSHOT.numbersIn(createBackend(settings, baseConfig).names()).isEmpty();
     }
 
 
     /** Returns whether only the name of the topology's directory selects the state in its backend. */
-    public static boolean keyedByDirectory(StateSettings settings) {
+    public static boolean isKeyedByDirectory(StateSettings settings) {
         return !settings.name().declared()
-                && settings.place()
-                        .filter(place -> type(place.type()).attributes().contains("key")
-                                && !place.words().containsKey("key"))
+                && settings.backend()
+                        .filter(block -> findType(block.type()).attributes().contains("key")
+                                && !block.attributes().containsKey("key"))
                         .isPresent();
     }
 
@@ -83,41 +83,41 @@ public final class Backends {
      * created (serial 0) does not count as applied.
      */
     private static void acceptOnlyExistingState(RemoteStateStore store, StateSettings settings) {
-        if (store.generations().newest().orElse(0L) == 0) {
-            throw new UserError("The topology has no name, so its state in the " + settings.place().orElseThrow().type() + " backend would depend on the name of this directory," + " and each checkout would create a cluster of its own." + " Nothing was changed. Add skep { name = \"...\" } to the topology. If the cluster already exists," + " use the name of the directory that it was applied from.");
+        if (store.generations().latestSerial().orElse(0L) == 0) {
+            throw new UserError("The topology has no name, so its state in the " + settings.backend().orElseThrow().type() + " backend would depend on the name of this directory," + " and each checkout would create a cluster of its own." + " Nothing was changed. Add skep { name = \"...\" } to the topology. If the cluster already exists," + " use the name of the directory that it was applied from.");
         }
-        store.warn("The state in " + store.place()
+        store.warn("The state in " + store.location()
                 + " is stored under the name of this directory, so a checkout with another name"
                 + " does not find it. Add skep { name = \"" + settings.name().text()
                 + "\" } to the topology, or run: skep state migrate");
     }
 
-    private static Backend shelf(StateSettings settings, Asked around) {
-        StateSettings.Place place = settings.place().orElseThrow();
-        BackendType type = type(place.type());
-        check(type, place.words());
-        Asked asked = around.asking(place.words(), settings.topology(), settings.workspace());
-        return new RemoteBackendAdapter(type.depot(asked), around.pace());
+    private static Backend createBackend(StateSettings settings, BackendConfig baseConfig) {
+        StateSettings.BackendConfig block = settings.backend().orElseThrow();
+        BackendType type = findType(block.type());
+        validateAttributes(type, block.attributes());
+        BackendConfig config = baseConfig.withBlock(block.attributes(), settings.topology(), settings.workspace());
+        return new RemoteBackendAdapter(type.createBackend(config), baseConfig.pace());
     }
 
-    private static BackendType type(String name) {
+    private static BackendType findType(String name) {
         return TYPES.stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> {
-                    List<String> known = TYPES.stream().map(BackendType::name).toList();
-                    return new UserError("Unknown state backend \"" + name + "\". The supported backends are " + String.join(", ", known) + ". Without a backend block, the state is stored in the .skep directory." + NameSuggester.hint(name, known).map(hint -> " " + hint).orElse(""));
+                    List<String> supported = TYPES.stream().map(BackendType::name).toList();
+                    return new UserError("Unknown state backend \"" + name + "\". The supported backends are " + String.join(", ", supported) + ". Without a backend block, the state is stored in the .skep directory." + NameSuggester.hint(name, supported).map(hint -> " " + hint).orElse(""));
                 });
     }
 
-    private static void check(BackendType type, Map<String, String> words) {
-        for (String word : words.keySet()) {
-            if (!type.attributes().contains(word)) {
-                throw new UserError("The " + type.name() + " backend has no attribute \"" + word + "\"." + NameSuggester.hint(word, type.attributes()).map(hint -> " " + hint).orElse(""));
+    private static void validateAttributes(BackendType type, Map<String, String> attributes) {
+        for (String attribute : attributes.keySet()) {
+            if (!type.attributes().contains(attribute)) {
+                throw new UserError("The " + type.name() + " backend has no attribute \"" + attribute + "\"." + NameSuggester.hint(attribute, type.attributes()).map(hint -> " " + hint).orElse(""));
             }
         }
-        String missing = type.required().stream()
-                .filter(each -> !words.containsKey(each))
+        String missing = type.requiredAttributes().stream()
+                .filter(each -> !attributes.containsKey(each))
                 .sorted()
                 .collect(Collectors.joining(", "));
         if (!missing.isEmpty()) {
@@ -125,8 +125,8 @@ public final class Backends {
         }
     }
 
-    /** Returns the part of a backend's configuration that does not come from the topology, for {@link #of}. */
-    public static Asked around(Map<String, String> environment, Path home, Pace pace) {
-        return new Asked(new TreeMap<>(), "", StateSettings.DEFAULT_WORKSPACE, environment, home, pace);
+    /** Returns the part of a backend's configuration that does not come from the topology, for {@link #createStore}. */
+    public static BackendConfig baseConfig(Map<String, String> environment, Path home, Pace pace) {
+        return new BackendConfig(new TreeMap<>(), "", StateSettings.DEFAULT_WORKSPACE, environment, home, pace);
     }
 }

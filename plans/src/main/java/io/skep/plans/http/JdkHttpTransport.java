@@ -47,7 +47,7 @@ public final class JdkHttpTransport implements HttpTransport {
         return new JdkHttpTransport(
                 () -> {
                     HttpClient.Builder api = apiClient(Duration.ofSeconds(15));
-                    caFile.map(Path::of).map(JdkHttpTransport::trusting).ifPresent(api::sslContext);
+                    caFile.map(Path::of).map(JdkHttpTransport::sslContextTrusting).ifPresent(api::sslContext);
                     return api;
                 },
                 Optional.empty());
@@ -70,12 +70,12 @@ public final class JdkHttpTransport implements HttpTransport {
     /** Sends a request and passes the response body to a handler, for instance to stream it. */
     public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> handler)
             throws IOException, InterruptedException {
-        HttpRequest timed = requestTimeout
+        HttpRequest timedRequest = requestTimeout
                 .map(timeout -> HttpRequest.newBuilder(request, (_, _) -> true)
                         .timeout(timeout)
                         .build())
                 .orElse(request);
-        return client().send(timed, handler);
+        return client().send(timedRequest, handler);
     }
 
     private synchronized HttpClient client() {
@@ -95,20 +95,20 @@ public final class JdkHttpTransport implements HttpTransport {
                 .connectTimeout(connectTimeout);
     }
 
-    private static SSLContext trusting(Path file) {
+    private static SSLContext sslContextTrusting(Path file) {
         try (InputStream pem = Files.newInputStream(file)) {
-            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-                trusted.setCertificateEntry("authority" + trusted.size(), each);
+            KeyStore trustStore = KeyStore.getInstance(KeyStore.getDefaultType());
+            trustStore.load(null, null);
+            for (Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+                trustStore.setCertificateEntry("authority" + trustStore.size(), certificate);
             }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
+            TrustManagerFactory trustManagerFactory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trustManagerFactory.init(trustStore);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
+            context.init(null, trustManagerFactory.getTrustManagers(), null);
             return context;
-        } catch (IOException | GeneralSecurityException unreadable) {
-            throw new UserError("Cannot read the CA certificates in " + file + ": " + unreadable.getMessage());
+        } catch (IOException | GeneralSecurityException e) {
+            throw new UserError("Cannot read the CA certificates in " + file + ": " + e.getMessage());
         }
     }
 }

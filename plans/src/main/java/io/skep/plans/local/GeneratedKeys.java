@@ -47,7 +47,7 @@ public final class GeneratedKeys {
     }
 
     /** Explains how to get a generated SSH key that is missing. The text has no final period. */
-    public static String missing(Path key) {
+    public static String missingKeyMessage(Path key) {
         return "SSH key " + key + " is missing. skep generated it on another machine, or it was deleted. Copy it"
                 + " here, or run `skep state rekey` with a passphrase on a machine that has it: an encrypted state"
                 + " carries its keys";
@@ -67,8 +67,8 @@ public final class GeneratedKeys {
             if (Files.notExists(file)) {
                 Files.writeString(file, "# Created by skep. This directory holds private keys.\n*\n");
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot write " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write " + file + ": " + e.getMessage(), e);
         }
     }
 }

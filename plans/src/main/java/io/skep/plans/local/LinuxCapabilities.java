@@ -53,16 +53,16 @@ public final class LinuxCapabilities {
     private LinuxCapabilities() {}
 
     /** Returns the capabilities in this process's bounding set, or all of them if the kernel does not report one. */
-    public static List<String> ofThisMachine() throws IOException {
+    public static List<String> boundingSet() throws IOException {
         return Files.readAllLines(Path.of("/proc/self/status")).stream()
                 .filter(line -> line.startsWith("CapBnd:"))
                 .findFirst()
-                .map(line -> inMask(line.substring("CapBnd:".length()).strip()))
+                .map(line -> decodeMask(line.substring("CapBnd:".length()).strip()))
                 .orElse(NAMES);
     }
 
     /** Decodes a hexadecimal capability mask from /proc/PID/status. */
-    public static List<String> inMask(String hexadecimal) {
+    public static List<String> decodeMask(String hexadecimal) {
         long mask = Long.parseUnsignedLong(hexadecimal, 16);
         List<String> names = new ArrayList<>();
         for (int number = 0; number < NAMES.size(); number++) {

@@ -17,17 +17,17 @@ public final class LocalDirectory {
      * deleted, not followed. Files that disappear concurrently, such as those of a process that has just exited, are
      * not an error.
      */
-    public static void remove(Path path) throws IOException {
+    public static void deleteRecursively(Path path) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            for (Path each : inner(path)) {
-                remove(each);
+            for (Path child : children(path)) {
+                deleteRecursively(child);
             }
         }
         Files.deleteIfExists(path);
     }
 
-    private static List<Path> inner(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> children(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
         }
     }

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
  */
 public record LocalPaths(Path directory) {
     /** The host outputs and driver settings that name a file on the machine that runs skep. */
-    public static final List<String> NAMES = List.of("key", "certificate", "agent", "known_hosts", "ssh_config");
+    public static final List<String> PATH_ATTRIBUTES = List.of("key", "certificate", "agent", "known_hosts", "ssh_config");
 
     /** The output and setting that lists more key files. */
     public static final String EXTRA_KEYS = "extra_keys";
@@ -44,7 +44,7 @@ public record LocalPaths(Path directory) {
     }
 
     /** Returns the portable form of an absolute path. A path outside both directories, or a relative one, is returned unchanged. */
-    public String portable(String path) {
+    public String toPortable(String path) {
         Path file = Path.of(path).normalize();
         Path home = home().normalize();
         boolean inHome = home.getNameCount() > 0 && file.startsWith(home);
@@ -66,7 +66,7 @@ public record LocalPaths(Path directory) {
     /** Applies a function to every path in a host's outputs, including those of its jump hosts. */
     public static Entries map(Entries outputs, UnaryOperator<String> function) {
         Entries mapped = outputs;
-        for (String name : NAMES) {
+        for (String name : PATH_ATTRIBUTES) {
             if (outputs.get(name) instanceof Text(String path)) {
                 mapped = mapped.with(name, Values.text(function.apply(path)));
             }

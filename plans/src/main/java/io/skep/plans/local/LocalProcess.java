@@ -21,35 +21,35 @@ import java.util.function.Consumer;
  * Runs a program on the local machine and waits for it to exit. Interrupting the caller terminates the program.
  * Background processes that the program leaves behind are not waited for, even if they hold its output open.
  *
- * @param words the program and its arguments
- * @param folder the working directory; empty for skep's own
+ * @param args the program and its arguments
+ * @param directory the working directory; empty for skep's own
  * @param input the standard input; empty for none
- * @param limit the time after which the program is terminated; the exit status is then 124, as with timeout(1)
- * @param out receives each line of standard output as it arrives
- * @param err receives each line of standard error as it arrives
+ * @param timeout the time after which the program is terminated; the exit status is then 124, as with timeout(1)
+ * @param onStdout receives each line of standard output as it arrives
+ * @param onStderr receives each line of standard error as it arrives
  */
 public record LocalProcess(
-        List<String> words,
-        Optional<Path> folder,
+        List<String> args,
+        Optional<Path> directory,
         Optional<byte[]> input,
-        Duration limit,
-        Consumer<String> out,
-        Consumer<String> err) {
+        Duration timeout,
+        Consumer<String> onStdout,
+        Consumer<String> onStderr) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration PIPE_TIMEOUT = Duration.ofSeconds(2);
 
     public LocalProcess {
-        words = List.copyOf(words);
+        args = List.copyOf(args);
     }
 
     /** Creates a process whose output is collected but not streamed. */
-    public static LocalProcess quiet(List<String> words, Duration limit) {
-        return new LocalProcess(words, Optional.empty(), Optional.empty(), limit, line -> {}, line -> {});
+    public static LocalProcess quiet(List<String> args, Duration timeout) {
+        return new LocalProcess(args, Optional.empty(), Optional.empty(), timeout, line -> {}, line -> {});
     }
 
     /** Returns a copy with the given standard input. */
-    public LocalProcess fed(byte[] bytes) {
-        return new LocalProcess(words, folder, Optional.of(bytes), limit, out, err);
+    public LocalProcess withInput(byte[] bytes) {
+        return new LocalProcess(args, directory, Optional.of(bytes), timeout, onStdout, onStderr);
     }
 
     /**
@@ -58,41 +58,41 @@ public record LocalProcess(
      * @throws IOException if the program cannot be started, or succeeds without reading all of its input
      */
     public CommandResult run() throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(words);
-        folder.ifPresent(path -> builder.directory(path.toFile()));
+        ProcessBuilder builder = new ProcessBuilder(args);
+        directory.ifPresent(path -> builder.directory(path.toFile()));
         Process process = builder.start();
         try {
-            Reading printed = Reading.of(process.getInputStream(), out);
-            Reading complained = Reading.of(process.getErrorStream(), err);
-            Feeding fed = Feeding.of(process.getOutputStream(), input.orElse(new byte[0]));
-            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                return new CommandResult(124, "", words.getFirst() + " timed out after " + limit.toSeconds() + " s");
+            OutputReader stdout = OutputReader.start(process.getInputStream(), onStdout);
+            OutputReader stderr = OutputReader.start(process.getErrorStream(), onStderr);
+            InputWriter stdin = InputWriter.start(process.getOutputStream(), input.orElse(new byte[0]));
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                return new CommandResult(124, "", args.getFirst() + " timed out after " + timeout.toSeconds() + " s");
             }
-            int exit = process.exitValue();
-            if (exit == 0 && !fed.whole()) {
-                throw new IOException(words.getFirst() + " did not read all of its input");
+            int exitCode = process.exitValue();
+            if (exitCode == 0 && !stdin.isFullyWritten()) {
+                throw new IOException(args.getFirst() + " did not read all of its input");
             }
-            return new CommandResult(exit, printed.text(), complained.text());
+            return new CommandResult(exitCode, stdout.text(), stderr.text());
         } finally {
             process.descendants().forEach(ProcessHandle::destroy);
             process.destroy();
         }
     }
 
-    private record Reading(Thread reader, Queue<String> gathered) {
+    private record OutputReader(Thread reader, Queue<String> collected) {
 
-        static Reading of(InputStream stream, Consumer<String> lines) {
-            Queue<String> gathered = new ConcurrentLinkedQueue<>();
-            return new Reading(Thread.startVirtualThread(() -> read(stream, gathered, lines)), gathered);
+        static OutputReader start(InputStream stream, Consumer<String> onLine) {
+            Queue<String> collected = new ConcurrentLinkedQueue<>();
+            return new OutputReader(Thread.startVirtualThread(() -> read(stream, collected, onLine)), collected);
         }
 
-        private static void read(InputStream stream, Queue<String> gathered, Consumer<String> lines) {
+        private static void read(InputStream stream, Queue<String> collected, Consumer<String> onLine) {
             try (BufferedReader reader = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
                 for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                    gathered.add(line + '\n');
-                    lines.accept(line);
+                    collected.add(line + '\n');
+                    onLine.accept(line);
                 }
-            } catch (IOException ended) {
+            } catch (IOException e) {
                 // The pipe breaks when the program is terminated. Keep what it printed until then.
                 return;
             }
@@ -103,32 +103,32 @@ public record LocalProcess(
          * it open.
          */
         String text() throws InterruptedException {
-            reader.join(PATIENCE);
-            return String.join("", gathered);
+            reader.join(PIPE_TIMEOUT);
+            return String.join("", collected);
         }
     }
 
-    private record Feeding(Thread writer, AtomicBoolean taken) {
+    private record InputWriter(Thread writer, AtomicBoolean written) {
 
-        static Feeding of(OutputStream stream, byte[] input) {
-            AtomicBoolean taken = new AtomicBoolean(input.length == 0);
-            return new Feeding(Thread.startVirtualThread(() -> write(stream, input, taken)), taken);
+        static InputWriter start(OutputStream stream, byte[] input) {
+            AtomicBoolean written = new AtomicBoolean(input.length == 0);
+            return new InputWriter(Thread.startVirtualThread(() -> write(stream, input, written)), written);
         }
 
-        private static void write(OutputStream stream, byte[] input, AtomicBoolean taken) {
+        private static void write(OutputStream stream, byte[] input, AtomicBoolean written) {
             try (stream) {
                 stream.write(input);
-                taken.set(true);
-            } catch (IOException closed) {
+                written.set(true);
+            } catch (IOException e) {
                 // A failing program may exit without reading its input. Its exit status is more informative than this
                 // exception.
                 return;
             }
         }
 
-        boolean whole() throws InterruptedException {
-            writer.join(PATIENCE);
-            return taken.get();
+        boolean isFullyWritten() throws InterruptedException {
+            writer.join(PIPE_TIMEOUT);
+            return written.get();
         }
     }
 }

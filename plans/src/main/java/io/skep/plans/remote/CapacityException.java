@@ -14,7 +14,7 @@ public final class CapacityException extends RemoteException {
 
     public CapacityException(CapacityShortage shortage) {
         super(
-                "No " + shortage.machine() + " is available in " + shortage.place() + " (" + shortage.word() + ")",
+                "No " + shortage.machineType() + " is available in " + shortage.location() + " (" + shortage.errorCode() + ")",
                 false);
         this.shortage = shortage;
     }

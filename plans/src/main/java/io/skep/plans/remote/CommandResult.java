@@ -1,10 +1,10 @@
 package io.skep.plans.remote;
 
 /** The exit status and output of a finished command. */
-public record CommandResult(int exit, String out, String err) {
+public record CommandResult(int exitCode, String stdout, String stderr) {
 
     /** Returns whether the command exited with status 0. */
-    public boolean ok() {
-        return exit == 0;
+    public boolean isSuccess() {
+        return exitCode == 0;
     }
 }

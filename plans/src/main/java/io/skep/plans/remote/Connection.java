@@ -20,9 +20,9 @@ public interface Connection extends Looking {
     default int run(Command command, Consumer<String> out, Consumer<String> err)
             throws RemoteException, InterruptedException {
         CommandResult output = run(command);
-        output.out().lines().forEach(out);
-        output.err().lines().forEach(err);
-        return output.exit();
+        output.stdout().lines().forEach(out);
+        output.stderr().lines().forEach(err);
+        return output.exitCode();
     }
 
     /**

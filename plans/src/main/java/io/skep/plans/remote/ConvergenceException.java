@@ -10,22 +10,22 @@ import java.util.List;
 public final class ConvergenceException extends RemoteException {
     private static final long serialVersionUID = 1L;
 
-    private final String ending;
+    private final String outcome;
     private final transient List<String> output;
 
-    public ConvergenceException(String message, String ending) {
-        this(message, ending, List.of());
+    public ConvergenceException(String message, String outcome) {
+        this(message, outcome, List.of());
     }
 
-    public ConvergenceException(String message, String ending, List<String> output) {
+    public ConvergenceException(String message, String outcome, List<String> output) {
         super(message, false);
         this.output = List.copyOf(output);
-        this.ending = ending;
+        this.outcome = outcome;
     }
 
     /** Returns the outcome, such as {@code rolled-back}. */
-    public String ending() {
-        return ending;
+    public String outcome() {
+        return outcome;
     }
 
     /**

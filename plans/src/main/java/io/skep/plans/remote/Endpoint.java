@@ -61,13 +61,13 @@ public record Endpoint(
     }
 
     /** Returns a copy with other credentials. */
-    public Endpoint with(Credentials others) {
-        return new Endpoint(address, port, user, trust, others, via, legacyAlgorithms);
+    public Endpoint with(Credentials newCredentials) {
+        return new Endpoint(address, port, user, trust, newCredentials, via, legacyAlgorithms);
     }
 
     /** Returns a copy that verifies the host key differently. */
-    public Endpoint with(HostTrust other) {
-        return new Endpoint(address, port, user, other, credentials, via, legacyAlgorithms);
+    public Endpoint with(HostTrust newTrust) {
+        return new Endpoint(address, port, user, newTrust, credentials, via, legacyAlgorithms);
     }
 
     /** Returns the outputs that describe this endpoint in the state. Secrets remain secret values. */
@@ -118,10 +118,10 @@ public record Endpoint(
 
     private static HostTrust trustOf(Entries outputs) {
         Optional<HostTrust> line = Values.textOf(outputs, "host_key").map(HostTrust.PublicKey::new);
-        Optional<HostTrust> print = Values.textOf(outputs, "host_fingerprint").map(HostTrust.Fingerprint::new);
+        Optional<HostTrust> fingerprint = Values.textOf(outputs, "host_fingerprint").map(HostTrust.Fingerprint::new);
         Optional<HostTrust> file =
                 Values.textOf(outputs, "known_hosts").map(text -> new HostTrust.KnownHosts(Path.of(text)));
-        return line.or(() -> print)
+        return line.or(() -> fingerprint)
                 .or(() -> file)
                 .orElseThrow(() -> new IllegalArgumentException("the endpoint has no host_key, host_fingerprint or known_hosts"));
     }

@@ -21,30 +21,30 @@ public record JumpResolver(Function<Address, Entries> outputs) {
      *
      * @throws RemoteException if a jump host has no address yet (retryable), or if the jump hosts form a cycle
      */
-    public Entries to(Address host) throws RemoteException {
-        return complete(outputs.apply(host), new ArrayList<>(List.of(host.toString())));
+    public Entries resolve(Address host) throws RemoteException {
+        return resolveJumps(outputs.apply(host), new ArrayList<>(List.of(host.toString())));
     }
 
-    private Entries complete(Entries described, List<String> before) throws RemoteException {
-        Entries via = Values.entriesOf(described, "via");
+    private Entries resolveJumps(Entries hostOutputs, List<String> visited) throws RemoteException {
+        Entries via = Values.entriesOf(hostOutputs, "via");
         if (via.entries().isEmpty()) {
-            return described;
+            return hostOutputs;
         }
-        String through = Values.textOf(via, "host").orElse("");
-        if (through.isEmpty()) {
-            return described.with("via", complete(via, before));
+        String jumpHost = Values.textOf(via, "host").orElse("");
+        if (jumpHost.isEmpty()) {
+            return hostOutputs.with("via", resolveJumps(via, visited));
         }
-        if (before.contains(through)) {
+        if (visited.contains(jumpHost)) {
             throw new RemoteException(
-                    "the jump hosts of " + before.getFirst() + " form a cycle: " + String.join(" through ", before) + " through " + through,
+                    "the jump hosts of " + visited.getFirst() + " form a cycle: " + String.join(" through ", visited) + " through " + jumpHost,
                     false);
         }
-        before.add(through);
-        Entries jump = outputs.apply(Address.parse(through));
-        if (Values.textOf(jump, "address").isEmpty()) {
+        visited.add(jumpHost);
+        Entries jumpOutputs = outputs.apply(Address.parse(jumpHost));
+        if (Values.textOf(jumpOutputs, "address").isEmpty()) {
             throw new RemoteException(
-                    before.getFirst() + " is reached through " + through + ", which has no address yet", true);
+                    visited.getFirst() + " is reached through " + jumpHost + ", which has no address yet", true);
         }
-        return described.with("via", complete(jump, before));
+        return hostOutputs.with("via", resolveJumps(jumpOutputs, visited));
     }
 }

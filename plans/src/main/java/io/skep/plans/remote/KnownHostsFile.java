@@ -21,7 +21,7 @@ import javax.crypto.spec.SecretKeySpec;
 public record KnownHostsFile(List<Line> lines) {
 
     /** The role of the key on a line. */
-    public enum Mark {
+    public enum Marker {
         /** A host key. */
         HOST,
         /** The key of a certificate authority that signs host certificates. */
@@ -31,59 +31,59 @@ public record KnownHostsFile(List<Line> lines) {
     }
 
     /** One key for one or more hosts. {@code number} is the 1-based line number, and {@code key} is in base64. */
-    public record Line(int number, String names, String type, String key, Mark mark) {}
+    public record Line(int number, String hostPatterns, String type, String key, Marker marker) {}
 
     /** Reads a file. One that is missing or not a regular file, such as /dev/null, lists no host. */
     public static KnownHostsFile read(Path file) throws IOException {
-        return read(Files.isRegularFile(file) ? UserFiles.text(file) : "");
+        return read(Files.isRegularFile(file) ? UserFiles.readText(file) : "");
     }
 
     public static KnownHostsFile read(String content) {
         List<Line> lines = new ArrayList<>();
-        String[] texts = content.split("\n", -1);
-        for (int index = 0; index < texts.length; index++) {
-            addLine(lines, index + 1, texts[index].strip());
+        String[] rawLines = content.split("\n", -1);
+        for (int index = 0; index < rawLines.length; index++) {
+            addLine(lines, index + 1, rawLines[index].strip());
         }
         return new KnownHostsFile(List.copyOf(lines));
     }
 
     /** Returns the lines that match an address and port, in file order. */
-    public List<Line> of(String address, int port) {
+    public List<Line> linesFor(String address, int port) {
         String name = port == 22 ? address : "[" + address + "]:" + port;
-        return lines.stream().filter(line -> names(line.names, name)).toList();
+        return lines.stream().filter(line -> matchesHost(line.hostPatterns, name)).toList();
     }
 
     private static void addLine(List<Line> lines, int number, String text) {
         if (text.isEmpty() || text.startsWith("#")) {
             return;
         }
-        List<String> words = List.of(text.split("\\s+"));
-        boolean marked = words.getFirst().startsWith("@");
-        List<String> rest = marked ? words.subList(1, words.size()) : words;
-        if (rest.size() >= 3 && base64(rest.get(2))) {
-            Mark mark = marked ? mark(words.getFirst()) : Mark.HOST;
-            lines.add(new Line(number, rest.get(0), rest.get(1), rest.get(2), mark));
+        List<String> fields = List.of(text.split("\\s+"));
+        boolean hasMarker = fields.getFirst().startsWith("@");
+        List<String> rest = hasMarker ? fields.subList(1, fields.size()) : fields;
+        if (rest.size() >= 3 && isBase64(rest.get(2))) {
+            Marker marker = hasMarker ? marker(fields.getFirst()) : Marker.HOST;
+            lines.add(new Line(number, rest.get(0), rest.get(1), rest.get(2), marker));
         }
     }
 
     /** Parses a marker. An unknown marker counts as revoked, so that its key never gets more trust than intended. */
-    private static Mark mark(String word) {
-        return word.equals("@cert-authority") ? Mark.AUTHORITY : Mark.REVOKED;
+    private static Marker marker(String field) {
+        return field.equals("@cert-authority") ? Marker.AUTHORITY : Marker.REVOKED;
     }
 
-    private static boolean base64(String word) {
-        return word.length() % 4 == 0 && word.matches("[A-Za-z0-9+/]+={0,2}");
+    private static boolean isBase64(String field) {
+        return field.length() % 4 == 0 && field.matches("[A-Za-z0-9+/]+={0,2}");
     }
 
-    private static boolean names(String patterns, String name) {
+    private static boolean matchesHost(String patterns, String name) {
         if (patterns.startsWith("|1|")) {
-            return hashedName(patterns, name);
+            return matchesHashedName(patterns, name);
         }
         boolean found = false;
         for (String pattern : patterns.split(",", -1)) {
-            boolean refused = pattern.startsWith("!");
-            if (wildcard(refused ? pattern.substring(1) : pattern).matcher(name).matches()) {
-                if (refused) {
+            boolean negated = pattern.startsWith("!");
+            if (compileWildcard(negated ? pattern.substring(1) : pattern).matcher(name).matches()) {
+                if (negated) {
                     return false;
                 }
                 found = true;
@@ -92,22 +92,22 @@ public record KnownHostsFile(List<Line> lines) {
         return found;
     }
 
-    private static Pattern wildcard(String pattern) {
+    private static Pattern compileWildcard(String pattern) {
         StringBuilder expression = new StringBuilder();
         for (int index = 0; index < pattern.length(); index++) {
-            char letter = pattern.charAt(index);
-            switch (letter) {
+            char character = pattern.charAt(index);
+            switch (character) {
                 case '*' -> expression.append(".*");
                 case '?' -> expression.append('.');
-                default -> expression.append(Pattern.quote(String.valueOf(letter)));
+                default -> expression.append(Pattern.quote(String.valueOf(character)));
             }
         }
         return Pattern.compile(expression.toString(), Pattern.CASE_INSENSITIVE);
     }
 
-    private static boolean hashedName(String hashed, String name) {
+    private static boolean matchesHashedName(String hashed, String name) {
         String[] parts = hashed.split("\\|", -1);
-        if (parts.length != 4 || !base64(parts[2]) || !base64(parts[3])) {
+        if (parts.length != 4 || !isBase64(parts[2]) || !isBase64(parts[3])) {
             return false;
         }
         try {
@@ -116,8 +116,8 @@ public record KnownHostsFile(List<Line> lines) {
             mac.init(new SecretKeySpec(Base64.getDecoder().decode(parts[2]), "HmacSHA1"));
             byte[] expected = Base64.getDecoder().decode(parts[3]);
             return MessageDigest.isEqual(expected, mac.doFinal(name.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java runtime does not support HMAC-SHA1", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java runtime does not support HMAC-SHA1", e);
         }
     }
 }

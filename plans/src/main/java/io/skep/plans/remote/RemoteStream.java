@@ -14,7 +14,7 @@ public interface RemoteStream extends AutoCloseable {
     OutputStream out();
 
     /** Returns whether reads and writes never block, as with an in-memory stream. Such a stream needs no timeout. */
-    default boolean neverWaits() {
+    default boolean isNonBlocking() {
         return false;
     }
 

@@ -20,7 +20,7 @@ public record Address(String module, String kind, String name, Optional<String> 
 
     private static final String KEY = "\\[(\"(?:[^\"\\\\]|\\\\.)*\"|\\d+)]";
     private static final Pattern MODULE = Pattern.compile("module\\.([\\w-]+)(?:" + KEY + ")?");
-    private static final Pattern FORM =
+    private static final Pattern ADDRESS =
             Pattern.compile("((?:" + MODULE + "\\.)*)([\\w-]+)\\.([^\\[\\]]+?)(?:" + KEY + ")?");
 
     /** Returns the address of a single-instance resource in the root module. */
@@ -40,7 +40,7 @@ public record Address(String module, String kind, String name, Optional<String> 
 
     /** Parses the format of {@link #toString}. Throws {@link IllegalArgumentException} for anything else. */
     public static Address parse(String text) {
-        Matcher matcher = FORM.matcher(text);
+        Matcher matcher = ADDRESS.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
                     "\"" + text + "\" is not a valid address; expected a form such as host.web or host.web[\"a\"]");
@@ -149,7 +149,7 @@ public record Address(String module, String kind, String name, Optional<String> 
 
     /** Returns the key without quotes, such as {@code charlie} or {@code 0}. */
     public Optional<String> plainKey() {
-        return key.map(Address::plain);
+        return key.map(Address::unquote);
     }
 
     /** Returns a copy with another key, in the format of {@link #key}. */
@@ -172,8 +172,8 @@ public record Address(String module, String kind, String name, Optional<String> 
 
     /** Returns the original address of a deposed instance, or this address if it is not deposed. */
     public Address current() {
-        int sign = name.indexOf('~');
-        return sign < 0 ? this : new Address(module, kind, name.substring(0, sign), key);
+        int tilde = name.indexOf('~');
+        return tilde < 0 ? this : new Address(module, kind, name.substring(0, tilde), key);
     }
 
     /**
@@ -181,14 +181,14 @@ public record Address(String module, String kind, String name, Optional<String> 
      * index. Module names are prepended.
      */
     public String label() {
-        String own = key.map(inner -> inner.startsWith("\"") ? plain(inner) : name + "-" + inner)
+        String localName = key.map(rawKey -> rawKey.startsWith("\"") ? unquote(rawKey) : name + "-" + rawKey)
                 .orElse(name);
-        return modulePrefix() + own;
+        return modulePrefix() + localName;
     }
 
     /** Returns the module names, name and key joined with dashes, such as {@code web-a} or {@code shop-web}. */
     public String plainName() {
-        return modulePrefix() + name + plainKey().map(inner -> "-" + inner).orElse("");
+        return modulePrefix() + name + plainKey().map(rawKey -> "-" + rawKey).orElse("");
     }
 
     private String modulePrefix() {
@@ -199,13 +199,13 @@ public record Address(String module, String kind, String name, Optional<String> 
                 .results()
                 .map(part -> part.group(1)
                         + Optional.ofNullable(part.group(2))
-                                .map(inner -> "-" + plain(inner))
+                                .map(rawKey -> "-" + unquote(rawKey))
                                 .orElse("")
                         + "-")
                 .collect(Collectors.joining());
     }
 
-    private static String plain(String key) {
+    private static String unquote(String key) {
         return key.startsWith("\"")
                 ? key.substring(1, key.length() - 1).replace("\\\"", "\"").replace("\\\\", "\\")
                 : key;
@@ -216,18 +216,18 @@ public record Address(String module, String kind, String name, Optional<String> 
      * this usually suffices.
      */
     @SuppressWarnings("ReferenceEquality")
-    private static int compare(String one, String other) {
-        return one == other ? 0 : one.compareTo(other);
+    private static int compare(String first, String other) {
+        return first == other ? 0 : first.compareTo(other);
     }
 
     /**
      * Orders a missing key first, then {@code for_each} keys as text, then numbers by value. This is a hot path and
      * does not allocate.
      */
-    private static int compareKeys(String one, String other) {
-        return one.length() != other.length() && isNumber(one) && isNumber(other)
-                ? Integer.compare(one.length(), other.length())
-                : one.compareTo(other);
+    private static int compareKeys(String first, String other) {
+        return first.length() != other.length() && isNumber(first) && isNumber(other)
+                ? Integer.compare(first.length(), other.length())
+                : first.compareTo(other);
     }
 
     private static boolean isNumber(String key) {
@@ -252,6 +252,6 @@ public record Address(String module, String kind, String name, Optional<String> 
                 + kind
                 + "."
                 + name
-                + key.map(inner -> "[" + inner + "]").orElse("");
+                + key.map(rawKey -> "[" + rawKey + "]").orElse("");
     }
 }

@@ -13,9 +13,9 @@ public sealed interface Observed {
     String STOPPED = "stopped";
 
     /** Returns whether this is a host that exists but is not running. Reads do not wait for such a host to respond. */
-    default boolean stopped() {
-        return this instanceof Present there
-                && Values.boolOf(there.values(), STOPPED).orElse(false);
+    default boolean isStopped() {
+        return this instanceof Present present
+                && Values.boolOf(present.values(), STOPPED).orElse(false);
     }
 
     /**
@@ -29,11 +29,11 @@ public sealed interface Observed {
     /**
      * The resource definitely does not exist. A failed read must never produce this result.
      *
-     * @param left a noun phrase, such as {@code "its network"}, for anything that was created for the resource and
+     * @param leftovers a noun phrase, such as {@code "its network"}, for anything that was created for the resource and
      *     still exists; empty if there is nothing. Recreating the resource reuses the leftovers, and destroying it
      *     removes them.
      */
-    record Absent(String left) implements Observed {
+    record Absent(String leftovers) implements Observed {
 
         /** Creates the result for a resource that left nothing behind. */
         public Absent() {
@@ -44,11 +44,11 @@ public sealed interface Observed {
     /**
      * The resource's state is unknown because its host cannot be reached. {@code reason} names the host and the cause.
      */
-    record Unreachable(String why) implements Observed {}
+    record Unreachable(String reason) implements Observed {}
 
     /**
      * An object with the resource's name exists, but skep neither created nor imported it. {@code reason} says who
      * appears to own it.
      */
-    record Foreign(String why) implements Observed {}
+    record Foreign(String reason) implements Observed {}
 }

@@ -29,14 +29,14 @@ public final class Backoff {
     }
 
     /** Returns whether the current attempt is the last. */
-    public boolean exhausted() {
+    public boolean isExhausted() {
         return attempt >= policy.maxAttempts()
                 || (deadline.isPresent() && clock.instant().isAfter(deadline.get()));
     }
 
     /** Waits until the next attempt is due and returns true, or returns false at once if no attempt is left. */
     public boolean awaitNext() throws InterruptedException {
-        if (exhausted()) {
+        if (isExhausted()) {
             return false;
         }
         sleeper.sleep(delay);

@@ -13,10 +13,10 @@ import java.util.List;
 public record Alias(String name, String attribute, String unit) {
 
     /** Parses a table in which each line holds a name without its prefix, the attribute, and an optional unit. */
-    static List<Alias> table(String prefix, String lines) {
+    static List<Alias> parseTable(String prefix, String lines) {
         return lines.lines()
                 .map(line -> line.strip().split(" +", -1))
-                .map(words -> new Alias(prefix + words[0], words[1], words.length > 2 ? words[2] : ""))
+                .map(columns -> new Alias(prefix + columns[0], columns[1], columns.length > 2 ? columns[2] : ""))
                 .toList();
     }
 
@@ -24,15 +24,15 @@ public record Alias(String name, String attribute, String unit) {
      * Converts a value given under this alias to the attribute's form: appends the unit to a number, or splits a
      * comma-separated string into a list.
      */
-    Value translated(Value written, Type type) {
+    Value translate(Value value, Type type) {
         if (!unit.isEmpty()) {
-            String number = written instanceof Value.Numeric exact
-                    ? exact.number().toPlainString()
-                    : written instanceof Value.Text(String text) ? text : "";
-            return number.matches("[0-9.]+") ? Values.text(number + unit) : written;
+            String number = value instanceof Value.Numeric numeric
+                    ? numeric.number().toPlainString()
+                    : value instanceof Value.Text(String text) ? text : "";
+            return number.matches("[0-9.]+") ? Values.text(number + unit) : value;
         }
-        return type instanceof Type.ListOf && written instanceof Value.Text(String text)
+        return type instanceof Type.ListOf && value instanceof Value.Text(String text)
                 ? Values.texts(List.of(text.split(" *, *", -1)))
-                : written;
+                : value;
     }
 }

@@ -28,16 +28,16 @@ public final class AttributeConversion {
     /** The key under which a resource reference carries its address, so that its kind can be checked. */
     public static final String RESOURCE_KEY = "resource";
 
-    private static final Pattern MODULES =
+    private static final Pattern MODULE_PREFIX =
             Pattern.compile("^(?:module\\.[\\w-]+(?:\\[(?:\"(?:[^\"\\\\]|\\\\.)*\"|\\d+)])?\\.)+");
 
-    private final SourceRange place;
-    private final boolean quoting;
+    private final SourceRange range;
+    private final boolean mayQuoteValues;
     private final Diagnostics diagnostics;
 
-    private AttributeConversion(SourceRange place, boolean quoting, Diagnostics diagnostics) {
-        this.place = place;
-        this.quoting = quoting;
+    private AttributeConversion(SourceRange range, boolean mayQuoteValues, Diagnostics diagnostics) {
+        this.range = range;
+        this.mayQuoteValues = mayQuoteValues;
         this.diagnostics = diagnostics;
     }
 
@@ -45,100 +45,100 @@ public final class AttributeConversion {
      * Converts a value. If it does not match the type, adds the errors to the diagnostics and returns empty.
      *
      * @param path the name of the value in messages, such as {@code update.delay}
-     * @param place the location of the value in the source file
+     * @param range the location of the value in the source file
      */
-    public static Optional<Value> convert(Value value, Type type, String path, SourceRange place, Diagnostics diagnostics) {
-        return new AttributeConversion(place, true, diagnostics).value(value, type, path);
+    public static Optional<Value> convert(Value value, Type type, String path, SourceRange range, Diagnostics diagnostics) {
+        return new AttributeConversion(range, true, diagnostics).convertValue(value, type, path);
     }
 
-    private Optional<Value> value(Value value, Type type, String path) {
-        if (OpaqueValues.isLater(value)) {
+    private Optional<Value> convertValue(Value value, Type type, String path) {
+        if (OpaqueValues.isUnknown(value)) {
             return Optional.of(value);
         }
         if (value instanceof Secret secret) {
-            return new AttributeConversion(place, false, diagnostics)
-                    .value(secret.inner(), type, path)
+            return new AttributeConversion(range, false, diagnostics)
+                    .convertValue(secret.inner(), type, path)
                     .map(inner -> new Secret(inner, secret.source()));
         }
         return switch (type) {
-            case Type.Text _ -> Conversions.toText(value).<Value>map(text -> text).or(() -> wrong(path, "a string", value));
-            case Type.Number(boolean whole) -> number(value, whole, path);
+            case Type.Text _ -> Conversions.toText(value).<Value>map(text -> text).or(() -> reportMismatch(path, "a string", value));
+            case Type.Number(boolean whole) -> convertNumber(value, whole, path);
             case Type.Bool _ ->
-                Conversions.toBool(value).<Value>map(truth -> truth).or(() -> wrong(path, "true or false", value));
-            case Type.OneOf(List<String> words) -> word(value, words, path);
+                Conversions.toBool(value).<Value>map(bool -> bool).or(() -> reportMismatch(path, "true or false", value));
+            case Type.OneOf(List<String> choices) -> convertOneOf(value, choices, path);
             case Type.Form(String pattern, String expected) ->
                 Conversions.toText(value)
                         .filter(text -> Pattern.matches(pattern, text.text()))
                         .<Value>map(text -> text)
-                        .or(() -> wrong(path, expected, value));
+                        .or(() -> reportMismatch(path, expected, value));
             case Type.Duration _ ->
                 Conversions.toText(value)
                         .flatMap(text -> DurationSyntax.canonical(text.text()))
                         .<Value>map(Value.Text::new)
-                        .or(() -> wrong(path, "a duration such as \"10s\", \"1m30s\" or \"500ms\"", value));
+                        .or(() -> reportMismatch(path, "a duration such as \"10s\", \"1m30s\" or \"500ms\"", value));
             case Type.Size _ ->
                 Conversions.toText(value)
-                        .flatMap(text -> SizeSyntax.bytes(text.text()))
+                        .flatMap(text -> SizeSyntax.parseBytes(text.text()))
                         .<Value>map(Value.Numeric::new)
-                        .or(() -> wrong(path, "a size such as \"512m\", \"2g\" or a number of bytes", value));
-            case Type.Reference(String kind) -> reference(value, kind, path);
-            case Type.ListOf(Type element, boolean ordered) -> list(value, element, ordered, path);
-            case Type.MapOf(Type element, boolean _) -> map(value, element, path);
+                        .or(() -> reportMismatch(path, "a size such as \"512m\", \"2g\" or a number of bytes", value));
+            case Type.Reference(String kind) -> convertReference(value, kind, path);
+            case Type.ListOf(Type element, boolean ordered) -> convertList(value, element, ordered, path);
+            case Type.MapOf(Type element, boolean _) -> convertMap(value, element, path);
             case Type.Anything _ -> Optional.of(value);
         };
     }
 
-    private Optional<Value> number(Value value, boolean whole, String path) {
+    private Optional<Value> convertNumber(Value value, boolean whole, String path) {
         Optional<Value.Numeric> number = Conversions.toNumber(value);
         if (number.isEmpty()) {
-            return wrong(path, whole ? "a whole number" : "a number", value);
+            return reportMismatch(path, whole ? "a whole number" : "a number", value);
         }
         return whole && number.get().whole().isEmpty() && number.get().number().scale() > 0
-                ? wrong(path, "a whole number", value)
+                ? reportMismatch(path, "a whole number", value)
                 : Optional.of(number.get());
     }
 
-    private Optional<Value> word(Value value, List<String> words, String path) {
+    private Optional<Value> convertOneOf(Value value, List<String> choices, String path) {
         Optional<Value.Text> text = Conversions.toText(value);
-        if (text.isPresent() && words.contains(text.get().text())) {
+        if (text.isPresent() && choices.contains(text.get().text())) {
             return Optional.of(text.get());
         }
-        String expected = words.stream()
-                .map(ValuePrinter::quoted)
-                .reduce((left, right) -> left + ", " + right)
+        String expected = choices.stream()
+                .map(ValuePrinter::quote)
+                .reduce((left, allValid) -> left + ", " + allValid)
                 .orElse("");
-        Diagnostic diagnostic = told(path, "one of " + expected, value);
-        Optional<String> hint = quoting ? text.flatMap(given -> NameSuggester.hint(given.text(), words)) : Optional.empty();
+        Diagnostic diagnostic = mismatch(path, "one of " + expected, value);
+        Optional<String> hint = mayQuoteValues ? text.flatMap(given -> NameSuggester.hint(given.text(), choices)) : Optional.empty();
         diagnostics.add(hint.map(diagnostic::withHint).orElse(diagnostic));
         return Optional.empty();
     }
 
-    private Optional<Value> reference(Value value, String kind, String path) {
+    private Optional<Value> convertReference(Value value, String kind, String path) {
         String expected = "a " + kind + " reference (" + kind + ".NAME) or name";
         if (value instanceof Entries entries && entries.entries().containsKey(RESOURCE_KEY)) {
             String resource = entries.get(RESOURCE_KEY) instanceof Value.Text(String text) ? text : "";
-            String own = MODULES.matcher(resource).replaceFirst("");
-            if (!own.startsWith(kind + ".")) {
+            String localAddress = MODULE_PREFIX.matcher(resource).replaceFirst("");
+            if (!localAddress.startsWith(kind + ".")) {
                 diagnostics.add(Diagnostic.error(
                         "Wrong kind of reference",
                         "\"" + path + "\" must be " + expected + ", but it is " + resource + ".",
-                        place));
+                        range));
                 return Optional.empty();
             }
-            return Optional.of(new Value.Text(own.equals(resource) ? own.substring(kind.length() + 1) : resource));
+            return Optional.of(new Value.Text(localAddress.equals(resource) ? localAddress.substring(kind.length() + 1) : resource));
         }
-        return value instanceof Value.Text ? Optional.of(value) : wrong(path, expected, value);
+        return value instanceof Value.Text ? Optional.of(value) : reportMismatch(path, expected, value);
     }
 
-    private Optional<Value> list(Value value, Type element, boolean ordered, String path) {
+    private Optional<Value> convertList(Value value, Type element, boolean ordered, String path) {
         Optional<List<Value>> items = Conversions.toList(value);
         if (items.isEmpty()) {
-            return wrong(path, "a list", value);
+            return reportMismatch(path, "a list", value);
         }
         List<Value> converted = new ArrayList<>();
         for (int index = 0; index < items.get().size(); index++) {
             Value item = items.get().get(index);
-            value(item, element, path + "[" + index + "]").ifPresent(converted::add);
+            convertValue(item, element, path + "[" + index + "]").ifPresent(converted::add);
         }
         if (converted.size() < items.get().size()) {
             return Optional.empty();
@@ -148,49 +148,49 @@ public final class AttributeConversion {
                         ? converted
                         : converted.stream()
                                 .distinct()
-                                .sorted(Comparator.comparing(ValuePrinter::line))
+                                .sorted(Comparator.comparing(ValuePrinter::print))
                                 .toList()));
     }
 
     /** Converts a map, dropping keys whose value is null. */
-    private Optional<Value> map(Value value, Type element, String path) {
+    private Optional<Value> convertMap(Value value, Type element, String path) {
         if (!(value instanceof Entries entries)) {
-            return wrong(path, "a map", value);
+            return reportMismatch(path, "a map", value);
         }
         TreeMap<String, Value> converted = new TreeMap<>();
-        boolean right = true;
+        boolean allValid = true;
         for (var entry : entries.entries().entrySet()) {
             if (entry.getValue() instanceof Value.Nothing) {
                 continue;
             }
-            Optional<Value> fitting =
-                    value(entry.getValue(), element, path + "[" + ValuePrinter.quoted(entry.getKey()) + "]");
-            fitting.ifPresent(inner -> converted.put(entry.getKey(), inner));
-            right &= fitting.isPresent();
+            Optional<Value> convertedValue =
+                    convertValue(entry.getValue(), element, path + "[" + ValuePrinter.quote(entry.getKey()) + "]");
+            convertedValue.ifPresent(inner -> converted.put(entry.getKey(), inner));
+            allValid &= convertedValue.isPresent();
         }
-        return right ? Optional.of(new Entries(converted)) : Optional.empty();
+        return allValid ? Optional.of(new Entries(converted)) : Optional.empty();
     }
 
-    private Optional<Value> wrong(String path, String expected, Value found) {
-        diagnostics.add(told(path, expected, found));
+    private Optional<Value> reportMismatch(String path, String expected, Value actual) {
+        diagnostics.add(mismatch(path, expected, actual));
         return Optional.empty();
     }
 
-    private Diagnostic told(String path, String expected, Value found) {
+    private Diagnostic mismatch(String path, String expected, Value actual) {
         return Diagnostic.error(
                 "Wrong type of value",
-                "\"" + path + "\" must be " + expected + ", but it is " + shown(found) + ".",
-                place);
+                "\"" + path + "\" must be " + expected + ", but it is " + describe(actual) + ".",
+                range);
     }
 
-    private String shown(Value found) {
-        if (!quoting) {
+    private String describe(Value actual) {
+        if (!mayQuoteValues) {
             return "a sensitive value that does not meet this requirement";
         }
-        return switch (found) {
-            case Value.Text _, Value.Numeric _, Value.Bool _ -> ValuePrinter.kind(found) + ", " + ValuePrinter.brief(found);
+        return switch (actual) {
+            case Value.Text _, Value.Numeric _, Value.Bool _ -> ValuePrinter.describeType(actual) + ", " + ValuePrinter.summarize(actual);
             case Value.Nothing _, Items _, Value.Unique _, Entries _, Value.Later _, Secret _, Value.Masked _ ->
-                ValuePrinter.kind(found);
+                ValuePrinter.describeType(actual);
         };
     }
 }

@@ -24,40 +24,40 @@ import java.util.function.Function;
  */
 final class ComputedBlocks implements Function<Expression, Optional<Value>> {
 
-    private final Function<Expression, Optional<Value>> evaluation;
+    private final Function<Expression, Optional<Value>> evaluator;
     private final Diagnostics diagnostics;
-    private final IdentityHashMap<Expression, Value> computed = new IdentityHashMap<>(0);
+    private final IdentityHashMap<Expression, Value> placeholderValues = new IdentityHashMap<>(0);
 
-    ComputedBlocks(Function<Expression, Optional<Value>> evaluation, Diagnostics diagnostics) {
-        this.evaluation = evaluation;
+    ComputedBlocks(Function<Expression, Optional<Value>> evaluator, Diagnostics diagnostics) {
+        this.evaluator = evaluator;
         this.diagnostics = diagnostics;
     }
 
-    /** Returns the value of an expression, which may be a placeholder created by {@link #block}. */
+    /** Returns the value of an expression, which may be a placeholder created by {@link #toBlock}. */
     @Override
     public Optional<Value> apply(Expression expression) {
-        Value known = computed.get(expression);
-        return known == null ? evaluation.apply(expression) : Optional.of(known);
+        Value value = placeholderValues.get(expression);
+        return value == null ? evaluator.apply(expression) : Optional.of(value);
     }
 
     /**
      * Returns the block that an attribute stands for. If it is not a valid block, reports an error and returns empty.
      */
-    Optional<Block> block(AttributeSyntax attribute) {
-        Optional<Value> value = evaluation.apply(attribute.expression());
+    Optional<Block> toBlock(AttributeSyntax attribute) {
+        Optional<Value> value = evaluator.apply(attribute.expression());
         if (value.isEmpty()) {
             return Optional.empty();
         }
         if (Values.revealed(value.get()) instanceof Entries object
                 && object.entries().size() == 1
-                && Values.revealed(object.entries().firstEntry().getValue()) instanceof Entries inner) {
+                && Values.revealed(object.entries().firstEntry().getValue()) instanceof Entries content) {
             Label label = new Label(
                     object.entries().firstKey(), attribute.expression().range());
             return Optional.of(new Block(
                     attribute.name(),
                     attribute.nameRange(),
                     List.of(label),
-                    body(attribute, inner),
+                    toBody(attribute, content),
                     attribute.nameRange(),
                     attribute.range()));
         }
@@ -69,13 +69,13 @@ final class ComputedBlocks implements Function<Expression, Optional<Value>> {
         return Optional.empty();
     }
 
-    private Body body(AttributeSyntax written, Entries inner) {
+    private Body toBody(AttributeSyntax attribute, Entries content) {
         List<AttributeSyntax> attributes = new ArrayList<>();
-        inner.entries().forEach((name, value) -> {
-            Expression stand = new Literal.Null(written.expression().range());
-            computed.put(stand, value);
-            attributes.add(new AttributeSyntax(name, written.expression().range(), stand, written.range()));
+        content.entries().forEach((name, value) -> {
+            Expression placeholder = new Literal.Null(attribute.expression().range());
+            placeholderValues.put(placeholder, value);
+            attributes.add(new AttributeSyntax(name, attribute.expression().range(), placeholder, attribute.range()));
         });
-        return new Body(attributes, List.of(), written.range());
+        return new Body(attributes, List.of(), attribute.range());
     }
 }

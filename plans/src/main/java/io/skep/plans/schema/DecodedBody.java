@@ -9,7 +9,7 @@ import java.util.SortedMap;
  *
  * @param values the attributes, with defaults filled in. A nested block is an object, a repeated block a list of
  *     objects, and a labeled block an object with one key.
- * @param written the locations of the attributes and blocks that the user wrote, by path, such as {@code
+ * @param locations the locations of the attributes and blocks that the user wrote, by path, such as {@code
  *     driver.lab.memory} or {@code mount[0].source}
  */
-public record DecodedBody(Entries values, SortedMap<String, SourceRange> written) {}
+public record DecodedBody(Entries values, SortedMap<String, SourceRange> locations) {}

@@ -11,20 +11,20 @@ import java.util.stream.Collectors;
  * The user-facing description of one field of a block, used by the field reference and by {@code skep explain}.
  *
  * @param path the position of the field in its block, such as {@code port[].mode}
- * @param holds the accepted type, in the notation of variable type constraints
- * @param otherwise what applies when the field is omitted: {@code required}, a default value, or an empty string
+ * @param typeName the accepted type, in the notation of variable type constraints
+ * @param defaultValue what applies when the field is omitted: {@code required}, a default value, or an empty string
  * @param since the first Engine API version that supports the field; empty if all versions do
  * @param replaces whether changing the field forces replacement
  */
 public record FieldDescription(
-        String path, String holds, String otherwise, Optional<String> since, boolean replaces, String meaning) {
+        String path, String typeName, String defaultValue, Optional<String> since, boolean replaces, String meaning) {
 
     /** Describes an attribute. */
     public static FieldDescription of(String path, Attribute attribute) {
         return new FieldDescription(
                 path,
-                holds(attribute.type()),
-                otherwise(attribute),
+                typeName(attribute.type()),
+                defaultValue(attribute),
                 attribute.since(),
                 attribute.replaces(),
                 attribute.meaning());
@@ -33,37 +33,37 @@ public record FieldDescription(
     /** Describes all fields of a block and its nested blocks, except those that depend on a block's label. */
     public static List<FieldDescription> of(Schema schema) {
         List<FieldDescription> fields = new ArrayList<>();
-        gather(fields, "", schema);
+        collect(fields, "", schema);
         return fields;
     }
 
-    private static void gather(List<FieldDescription> fields, String within, Schema schema) {
-        schema.attributes().forEach(each -> fields.add(of(within + each.name(), each)));
+    private static void collect(List<FieldDescription> fields, String prefix, Schema schema) {
+        schema.attributes().forEach(attribute -> fields.add(of(prefix + attribute.name(), attribute)));
         for (Nested block : schema.blocks()) {
-            gather(fields, within + block.name() + (block.repeated() ? "[]." : "."), block.schema());
+            collect(fields, prefix + block.name() + (block.repeated() ? "[]." : "."), block.schema());
         }
     }
 
-    private static String otherwise(Attribute attribute) {
+    private static String defaultValue(Attribute attribute) {
         if (attribute.required()) {
             return "required";
         }
-        return attribute.otherwise() instanceof Value.Nothing ? "" : ValuePrinter.line(attribute.otherwise());
+        return attribute.otherwise() instanceof Value.Nothing ? "" : ValuePrinter.print(attribute.otherwise());
     }
 
-    private static String holds(Type type) {
+    private static String typeName(Type type) {
         return switch (type) {
             case Type.Text _ -> "string";
             case Type.Number(boolean whole) -> whole ? "whole number" : "number";
             case Type.Bool _ -> "bool";
-            case Type.OneOf(var words) ->
-                words.stream().map(each -> "\"" + each + "\"").collect(Collectors.joining(" "));
+            case Type.OneOf(var choices) ->
+                choices.stream().map(choice -> "\"" + choice + "\"").collect(Collectors.joining(" "));
             case Type.Form(String _, String expected) -> expected;
             case Type.Duration _ -> "duration";
             case Type.Size _ -> "size";
             case Type.Reference(String kind) -> "a " + kind;
-            case Type.ListOf(Type element, boolean ordered) -> (ordered ? "list(" : "set(") + holds(element) + ")";
-            case Type.MapOf(Type element, boolean shared) -> "map(" + holds(element) + ")" + (shared ? ", shared" : "");
+            case Type.ListOf(Type element, boolean ordered) -> (ordered ? "list(" : "set(") + typeName(element) + ")";
+            case Type.MapOf(Type element, boolean shared) -> "map(" + typeName(element) + ")" + (shared ? ", shared" : "");
             case Type.Anything _ -> "any";
         };
     }

@@ -15,7 +15,7 @@ public record Schema(List<Attribute> attributes, List<Nested> blocks, List<Alias
         blocks = List.copyOf(blocks);
         aliases = List.copyOf(aliases);
         for (Alias alias : aliases) {
-            if (attributes.stream().noneMatch(each -> each.name().equals(alias.attribute()))) {
+            if (attributes.stream().noneMatch(candidate -> candidate.name().equals(alias.attribute()))) {
                 throw new IllegalArgumentException(alias + " refers to an unknown attribute");
             }
         }
@@ -32,27 +32,27 @@ public record Schema(List<Attribute> attributes, List<Nested> blocks, List<Alias
     }
 
     /** Returns a copy with additional attributes. */
-    public Schema withAttributes(List<Attribute> more) {
+    public Schema withAttributes(List<Attribute> additional) {
         List<Attribute> all = new ArrayList<>(attributes);
-        all.addAll(more);
+        all.addAll(additional);
         return new Schema(all, blocks, aliases);
     }
 
     /** Returns a copy with an additional nested block. */
-    public Schema withBlock(String name, boolean required, boolean repeated, Schema inner) {
-        return with(new Nested(name, required, repeated, Labels.NONE, inner));
+    public Schema withBlock(String name, boolean required, boolean repeated, Schema blockSchema) {
+        return withNested(new Nested(name, required, repeated, Labels.NONE, blockSchema));
     }
 
     /** Returns a copy with an additional labeled block, in which each label has its own schema. */
     public Schema withLabelledBlock(String name, boolean required, Labels labelled) {
-        return with(new Nested(name, required, false, labelled, EMPTY));
+        return withNested(new Nested(name, required, false, labelled, EMPTY));
     }
 
     /** Returns the attribute with the given name. */
     public Optional<Attribute> attribute(String name) {
-        for (Attribute each : attributes) {
-            if (each.name().equals(name)) {
-                return Optional.of(each);
+        for (Attribute candidate : attributes) {
+            if (candidate.name().equals(name)) {
+                return Optional.of(candidate);
             }
         }
         return Optional.empty();
@@ -60,9 +60,9 @@ public record Schema(List<Attribute> attributes, List<Nested> blocks, List<Alias
 
     /** Returns the nested block with the given name. */
     public Optional<Nested> block(String name) {
-        for (Nested each : blocks) {
-            if (each.name().equals(name)) {
-                return Optional.of(each);
+        for (Nested candidate : blocks) {
+            if (candidate.name().equals(name)) {
+                return Optional.of(candidate);
             }
         }
         return Optional.empty();
@@ -73,22 +73,22 @@ public record Schema(List<Attribute> attributes, List<Nested> blocks, List<Alias
      * attribute, and an optional unit for bare numbers.
      */
     public Schema withAliases(String prefix, String table) {
-        return new Schema(attributes, blocks, Alias.table(prefix, table));
+        return new Schema(attributes, blocks, Alias.parseTable(prefix, table));
     }
 
     /** Returns the alias with the given name, in which underscores may replace dashes. */
     Optional<Alias> alias(String name) {
-        for (Alias each : aliases) {
-            if (each.name().equals(name.replace('_', '-'))) {
-                return Optional.of(each);
+        for (Alias candidate : aliases) {
+            if (candidate.name().equals(name.replace('_', '-'))) {
+                return Optional.of(candidate);
             }
         }
         return Optional.empty();
     }
 
-    private Schema with(Nested nested) {
-        List<Nested> more = new ArrayList<>(blocks);
-        more.add(nested);
-        return new Schema(attributes, more, aliases);
+    private Schema withNested(Nested nested) {
+        List<Nested> allBlocks = new ArrayList<>(blocks);
+        allBlocks.add(nested);
+        return new Schema(attributes, allBlocks, aliases);
     }
 }

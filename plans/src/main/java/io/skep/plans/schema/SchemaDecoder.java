@@ -28,12 +28,12 @@ import java.util.function.Function;
  */
 public final class SchemaDecoder {
 
-    private final ComputedBlocks evaluation;
+    private final ComputedBlocks evaluator;
     private final Diagnostics diagnostics;
-    private final SortedMap<String, SourceRange> written = new TreeMap<>();
+    private final SortedMap<String, SourceRange> locations = new TreeMap<>();
 
-    private SchemaDecoder(Function<Expression, Optional<Value>> evaluation, Diagnostics diagnostics) {
-        this.evaluation = new ComputedBlocks(evaluation, diagnostics);
+    private SchemaDecoder(Function<Expression, Optional<Value>> evaluator, Diagnostics diagnostics) {
+        this.evaluator = new ComputedBlocks(evaluator, diagnostics);
         this.diagnostics = diagnostics;
     }
 
@@ -41,56 +41,56 @@ public final class SchemaDecoder {
      * Decodes a body as far as its errors allow. Callers must check the diagnostics before using the result.
      *
      * @param title the name of the block in messages, such as {@code host "web"}
-     * @param besides additional attribute names that are allowed and that the caller reads itself
-     * @param evaluation evaluates an expression, or reports why it cannot
+     * @param reservedNames additional attribute names that are allowed and that the caller reads itself
+     * @param evaluator evaluates an expression, or reports why it cannot
      */
     public static DecodedBody decode(
             Body body,
             Schema schema,
             String title,
             SourceRange header,
-            Set<String> besides,
-            Function<Expression, Optional<Value>> evaluation,
+            Set<String> reservedNames,
+            Function<Expression, Optional<Value>> evaluator,
             Diagnostics diagnostics) {
-        SchemaDecoder check = new SchemaDecoder(evaluation, diagnostics);
-        Entries values = check.body(body, schema, title, header, "", besides);
-        return new DecodedBody(values, check.written);
+        SchemaDecoder decoder = new SchemaDecoder(evaluator, diagnostics);
+        Entries values = decoder.decodeBody(body, schema, title, header, "", reservedNames);
+        return new DecodedBody(values, decoder.locations);
     }
 
-    private Entries body(Body body, Schema schema, String title, SourceRange header, String prefix, Set<String> besides) {
+    private Entries decodeBody(Body body, Schema schema, String title, SourceRange header, String prefix, Set<String> reservedNames) {
         TreeMap<String, Value> values = new TreeMap<>();
-        Map<String, String> spelled = new TreeMap<>();
+        Map<String, String> usedNames = new TreeMap<>();
         for (var attribute : body.attributes()) {
-            if (besides.contains(attribute.name())) {
+            if (reservedNames.contains(attribute.name())) {
                 continue;
             }
             Optional<Alias> alias = schema.alias(attribute.name());
-            Optional<Attribute> known =
+            Optional<Attribute> definition =
                     schema.attribute(alias.map(Alias::attribute).orElse(attribute.name()));
-            if (known.isEmpty() && isLabeledBlock(schema, attribute.name())) {
+            if (definition.isEmpty() && isLabeledBlock(schema, attribute.name())) {
                 continue; // decoded together with the blocks
             }
-            if (known.isEmpty()) {
-                unknownAttribute(attribute, schema, title, besides);
+            if (definition.isEmpty()) {
+                reportUnknownAttribute(attribute, schema, title, reservedNames);
             } else {
-                once(attribute, known.get(), spelled);
-                written.put(prefix + known.get().name(), attribute.range());
-                attribute(attribute, known.get(), alias, prefix, values);
+                rejectDuplicateAlias(attribute, definition.get(), usedNames);
+                locations.put(prefix + definition.get().name(), attribute.range());
+                decodeAttribute(attribute, definition.get(), alias, prefix, values);
             }
         }
         for (Attribute attribute : schema.attributes()) {
-            unwritten(attribute, spelled.keySet(), title, header, values);
+            applyDefaultOrReportMissing(attribute, usedNames.keySet(), title, header, values);
         }
-        unknownBlocks(body, schema, title);
+        reportUnknownBlocks(body, schema, title);
         for (Nested nested : schema.blocks()) {
-            nested(body, nested, title, header, prefix, values);
+            decodeNested(body, nested, title, header, prefix, values);
         }
         return new Entries(values);
     }
 
     /** Records the name under which an attribute is set, and rejects a second name for the same attribute. */
-    private void once(AttributeSyntax attribute, Attribute known, Map<String, String> spelled) {
-        String first = spelled.putIfAbsent(known.name(), attribute.name());
+    private void rejectDuplicateAlias(AttributeSyntax attribute, Attribute definition, Map<String, String> usedNames) {
+        String first = usedNames.putIfAbsent(definition.name(), attribute.name());
         if (first != null && !first.equals(attribute.name())) {
             diagnostics.error(
                     "Duplicate attribute",
@@ -99,54 +99,54 @@ public final class SchemaDecoder {
         }
     }
 
-    private void attribute(
+    private void decodeAttribute(
             AttributeSyntax attribute,
-            Attribute known,
+            Attribute definition,
             Optional<Alias> alias,
             String prefix,
             Map<String, Value> values) {
-        SourceRange place = attribute.expression().range();
-        Optional<Value> value = evaluation.apply(asTyped(attribute.expression(), known.type()));
+        SourceRange range = attribute.expression().range();
+        Optional<Value> value = evaluator.apply(preserveNumberSpelling(attribute.expression(), definition.type()));
         if (value.isPresent() && value.get() instanceof Value.Nothing) {
-            if (known.required()) {
-                diagnostics.error("Missing value", "\"" + prefix + known.name() + "\" must not be null.", place);
+            if (definition.required()) {
+                diagnostics.error("Missing value", "\"" + prefix + definition.name() + "\" must not be null.", range);
             }
             return;
         }
-        value.map(found -> alias.isEmpty() ? found : alias.get().translated(found, known.type()))
-                .flatMap(found -> AttributeConversion.convert(found, known.type(), prefix + known.name(), place, diagnostics))
-                .ifPresent(converted -> values.put(known.name(), converted));
+        value.map(raw -> alias.isEmpty() ? raw : alias.get().translate(raw, definition.type()))
+                .flatMap(raw -> AttributeConversion.convert(raw, definition.type(), prefix + definition.name(), range, diagnostics))
+                .ifPresent(converted -> values.put(definition.name(), converted));
     }
 
-    private static Expression asTyped(Expression expression, Type type) {
+    private static Expression preserveNumberSpelling(Expression expression, Type type) {
         return switch (type) {
-            case Type.Text _, Type.Reference _ -> BareNumbers.asTyped(expression, _ -> true);
-            case Type.OneOf(List<String> words) -> BareNumbers.asTyped(expression, words::contains);
-            case Type.Form(String pattern, String _) -> BareNumbers.asTyped(expression, text -> text.matches(pattern));
+            case Type.Text _, Type.Reference _ -> BareNumbers.toStringLiteral(expression, _ -> true);
+            case Type.OneOf(List<String> choices) -> BareNumbers.toStringLiteral(expression, choices::contains);
+            case Type.Form(String pattern, String _) -> BareNumbers.toStringLiteral(expression, text -> text.matches(pattern));
             case Type.ListOf(Type element, boolean _) ->
-                BareNumbers.inItems(expression, (_, item) -> asTyped(item, element));
+                BareNumbers.rewriteItems(expression, (_, item) -> preserveNumberSpelling(item, element));
             case Type.MapOf(Type element, boolean _) ->
-                BareNumbers.inEntries(expression, (_, value) -> asTyped(value, element));
+                BareNumbers.rewriteEntries(expression, (_, value) -> preserveNumberSpelling(value, element));
             case Type.Number _, Type.Bool _, Type.Duration _, Type.Size _, Type.Anything _ -> expression;
         };
     }
 
-    private void unwritten(
-            Attribute attribute, Set<String> named, String title, SourceRange header, Map<String, Value> values) {
-        if (attribute.required() && !named.contains(attribute.name())) {
+    private void applyDefaultOrReportMissing(
+            Attribute attribute, Set<String> setNames, String title, SourceRange header, Map<String, Value> values) {
+        if (attribute.required() && !setNames.contains(attribute.name())) {
             diagnostics.error(
                     "Missing attribute",
                     title + " requires the attribute \"" + attribute.name() + "\": " + attribute.meaning(),
                     header);
         }
-        boolean given = values.containsKey(attribute.name());
-        if (!given && !(attribute.otherwise() instanceof Value.Nothing)) {
+        boolean isSet = values.containsKey(attribute.name());
+        if (!isSet && !(attribute.otherwise() instanceof Value.Nothing)) {
             values.put(attribute.name(), attribute.otherwise());
         }
     }
 
-    private void unknownAttribute(
-            AttributeSyntax attribute, Schema schema, String title, Set<String> besides) {
+    private void reportUnknownAttribute(
+            AttributeSyntax attribute, Schema schema, String title, Set<String> reservedNames) {
         String name = attribute.name();
         if (schema.block(name).isPresent()) {
             diagnostics.add(Diagnostic.error(
@@ -156,14 +156,14 @@ public final class SchemaDecoder {
                     .withHint("Write " + name + " { ... } without the equals sign."));
             return;
         }
-        Set<String> names = names(schema);
-        names.addAll(besides);
+        Set<String> names = allNames(schema);
+        names.addAll(reservedNames);
         Diagnostic diagnostic = Diagnostic.error(
                 "Unknown attribute", title + " has no attribute \"" + name + "\".", attribute.nameRange());
         diagnostics.add(NameSuggester.hint(name, names).map(diagnostic::withHint).orElse(diagnostic));
     }
 
-    private void unknownBlocks(Body body, Schema schema, String title) {
+    private void reportUnknownBlocks(Body body, Schema schema, String title) {
         for (Block block : body.blocks()) {
             String name = block.type();
             if (schema.block(name).isPresent()) {
@@ -180,16 +180,16 @@ public final class SchemaDecoder {
             Diagnostic diagnostic =
                     Diagnostic.error("Unknown block", title + " has no block \"" + name + "\".", block.typeRange());
             diagnostics.add(
-                    NameSuggester.hint(name, names(schema)).map(diagnostic::withHint).orElse(diagnostic));
+                    NameSuggester.hint(name, allNames(schema)).map(diagnostic::withHint).orElse(diagnostic));
         }
     }
 
-    private void nested(
+    private void decodeNested(
             Body body, Nested nested, String title, SourceRange header, String prefix, Map<String, Value> values) {
         List<Block> blocks = body.blocks(nested.name());
         Optional<AttributeSyntax> computed =
                 nested.labelled().isEmpty() ? Optional.empty() : body.attribute(nested.name());
-        computed.flatMap(evaluation::block).ifPresent(blocks::add);
+        computed.flatMap(evaluator::toBlock).ifPresent(blocks::add);
         if (blocks.isEmpty()) {
             if (nested.required() && computed.isEmpty()) {
                 String label = nested.labelled().isEmpty() ? "" : " \"...\"";
@@ -200,25 +200,25 @@ public final class SchemaDecoder {
         }
         if (!nested.repeated()) {
             blocks.subList(1, blocks.size())
-                    .forEach(again -> diagnostics.error(
+                    .forEach(duplicate -> diagnostics.error(
                             "Duplicate block",
                             title + " can have only one \"" + nested.name() + "\" block. The first is at " + blocks.getFirst().header() + ".",
-                            again.header()));
-            one(blocks.getFirst(), nested, title, prefix + nested.name())
+                            duplicate.header()));
+            decodeBlock(blocks.getFirst(), nested, title, prefix + nested.name())
                     .ifPresent(value -> values.put(nested.name(), value));
             return;
         }
         List<Value> items = new ArrayList<>();
         for (Block block : blocks) {
-            one(block, nested, title, prefix + nested.name() + "[" + items.size() + "]")
+            decodeBlock(block, nested, title, prefix + nested.name() + "[" + items.size() + "]")
                     .ifPresent(items::add);
         }
         values.put(nested.name(), new Items(items));
     }
 
-    private Optional<Entries> one(Block block, Nested nested, String title, String path) {
-        written.put(path, block.header());
-        String inner = block.title() + " of " + title;
+    private Optional<Entries> decodeBlock(Block block, Nested nested, String title, String path) {
+        locations.put(path, block.header());
+        String blockTitle = block.title() + " of " + title;
         if (nested.labelled().isEmpty()) {
             if (!block.labels().isEmpty()) {
                 diagnostics.error(
@@ -226,48 +226,48 @@ public final class SchemaDecoder {
                         "The block \"" + block.type() + "\" does not take a label.",
                         block.labels().getFirst().range());
             }
-            return Optional.of(body(block.body(), nested.schema(), inner, block.header(), path + ".", Set.of()));
+            return Optional.of(decodeBody(block.body(), nested.schema(), blockTitle, block.header(), path + ".", Set.of()));
         }
         if (block.labels().size() != 1) {
             diagnostics.error(
                     "Wrong number of labels",
-                    "The block \"" + block.type() + "\" requires exactly one label: " + words(nested.labelled().names()) + ".",
+                    "The block \"" + block.type() + "\" requires exactly one label: " + quoteAll(nested.labelled().names()) + ".",
                     block.header());
             return Optional.empty();
         }
-        return decodeLabeledBlock(block, nested, inner, path);
+        return decodeLabeledBlock(block, nested, blockTitle, path);
     }
 
-    private Optional<Entries> decodeLabeledBlock(Block block, Nested nested, String inner, String path) {
+    private Optional<Entries> decodeLabeledBlock(Block block, Nested nested, String blockTitle, String path) {
         String label = block.labels().getFirst().text();
         Optional<Schema> schema = nested.labelled().schema(label);
         if (schema.isEmpty()) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown " + block.type(),
-                    "There is no " + block.type() + " \"" + label + "\". Available: " + words(nested.labelled().names()) + ".",
+                    "There is no " + block.type() + " \"" + label + "\". Available: " + quoteAll(nested.labelled().names()) + ".",
                     block.labels().getFirst().range());
             diagnostics.add(NameSuggester.hint(label, nested.labelled().names())
                     .map(diagnostic::withHint)
                     .orElse(diagnostic));
             return Optional.empty();
         }
-        TreeMap<String, Value> one = new TreeMap<>();
-        one.put(label, body(block.body(), schema.get(), inner, block.header(), path + "." + label + ".", Set.of()));
-        return Optional.of(new Entries(one));
+        TreeMap<String, Value> byLabel = new TreeMap<>();
+        byLabel.put(label, decodeBody(block.body(), schema.get(), blockTitle, block.header(), path + "." + label + ".", Set.of()));
+        return Optional.of(new Entries(byLabel));
     }
 
     private static boolean isLabeledBlock(Schema schema, String name) {
         return schema.block(name).map(block -> !block.labelled().isEmpty()).orElse(false);
     }
 
-    private static String words(Set<String> words) {
-        return words.stream()
-                .map(word -> "\"" + word + "\"")
+    private static String quoteAll(Set<String> labels) {
+        return labels.stream()
+                .map(label -> "\"" + label + "\"")
                 .reduce((left, right) -> left + ", " + right)
                 .orElse("none");
     }
 
-    private static Set<String> names(Schema schema) {
+    private static Set<String> allNames(Schema schema) {
         TreeSet<String> names = new TreeSet<>();
         schema.attributes().forEach(attribute -> names.add(attribute.name()));
         schema.aliases().forEach(alias -> names.add(alias.name()));

@@ -10,17 +10,17 @@ import io.skep.plans.remote.RemoteException;
 public interface Fate {
 
     /** Called before an operation, with the name of the host and of the operation. */
-    void before(String place, String act) throws RemoteException, InterruptedException;
+    void before(String location, String operation) throws RemoteException, InterruptedException;
 
     /** Called after an operation has taken effect, before its response is delivered. */
-    void after(String place, String act) throws RemoteException, InterruptedException;
+    void after(String location, String operation) throws RemoteException, InterruptedException;
 
     /** Injects no faults. */
     Fate KIND = new Fate() {
         @Override
-        public void before(String place, String act) {}
+        public void before(String location, String operation) {}
 
         @Override
-        public void after(String place, String act) {}
+        public void after(String location, String operation) {}
     };
 }

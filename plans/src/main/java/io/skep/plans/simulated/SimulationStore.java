@@ -12,17 +12,17 @@ public interface SimulationStore {
      * Stores an object as one line of text. {@code key} must not contain spaces. The supplier is called only if the
      * text is actually stored.
      */
-    void keep(String key, Supplier<String> text);
+    void put(String key, Supplier<String> text);
 
     /** Removes an object. */
-    void drop(String key);
+    void remove(String key);
 
     /** Stores nothing, so the simulation exists only in memory. */
     SimulationStore NONE = new SimulationStore() {
         @Override
-        public void keep(String key, Supplier<String> text) {}
+        public void put(String key, Supplier<String> text) {}
 
         @Override
-        public void drop(String key) {}
+        public void remove(String key) {}
     };
 }

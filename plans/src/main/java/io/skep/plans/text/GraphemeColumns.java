@@ -31,15 +31,15 @@ public final class GraphemeColumns {
         return new GraphemeColumns(columns);
     }
 
-    int column(int inLine) {
-        return inLine < columns.length ? columns[inLine] : columns[columns.length - 1] + inLine - columns.length + 1;
+    int column(int offsetInLine) {
+        return offsetInLine < columns.length ? columns[offsetInLine] : columns[columns.length - 1] + offsetInLine - columns.length + 1;
     }
 
     /**
      * Returns the offset of the first {@code char} of the cluster at a column, or the length of the line if the line is
      * shorter.
      */
-    public int charOf(int column) {
+    public int charOffset(int column) {
         for (int index = 0; index < columns.length; index++) {
             if (columns[index] >= column) {
                 return index;

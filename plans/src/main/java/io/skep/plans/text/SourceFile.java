@@ -16,17 +16,17 @@ public final class SourceFile {
     private final String name;
     private final String text;
     private final int[] lineStarts;
-    private final BitSet wide;
-    private final Map<Integer, GraphemeColumns> columnsOfWideLines = new ConcurrentHashMap<>();
+    private final BitSet nonAsciiLines;
+    private final Map<Integer, GraphemeColumns> columnsOfNonAsciiLines = new ConcurrentHashMap<>();
 
     /** The line of the most recent lookup. It is only a hint, so any thread may set it without synchronization. */
-    private int lastLine;
+    private int lineHint;
 
     public SourceFile(String name, String text) {
         this.name = name;
         this.text = !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
-        this.wide = new BitSet();
-        this.lineStarts = findLines(this.text, wide);
+        this.nonAsciiLines = new BitSet();
+        this.lineStarts = findLineStarts(this.text, nonAsciiLines);
     }
 
     public String name() {
@@ -60,8 +60,8 @@ public final class SourceFile {
     /** Returns the position of a {@code char} offset, which may equal the length of the text. */
     public SourcePosition position(int offset) {
         int line = lineOf(offset);
-        int inLine = offset - lineStarts[line];
-        return new SourcePosition(line + 1, column(line, inLine), offset);
+        int offsetInLine = offset - lineStarts[line];
+        return new SourcePosition(line + 1, column(line, offsetInLine), offset);
     }
 
     /**
@@ -69,19 +69,19 @@ public final class SourceFile {
      * are tried first.
      */
     private int lineOf(int offset) {
-        int line = lastLine;
-        if (!isOn(line, offset)) {
+        int line = lineHint;
+        if (!isOnLine(line, offset)) {
             line++;
-            if (line >= lineStarts.length || !isOn(line, offset)) {
-                int found = Arrays.binarySearch(lineStarts, offset);
-                line = found >= 0 ? found : -found - 2;
+            if (line >= lineStarts.length || !isOnLine(line, offset)) {
+                int searchResult = Arrays.binarySearch(lineStarts, offset);
+                line = searchResult >= 0 ? searchResult : -searchResult - 2;
             }
-            lastLine = line;
+            lineHint = line;
         }
         return line;
     }
 
-    private boolean isOn(int line, int offset) {
+    private boolean isOnLine(int line, int offset) {
         return lineStarts[line] <= offset && (line + 1 == lineStarts.length || offset < lineStarts[line + 1]);
     }
 
@@ -91,32 +91,32 @@ public final class SourceFile {
         return new SourceRange(name, first, start == end ? first : position(end));
     }
 
-    private int column(int line, int inLine) {
-        if (!wide.get(line)) {
-            return inLine + 1;
+    private int column(int line, int offsetInLine) {
+        if (!nonAsciiLines.get(line)) {
+            return offsetInLine + 1;
         }
-        return columnsOfWideLines
+        return columnsOfNonAsciiLines
                 .computeIfAbsent(line, key -> GraphemeColumns.of(line(key + 1)))
-                .column(inLine);
+                .column(offsetInLine);
     }
 
     /**
      * Returns the start offset of each line, and flags the lines with non-ASCII characters, where offsets and columns
      * may differ.
      */
-    private static int[] findLines(String text, BitSet wide) {
+    private static int[] findLineStarts(String text, BitSet nonAsciiLines) {
         int[] starts = new int[16 + text.length() / 32];
         int line = 0;
         for (int index = 0; index < text.length(); index++) {
-            char each = text.charAt(index);
-            if (each == '\n') {
+            char c = text.charAt(index);
+            if (c == '\n') {
                 line++;
                 if (line == starts.length) {
                     starts = Arrays.copyOf(starts, 2 * line);
                 }
                 starts[line] = index + 1;
-            } else if (each >= 0x80) {
-                wide.set(line);
+            } else if (c >= 0x80) {
+                nonAsciiLines.set(line);
             }
         }
         return Arrays.copyOf(starts, line + 1);

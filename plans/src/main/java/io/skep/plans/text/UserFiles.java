@@ -24,23 +24,23 @@ public final class UserFiles {
     private static final int MAX_BYTES = MAX_MEBIBYTES << 20;
 
     /** Thrown when a file contains bytes that are not valid in its encoding. */
-    public static final class NotText extends MalformedInputException {
+    public static final class InvalidEncodingException extends MalformedInputException {
         private static final long serialVersionUID = 1;
 
-        private final String before;
+        private final String validPrefix;
 
-        NotText(String before) {
+        InvalidEncodingException(String validPrefix) {
             super(1);
-            this.before = before;
+            this.validPrefix = validPrefix;
         }
 
         /** Returns the text up to the first invalid byte. */
-        public String before() {
-            return before;
+        public String validPrefix() {
+            return validPrefix;
         }
 
         public int line() {
-            return 1 + (int) before.chars().filter(each -> each == '\n').count();
+            return 1 + (int) validPrefix.chars().filter(c -> c == '\n').count();
         }
 
         @Override
@@ -52,14 +52,14 @@ public final class UserFiles {
     private UserFiles() {}
 
     /** Reads a file or pipe. Fails as soon as it exceeds the size limit. */
-    public static byte[] bytes(Path file) throws IOException {
+    public static byte[] readBytes(Path file) throws IOException {
         try (InputStream input = Files.newInputStream(file)) {
-            return bytes(input);
+            return readBytes(input);
         }
     }
 
     /** Reads a stream to its end, and leaves it open. Fails as soon as it exceeds the size limit. */
-    public static byte[] bytes(InputStream input) throws IOException {
+    public static byte[] readBytes(InputStream input) throws IOException {
         byte[] bytes = input.readNBytes(MAX_BYTES + 1);
         if (bytes.length > MAX_BYTES) {
             throw new IOException("the file is larger than the limit of " + MAX_MEBIBYTES + " MiB");
@@ -68,13 +68,13 @@ public final class UserFiles {
     }
 
     /** Reads and decodes a text file. */
-    public static String text(Path file) throws IOException {
-        return decode(bytes(file));
+    public static String readText(Path file) throws IOException {
+        return decode(readBytes(file));
     }
 
     /** Reads and decodes a stream, such as standard input. */
-    public static String text(InputStream input) throws IOException {
-        return decode(bytes(input));
+    public static String readText(InputStream input) throws IOException {
+        return decode(readBytes(input));
     }
 
     /**
@@ -97,30 +97,30 @@ public final class UserFiles {
         buffered.reset();
         byte[] start = buffered.readNBytes(length);
         buffered.reset();
-        buffered.skipNBytes(content(start).position());
-        return new BufferedReader(new InputStreamReader(buffered, charset(start)));
+        buffered.skipNBytes(skipByteOrderMark(start).position());
+        return new BufferedReader(new InputStreamReader(buffered, detectCharset(start)));
     }
 
     /** Decodes the content of a file, without its byte order mark. */
-    public static String decode(byte[] bytes) throws NotText {
-        ByteBuffer input = content(bytes);
+    public static String decode(byte[] bytes) throws InvalidEncodingException {
+        ByteBuffer input = skipByteOrderMark(bytes);
         try {
-            return charset(bytes).newDecoder().decode(input).toString();
+            return detectCharset(bytes).newDecoder().decode(input).toString();
         } catch (CharacterCodingException _) {
-            throw new NotText(charset(bytes)
-                    .decode(content(bytes).limit(input.position()))
+            throw new InvalidEncodingException(detectCharset(bytes)
+                    .decode(skipByteOrderMark(bytes).limit(input.position()))
                     .toString());
         }
     }
 
     /** Like {@link #decode}, but replaces invalid bytes. */
     public static String decodeLeniently(byte[] bytes) {
-        return charset(bytes).decode(content(bytes)).toString();
+        return detectCharset(bytes).decode(skipByteOrderMark(bytes)).toString();
     }
 
     /** Returns whether the content of a file starts with a byte order mark. */
     public static boolean hasByteOrderMark(byte[] bytes) {
-        return content(bytes).position() > 0;
+        return skipByteOrderMark(bytes).position() > 0;
     }
 
     /** Returns the reason why a file cannot be read, without the file name. */
@@ -133,16 +133,16 @@ public final class UserFiles {
         };
     }
 
-    private static Charset charset(byte[] bytes) {
+    private static Charset detectCharset(byte[] bytes) {
         if (startsWith(bytes, 0xFF, 0xFE)) {
             return StandardCharsets.UTF_16LE;
         }
         return startsWith(bytes, 0xFE, 0xFF) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
     }
 
-    private static ByteBuffer content(byte[] bytes) {
-        int utf8Mark = startsWith(bytes, 0xEF, 0xBB, 0xBF) ? 3 : 0;
-        return ByteBuffer.wrap(bytes).position(charset(bytes).equals(StandardCharsets.UTF_8) ? utf8Mark : 2);
+    private static ByteBuffer skipByteOrderMark(byte[] bytes) {
+        int utf8MarkLength = startsWith(bytes, 0xEF, 0xBB, 0xBF) ? 3 : 0;
+        return ByteBuffer.wrap(bytes).position(detectCharset(bytes).equals(StandardCharsets.UTF_8) ? utf8MarkLength : 2);
     }
 
     private static boolean startsWith(byte[] bytes, int... prefix) {

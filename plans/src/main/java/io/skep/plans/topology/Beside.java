@@ -25,8 +25,8 @@ public interface Beside {
         }
 
         @Override
-        public Path path(String written) {
-            return Path.of(written);
+        public Path path(String relativePath) {
+            return Path.of(relativePath);
         }
 
         @Override
@@ -45,7 +45,7 @@ public interface Beside {
     byte[] bytes(String path) throws IOException;
 
     /** Resolves the path of a file. The caller is responsible for reading it and any files that it references. */
-    Path path(String written);
+    Path path(String relativePath);
 
     /** Returns the environment variables of the process. */
     Map<String, String> environment();

@@ -10,7 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
 import java.nio.charset.StandardCharsets;
 
 /** Sets every updatable attribute of a fake object. A null value removes the attribute. */
-record ConfigureFake(Address address, Address target, String called, Entries spec) implements Step {
+record ConfigureFake(Address address, Address target, String objectName, Entries spec) implements Step {
 
     @Override
     public String title() {
@@ -18,11 +18,11 @@ record ConfigureFake(Address address, Address target, String called, Entries spe
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        FakeConnection fleet = (FakeConnection) world.connect(FakeFleet.HOST);
-        Command command = Command.changing("dress", called, world.ownership().lineage());
-        fleet.run(command.fed(
-                fleet.write(world.resolve(spec).with("name", Value.NOTHING)).getBytes(StandardCharsets.UTF_8)));
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        FakeConnection fleet = (FakeConnection) context.connect(FakeFleet.HOST);
+        Command command = Command.mutating("dress", objectName, context.ownership().lineage());
+        fleet.run(command.withInput(
+                fleet.encode(context.resolve(spec).with("name", Value.NOTHING)).getBytes(StandardCharsets.UTF_8)));
         return Entries.NONE;
     }
 }

@@ -18,14 +18,14 @@ record CreateFake(Address address, Address target, Entries spec) implements Step
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        FakeConnection fleet = (FakeConnection) world.connect(FakeFleet.HOST);
-        fleet.noteId(address.toString(), world.stepId());
-        Command command = Command.changing(
-                "make", FakeType.called(address, spec), world.ownership().lineage());
-        Entries size = Entries.NONE.with("size", world.resolve(spec).get("size"));
-        String id = fleet.run(command.fed(fleet.write(size).getBytes(StandardCharsets.UTF_8)))
-                .out();
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        FakeConnection fleet = (FakeConnection) context.connect(FakeFleet.HOST);
+        fleet.recordStepId(address.toString(), context.stepId());
+        Command command = Command.mutating(
+                "make", FakeType.objectName(address, spec), context.ownership().lineage());
+        Entries size = Entries.NONE.with("size", context.resolve(spec).get("size"));
+        String id = fleet.run(command.withInput(fleet.encode(size).getBytes(StandardCharsets.UTF_8)))
+                .stdout();
         return Entries.NONE.with("id", Values.text(id));
     }
 }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 
 /** A connection to the {@link FakeFleet}. It stores uploaded files and the results of detached commands. */
 final class FakeConnection implements Connection {
-    private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
+    private static final Pattern ARGUMENT = Pattern.compile("'([^']*)'|(\\S+)");
 
     private final FakeFleet fleet;
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();
@@ -31,21 +31,21 @@ final class FakeConnection implements Connection {
         this.fleet = fleet;
     }
 
-    Entries read(String text) {
-        return fleet.read(text);
+    Entries decode(String text) {
+        return fleet.decode(text);
     }
 
-    String write(Entries entries) {
-        return fleet.write(entries);
+    String encode(Entries entries) {
+        return fleet.encode(entries);
     }
 
-    void noteId(String address, String stepId) {
-        fleet.noteId(address, stepId);
+    void recordStepId(String address, String stepId) {
+        fleet.recordStepId(address, stepId);
     }
 
     @Override
     public CommandResult look(Command command) throws RemoteException, InterruptedException {
-        if (command.changes()) {
+        if (command.mutates()) {
             throw new IllegalArgumentException("not a read-only command: " + command);
         }
         return run(command);
@@ -53,27 +53,27 @@ final class FakeConnection implements Connection {
 
     @Override
     public CommandResult run(Command command) throws RemoteException, InterruptedException {
-        List<String> words = new ArrayList<>();
-        Matcher matcher = WORD.matcher(command.line());
+        List<String> args = new ArrayList<>();
+        Matcher matcher = ARGUMENT.matcher(command.line());
         while (matcher.find()) {
-            words.add(matcher.group(1) == null ? matcher.group(2) : matcher.group(1));
+            args.add(matcher.group(1) == null ? matcher.group(2) : matcher.group(1));
         }
         Entries input = command.input()
-                .map(bytes -> fleet.read(new String(bytes, StandardCharsets.UTF_8)))
+                .map(bytes -> fleet.decode(new String(bytes, StandardCharsets.UTF_8)))
                 .orElse(Entries.NONE);
-        fleet.hang(words);
-        return fleet.carryOut(words, input);
+        fleet.hang(args);
+        return fleet.execute(args, input);
     }
 
     @Override
     public CommandResult runDetached(String id, Command command, Consumer<String> lines)
             throws RemoteException, InterruptedException {
-        CommandResult known = detached.get(id);
-        if (known == null) {
-            known = run(command);
-            detached.put(id, known);
+        CommandResult result = detached.get(id);
+        if (result == null) {
+            result = run(command);
+            detached.put(id, result);
         }
-        return known;
+        return result;
     }
 
     @Override
@@ -85,8 +85,8 @@ final class FakeConnection implements Connection {
     public void upload(Path file, String path) throws RemoteException {
         try {
             files.put(path, Files.readAllBytes(file));
-        } catch (IOException failed) {
-            throw new RemoteException("fleet: cannot read " + file, false, failed);
+        } catch (IOException e) {
+            throw new RemoteException("fleet: cannot read " + file, false, e);
         }
     }
 
@@ -101,7 +101,7 @@ final class FakeConnection implements Connection {
     }
 
     /** Returns all objects in the fleet. */
-    List<FakeFleet.Thing> things() {
-        return fleet.things();
+    List<FakeFleet.FakeObject> objects() {
+        return fleet.objects();
     }
 }

@@ -7,7 +7,6 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
-import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -31,30 +30,30 @@ public final class FakeFleet implements Hosts {
     public static final Address HOST = Address.of("host", "fleet");
 
     /** The owner of unowned objects, which can be imported. */
-    public static final String NOBODY = "nobody";
+    public static final String NO_OWNER = "nobody";
 
-    private final StoredJson form = new StoredJson(new SecretDigest("fake"), new ResourceTypes(List.of()));
-    private final List<Thing> things = new ArrayList<>();
-    private final List<String> acts = new ArrayList<>();
+    private final StoredJson json = new StoredJson(new SecretDigest("fake"), new ResourceTypes(List.of()));
+    private final List<FakeObject> objects = new ArrayList<>();
+    private final List<String> operations = new ArrayList<>();
     private final Map<String, Integer> failures = new HashMap<>();
-    private final Map<String, Integer> lostAnswers = new HashMap<>();
+    private final Map<String, Integer> lostResponses = new HashMap<>();
     private final Map<String, CountDownLatch> hanging = new HashMap<>();
-    private final Map<String, Integer> outlasting = new HashMap<>();
+    private final Map<String, Integer> timeouts = new HashMap<>();
     private final List<String> stepIds = new ArrayList<>();
     private final List<String> unreachable = new ArrayList<>();
-    private Optional<Error> broken = Optional.empty();
-    private int made;
+    private Optional<Error> readError = Optional.empty();
+    private int createdCount;
 
     /** An object in the fleet. */
-    public record Thing(String id, String owner, String address, Entries values) {
-        Thing with(Entries changed) {
-            return new Thing(id, owner, address, changed);
+    public record FakeObject(String id, String owner, String address, Entries values) {
+        FakeObject withValues(Entries changed) {
+            return new FakeObject(id, owner, address, changed);
         }
     }
 
     @Override
     public synchronized Looking look(Address host, Entries outputs) {
-        broken.ifPresent(error -> {
+        readError.ifPresent(error -> {
             throw error;
         });
         return new FakeConnection(this);
@@ -66,49 +65,49 @@ public final class FakeFleet implements Hosts {
     }
 
     /** Returns all objects in creation order. */
-    public synchronized List<Thing> things() {
-        return List.copyOf(things);
+    public synchronized List<FakeObject> objects() {
+        return List.copyOf(objects);
     }
 
     /** Returns every change so far, in the form {@code make ADDRESS}. */
-    public synchronized List<String> acts() {
-        return List.copyOf(acts);
+    public synchronized List<String> operations() {
+        return List.copyOf(operations);
     }
 
     /** Creates an object that belongs to another owner. */
-    public synchronized void intrude(String address, Entries values) {
-        things.add(new Thing("foreign", "somebody", address, values));
+    public synchronized void addForeign(String address, Entries values) {
+        objects.add(new FakeObject("foreign", "somebody", address, values));
     }
 
     /** Creates an object that has no owner. */
     public synchronized void find(String id, String address, Entries values) {
-        things.add(new Thing(id, NOBODY, address, values));
+        objects.add(new FakeObject(id, NO_OWNER, address, values));
     }
 
     /** Changes an attribute of an object outside skep. */
-    public synchronized void meddle(String address, String attribute, Value value) {
-        things.replaceAll(
-                thing -> thing.address.equals(address) ? thing.with(thing.values.with(attribute, value)) : thing);
+    public synchronized void changeExternally(String address, String attribute, Value value) {
+        objects.replaceAll(
+                object -> object.address.equals(address) ? object.withValues(object.values.with(attribute, value)) : object);
     }
 
     /** Deletes an object outside skep. */
-    public synchronized void lose(String address) {
-        things.removeIf(thing -> thing.address.equals(address));
+    public synchronized void deleteExternally(String address) {
+        objects.removeIf(object -> object.address.equals(address));
     }
 
     /** Makes the next {@code times} attempts of an operation fail without effect. */
-    public synchronized void fail(String act, int times) {
-        failures.put(act, times);
+    public synchronized void fail(String operation, int times) {
+        failures.put(operation, times);
     }
 
     /** Makes the next {@code times} attempts of an operation take effect and then lose the connection. */
-    public synchronized void loseAnswer(String act, int times) {
-        lostAnswers.put(act, times);
+    public synchronized void loseResponse(String operation, int times) {
+        lostResponses.put(operation, times);
     }
 
     /** Makes the next {@code times} attempts of an operation time out while still running. */
-    public synchronized void outlast(String act, int times) {
-        outlasting.put(act, times);
+    public synchronized void timeOut(String operation, int times) {
+        timeouts.put(operation, times);
     }
 
     /** Returns {@code ADDRESS STEP_ID} for every attempt to create an object. */
@@ -116,7 +115,7 @@ public final class FakeFleet implements Hosts {
         return List.copyOf(stepIds);
     }
 
-    synchronized void noteId(String address, String stepId) {
+    synchronized void recordStepId(String address, String stepId) {
         stepIds.add(address + " " + stepId);
     }
 
@@ -124,15 +123,15 @@ public final class FakeFleet implements Hosts {
      * Makes the next attempt of an operation block until it is interrupted. Counts down {@code reached} when it starts
      * blocking.
      */
-    public synchronized void hang(String act, CountDownLatch reached) {
-        hanging.put(act, reached);
+    public synchronized void hang(String operation, CountDownLatch reached) {
+        hanging.put(operation, reached);
     }
 
     /** Blocks if the command is set to hang. */
-    void hang(List<String> words) throws InterruptedException {
+    void hang(List<String> args) throws InterruptedException {
         CountDownLatch reached;
         synchronized (this) {
-            reached = hanging.remove(words.get(0) + " " + words.get(1));
+            reached = hanging.remove(args.get(0) + " " + args.get(1));
         }
         if (reached != null) {
             reached.countDown();
@@ -141,109 +140,109 @@ public final class FakeFleet implements Hosts {
     }
 
     /** Makes every later read throw this error. */
-    public synchronized void breakLooks(Error error) {
-        broken = Optional.of(error);
+    public synchronized void failReads(Error error) {
+        readError = Optional.of(error);
     }
 
     /** Sets whether an address is reachable. */
-    public synchronized void reachable(String address, boolean can) {
-        if (can) {
+    public synchronized void setReachable(String address, boolean reachable) {
+        if (reachable) {
             unreachable.remove(address);
         } else {
             unreachable.add(address);
         }
     }
 
-    synchronized CommandResult carryOut(List<String> words, Entries input) throws RemoteException {
-        String verb = words.get(0);
-        String address = words.get(1);
+    synchronized CommandResult execute(List<String> args, Entries input) throws RemoteException {
+        String verb = args.get(0);
+        String address = args.get(1);
         if (unreachable.contains(address)) {
             throw new RemoteException("fleet: no route to " + address, false);
         } else if (verb.equals("show")) {
             return show(address);
         }
-        String act = verb + " " + address;
-        if (used(failures, act)) {
-            throw new RemoteException("fleet: " + act + " was refused", false);
+        String operation = verb + " " + address;
+        if (consume(failures, operation)) {
+            throw new RemoteException("fleet: " + operation + " was refused", false);
         }
-        if (used(outlasting, act)) {
-            throw RemoteException.stillOpen("fleet: " + act + " still runs");
+        if (consume(timeouts, operation)) {
+            throw RemoteException.stillOpen("fleet: " + operation + " still runs");
         }
-        acts.add(act);
-        String answer = change(verb, address, words.get(2), input);
-        if (used(lostAnswers, act)) {
+        operations.add(operation);
+        String response = applyChange(verb, address, args.get(2), input);
+        if (consume(lostResponses, operation)) {
             throw new RemoteException("fleet: connection lost", true);
         }
-        return new CommandResult(0, answer, "");
+        return new CommandResult(0, response, "");
     }
 
-    private String change(String verb, String address, String owner, Entries input) {
-        Optional<Thing> found = find(address, owner);
+    private String applyChange(String verb, String address, String owner, Entries input) {
+        Optional<FakeObject> found = find(address, owner);
         switch (verb) {
             case "make" -> {
                 if (found.isEmpty()) {
-                    made++;
-                    Thing thing = new Thing("id" + made, owner, address, input);
-                    things.add(thing);
-                    return thing.id;
+                    createdCount++;
+                    FakeObject object = new FakeObject("id" + createdCount, owner, address, input);
+                    objects.add(object);
+                    return object.id;
                 }
             }
             case "dress" ->
-                found.ifPresent(thing ->
-                        things.replaceAll(each -> each.equals(thing) ? thing.with(worn(thing.values, input)) : each));
+                found.ifPresent(object ->
+                        objects.replaceAll(candidate -> candidate.equals(object) ? object.withValues(merge(object.values, input)) : candidate));
             case "strip" ->
-                found.ifPresent(thing -> things.replaceAll(each ->
-                        each.equals(thing) ? thing.with(Entries.NONE.with("size", thing.values.get("size"))) : each));
-            case "remove" -> found.ifPresent(things::remove);
+                found.ifPresent(object -> objects.replaceAll(candidate ->
+                        candidate.equals(object) ? object.withValues(Entries.NONE.with("size", object.values.get("size"))) : candidate));
+            case "remove" -> found.ifPresent(objects::remove);
             default -> throw new IllegalArgumentException("unknown fleet command: " + verb);
         }
-        return found.map(Thing::id).orElse("");
+        return found.map(FakeObject::id).orElse("");
     }
 
     /** Merges the input into existing values. Null removes a value, and maps are merged key by key. */
-    private static Entries worn(Entries old, Entries input) {
-        Entries worn = old;
-        for (Map.Entry<String, Value> each : input.entries().entrySet()) {
-            Value value = each.getValue() instanceof Entries inner
-                    ? worn(Values.entriesOf(old, each.getKey()), inner)
-                    : each.getValue();
-            worn = worn.with(each.getKey(), value);
+    private static Entries merge(Entries old, Entries input) {
+        Entries merged = old;
+        for (Map.Entry<String, Value> entry : input.entries().entrySet()) {
+            Value value = entry.getValue() instanceof Entries inner
+                    ? merge(Values.entriesOf(old, entry.getKey()), inner)
+                    : entry.getValue();
+            merged = merged.with(entry.getKey(), value);
         }
-        return worn;
+        return merged;
     }
 
     private CommandResult show(String address) {
-        return things.stream()
-                .filter(thing -> thing.address.equals(address))
+        return objects.stream()
+                .filter(object -> object.address.equals(address))
                 .findFirst()
-                .map(thing -> {
-                    TreeMap<String, Value> told = new TreeMap<>();
-                    told.put("id", Values.text(thing.id));
-                    told.put("owner", Values.text(thing.owner));
-                    told.put("values", thing.values);
-                    return new CommandResult(0, form.text(new Entries(told)), "");
+                .map(object -> {
+                    TreeMap<String, Value> fields = new TreeMap<>();
+                    fields.put("id", Values.text(object.id));
+                    fields.put("owner", Values.text(object.owner));
+                    fields.put("values", object.values);
+                    return new CommandResult(0, json.toJson(new Entries(fields)), "");
                 })
                 .orElse(new CommandResult(1, "", "no such thing"));
     }
 
-    Entries read(String text) {
-        return form.read(form.parse(text), Entries.class);
+    Entries decode(String text) {
+        return json.read(json.parse(text), Entries.class);
     }
 
-    String write(Entries entries) {
-        return form.text(entries);
+    String encode(Entries entries) {
+        return json.toJson(entries);
     }
 
-    private Optional<Thing> find(String address, String owner) {
-        return things.stream()
-                .filter(thing ->
-                        thing.address.equals(address) && (thing.owner.equals(owner) || thing.owner.equals(NOBODY)))
+    private Optional<FakeObject> find(String address, String owner) {
+        return objects.stream()
+                .filter(object ->
+                        object.address.equals(address) && (object.owner.equals(owner) || object.owner.equals(NO_OWNER)))
                 .findFirst();
     }
 
-    private static boolean used(Map<String, Integer> stock, String act) {
-        int left = stock.getOrDefault(act, 0);
-        stock.put(act, Math.max(0, left - 1));
-        return left > 0;
+    private static boolean consume(Map<String, Integer> counts, String operation) {
+        int remaining = counts.getOrDefault(operation, 0);
+        counts.put(operation, Math.max(0, remaining - 1));
+        return remaining > 0;
     }
 }

@@ -56,39 +56,39 @@ public record FakeType(String kind) implements ResourceType {
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return List.of("id");
     }
 
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
         try {
-            FakeConnection fleet = (FakeConnection) window.look(FakeFleet.HOST);
-            CommandResult told = fleet.look(Command.reading("show", called(target.address(), target.spec())));
-            if (!told.ok()) {
+            FakeConnection fleet = (FakeConnection) context.connectReadOnly(FakeFleet.HOST);
+            CommandResult result = fleet.look(Command.readOnly("show", objectName(target.address(), target.spec())));
+            if (!result.isSuccess()) {
                 return new Observed.Absent();
             }
-            Entries thing = fleet.read(told.out());
-            String owner = Values.textOf(thing, "owner").orElse("");
-            boolean takenUp = owner.equals(FakeFleet.NOBODY)
-                    && thing.get("id").equals(target.outputs().get("id"));
-            return takenUp || owner.equals(window.ownership().lineage())
-                    ? new Observed.Present(values(thing, target), Entries.NONE.with("id", thing.get("id")))
+            Entries object = fleet.decode(result.stdout());
+            String owner = Values.textOf(object, "owner").orElse("");
+            boolean imported = owner.equals(FakeFleet.NO_OWNER)
+                    && object.get("id").equals(target.outputs().get("id"));
+            return imported || owner.equals(context.ownership().lineage())
+                    ? new Observed.Present(values(object, target), Entries.NONE.with("id", object.get("id")))
                     : new Observed.Foreign("it belongs to " + owner);
-        } catch (RemoteException unreachable) {
-            return new Observed.Unreachable(String.valueOf(unreachable.getMessage()));
+        } catch (RemoteException e) {
+            return new Observed.Unreachable(String.valueOf(e.getMessage()));
         }
     }
 
-    private static Entries values(Entries thing, RefreshTarget target) {
-        return Values.entriesOf(thing, "values").with("name", target.spec().get("name"));
+    private static Entries values(Entries object, RefreshTarget target) {
+        return Values.entriesOf(object, "values").with("name", target.spec().get("name"));
     }
 
     @Override
-    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
         Entries outputs = Entries.NONE.with("id", Values.text(id));
         return Optional.of(
-                switch (look(window, new RefreshTarget(target.address(), target.wanted(), Optional.empty(), outputs))) {
+                switch (read(context, new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs))) {
                     case Observed.Present(Entries values, Entries found) ->
                         found.get("id").equals(Values.text(id))
                                 ? new Observed.Present(values, found)
@@ -98,78 +98,78 @@ public record FakeType(String kind) implements ResourceType {
     }
 
     @Override
-    public Optional<String> bound(Address from, Address to, Entries spec) {
-        return called(from, spec).equals(called(to, spec))
+    public Optional<String> moveRestriction(Address from, Address to, Entries spec) {
+        return objectName(from, spec).equals(objectName(to, spec))
                 ? Optional.empty()
                 : Optional.of("the fleet calls it by its address");
     }
 
     @Override
-    public Optional<String> alone(Address address, Entries before, Entries after) {
-        return called(address, before).equals(called(address, after))
-                ? Optional.of("the fleet has only one thing called " + called(address, after))
+    public Optional<String> coexistenceConflict(Address address, Entries before, Entries after) {
+        return objectName(address, before).equals(objectName(address, after))
+                ? Optional.of("the fleet has only one thing called " + objectName(address, after))
                 : Optional.empty();
     }
 
     /** Returns the name of the object in the fleet. */
-    static String called(Address address, Entries spec) {
+    static String objectName(Address address, Entries spec) {
         return Values.textOf(spec, "name").orElse(address.toString());
     }
 
     @Override
-    public List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
-        return ((FakeConnection) window.look(FakeFleet.HOST))
-                .things().stream()
-                        .filter(thing -> Address.parse(thing.address()).kind().equals(kind))
-                        .map(thing -> new OwnedResource(
-                                Address.parse(thing.address()),
-                                new Ownership(window.ownership().topology(), thing.owner()),
-                                thing.values(),
-                                Entries.NONE.with("id", Values.text(thing.id()))))
+    public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
+        return ((FakeConnection) context.connectReadOnly(FakeFleet.HOST))
+                .objects().stream()
+                        .filter(object -> Address.parse(object.address()).kind().equals(kind))
+                        .map(object -> new OwnedResource(
+                                Address.parse(object.address()),
+                                new Ownership(context.ownership().topology(), object.owner()),
+                                object.values(),
+                                Entries.NONE.with("id", Values.text(object.id()))))
                         .filter(owned -> !owned.owner().lineage().equals("somebody"))
                         .toList();
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext planContext) {
         Address address = change.address();
         return switch (change) {
             case Change.Create(Address _, Entries after, boolean _) ->
                 List.of(
                         new CreateFake(address, target(address, after), after),
-                        new ConfigureFake(address, target(address, after), called(address, after), after));
+                        new ConfigureFake(address, target(address, after), objectName(address, after), after));
             case Change.Update update ->
                 List.of(new ConfigureFake(
-                        address, target(address, update.after()), called(address, update.after()), RemovedFakeValues.by(update)));
+                        address, target(address, update.after()), objectName(address, update.after()), RemovedFakeValues.desiredWithRemovals(update)));
             case Change.Delete(Address _, Entries before, String _) ->
                 List.of(
-                        new ResetFake(address, target(address, before), called(address, before)),
-                        new RemoveFake(address, target(address, before), called(address, before)));
+                        new ResetFake(address, target(address, before), objectName(address, before)),
+                        new RemoveFake(address, target(address, before), objectName(address, before)));
             case Change.NoOp _, Change.Forget _, Change.Replace _ -> List.of();
         };
     }
 
     /** An object whose {@code from} is the address of another object is updated when that object changes. */
     @Override
-    public List<Difference> following(Entries wanted, Change need) {
-        Value address = Values.text(need.address().toString());
-        return need instanceof Change.NoOp || !wanted.get("from").equals(address)
+    public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
+        Value address = Values.text(dependencyChange.address().toString());
+        return dependencyChange instanceof Change.NoOp || !desired.get("from").equals(address)
                 ? List.of()
-                : List.of(new Difference("from", address, Values.text(need.address() + ", changed"), false));
+                : List.of(new Difference("from", address, Values.text(dependencyChange.address() + ", changed"), false));
     }
 
     /** An object with the color {@code shy} is reset before the object named by its {@code from} changes. */
     @Override
-    public List<Step> before(Change.Update change, Change need, PlanContext planned) {
+    public List<Step> stepsBeforeDependencyChange(Change.Update change, Change dependencyChange, PlanContext planContext) {
         Address address = change.address();
         Entries after = change.after();
-        boolean shy = Values.textOf(after, "color").filter("shy"::equals).isPresent()
-                && after.get("from").equals(Values.text(need.address().toString()));
-        return shy ? List.of(new ResetFake(address, target(address, after), called(address, after))) : List.of();
+        boolean resetsFirst = Values.textOf(after, "color").filter("shy"::equals).isPresent()
+                && after.get("from").equals(Values.text(dependencyChange.address().toString()));
+        return resetsFirst ? List.of(new ResetFake(address, target(address, after), objectName(address, after))) : List.of();
     }
 
     @Override
-    public SortedMap<String, Class<? extends Step>> acts() {
+    public SortedMap<String, Class<? extends Step>> stepClasses() {
         return new TreeMap<>(Map.of(
                 "make", CreateFake.class,
                 "dress", ConfigureFake.class,
@@ -179,7 +179,7 @@ public record FakeType(String kind) implements ResourceType {
 
     private static Address target(Address address, Entries spec) {
         return Values.textOf(spec, "on")
-                .map(place -> Address.of("place", place))
+                .map(location -> Address.of("place", location))
                 .orElse(address);
     }
 }

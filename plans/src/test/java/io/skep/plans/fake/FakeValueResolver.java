@@ -32,10 +32,10 @@ public record FakeValueResolver(Map<String, String> secrets) implements ValueRes
 
     @Override
     public Optional<Value> resolve(Source source, Function<Origin, Optional<Value>> outputs) {
-        List<String> words = List.of(source.expression().split(" ", 3));
-        return words.getFirst().equals("secret")
-                ? Optional.of(secret(words.get(1)))
-                : outputs.apply(new Origin(words.get(1), words.get(2)));
+        List<String> tokens = List.of(source.expression().split(" ", 3));
+        return tokens.getFirst().equals("secret")
+                ? Optional.of(secret(tokens.get(1)))
+                : outputs.apply(new Origin(tokens.get(1), tokens.get(2)));
     }
 
     private String content(String name) {

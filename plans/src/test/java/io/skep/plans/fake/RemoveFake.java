@@ -8,7 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /** Deletes a fake object. */
-record RemoveFake(Address address, Address target, String called) implements Step {
+record RemoveFake(Address address, Address target, String objectName) implements Step {
 
     @Override
     public String title() {
@@ -16,9 +16,9 @@ record RemoveFake(Address address, Address target, String called) implements Ste
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        FakeConnection fleet = (FakeConnection) world.connect(FakeFleet.HOST);
-        Command command = Command.changing("remove", called, world.ownership().lineage());
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        FakeConnection fleet = (FakeConnection) context.connect(FakeFleet.HOST);
+        Command command = Command.mutating("remove", objectName, context.ownership().lineage());
         fleet.run(command);
         return Entries.NONE;
     }

@@ -11,26 +11,26 @@ import java.util.regex.Pattern;
 
 /** Marks the values that an update removes. */
 final class RemovedFakeValues {
-    private static final Pattern KEY = Pattern.compile("(\\w+)\\[\"(.*)\"]");
+    private static final Pattern MAP_KEY_PATH = Pattern.compile("(\\w+)\\[\"(.*)\"]");
 
     private RemovedFakeValues() {}
 
     /** Returns the desired values, with null for each value that the update removes. */
-    static Entries by(Change.Update update) {
-        TreeMap<String, Value> dressed = new TreeMap<>(update.after().entries());
+    static Entries desiredWithRemovals(Change.Update update) {
+        TreeMap<String, Value> values = new TreeMap<>(update.after().entries());
         for (Difference difference : update.differences()) {
             if (difference.after() instanceof Value.Nothing) {
-                Matcher inMap = KEY.matcher(difference.path());
-                if (inMap.matches()) {
-                    TreeMap<String, Value> map = new TreeMap<>(Values.entriesOf(new Entries(dressed), inMap.group(1))
+                Matcher mapKey = MAP_KEY_PATH.matcher(difference.path());
+                if (mapKey.matches()) {
+                    TreeMap<String, Value> map = new TreeMap<>(Values.entriesOf(new Entries(values), mapKey.group(1))
                             .entries());
-                    map.put(inMap.group(2), Value.NOTHING);
-                    dressed.put(inMap.group(1), new Entries(map));
+                    map.put(mapKey.group(2), Value.NOTHING);
+                    values.put(mapKey.group(1), new Entries(map));
                 } else {
-                    dressed.put(difference.path(), Value.NOTHING);
+                    values.put(difference.path(), Value.NOTHING);
                 }
             }
         }
-        return new Entries(dressed);
+        return new Entries(values);
     }
 }

@@ -8,7 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /** Removes every attribute of a fake object except its size. */
-record ResetFake(Address address, Address target, String called) implements Step {
+record ResetFake(Address address, Address target, String objectName) implements Step {
 
     @Override
     public String title() {
@@ -16,9 +16,9 @@ record ResetFake(Address address, Address target, String called) implements Step
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        FakeConnection fleet = (FakeConnection) world.connect(FakeFleet.HOST);
-        Command command = Command.changing("strip", called, world.ownership().lineage());
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        FakeConnection fleet = (FakeConnection) context.connect(FakeFleet.HOST);
+        Command command = Command.mutating("strip", objectName, context.ownership().lineage());
         fleet.run(command);
         return Entries.NONE;
     }

@@ -27,35 +27,35 @@ import org.junit.jupiter.api.io.TempDir;
 /** Private clouds have certificates that no public authority signed. */
 class JdkHttpTransportTest {
 
-    private static final char[] WORD = "changeit".toCharArray();
+    private static final char[] PASSWORD = "changeit".toCharArray();
 
     @TempDir
-    Path folder;
+    Path directory;
 
-    private void keytool(String... words) throws Exception {
-        List<String> all = new ArrayList<>(List.of(
+    private void keytool(String... args) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-keystore",
-                folder.resolve("cloud.p12").toString(),
+                directory.resolve("cloud.p12").toString(),
                 "-storepass",
-                String.valueOf(WORD),
+                String.valueOf(PASSWORD),
                 "-alias",
                 "cloud"));
-        all.addAll(List.of(words));
-        Process process = new ProcessBuilder(all).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
+        command.addAll(List.of(args));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 
-    private HttpsServer server() throws Exception {
+    private HttpsServer startServer() throws Exception {
         keytool("-genkeypair", "-keyalg", "EC", "-dname", "CN=cloud", "-ext", "san=ip:127.0.0.1");
-        keytool("-exportcert", "-rfc", "-file", folder.resolve("ca.pem").toString());
+        keytool("-exportcert", "-rfc", "-file", directory.resolve("ca.pem").toString());
         KeyStore keys = KeyStore.getInstance("PKCS12");
-        try (InputStream file = Files.newInputStream(folder.resolve("cloud.p12"))) {
-            keys.load(file, WORD);
+        try (InputStream file = Files.newInputStream(directory.resolve("cloud.p12"))) {
+            keys.load(file, PASSWORD);
         }
         KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        managers.init(keys, WORD);
+        managers.init(keys, PASSWORD);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(managers.getKeyManagers(), null, null);
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -70,14 +70,14 @@ class JdkHttpTransportTest {
 
     @Test
     void trusts_a_private_ca_only_when_given_its_file() throws Exception {
-        HttpsServer server = server();
+        HttpsServer server = startServer();
         try {
             HttpRequest request = HttpRequest.newBuilder(URI.create(
                             "https://127.0.0.1:" + server.getAddress().getPort()))
                     .build();
-            HttpTransport knowing = JdkHttpTransport.forCloud(
-                    Optional.of(folder.resolve("ca.pem").toString()));
-            assertThat(knowing.send(request).statusCode()).isEqualTo(204);
+            HttpTransport trusting = JdkHttpTransport.forCloud(
+                    Optional.of(directory.resolve("ca.pem").toString()));
+            assertThat(trusting.send(request).statusCode()).isEqualTo(204);
             assertThatThrownBy(() -> JdkHttpTransport.forCloud(Optional.empty()).send(request))
                     .isInstanceOf(SSLHandshakeException.class);
         } finally {

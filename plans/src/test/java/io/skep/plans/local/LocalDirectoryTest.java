@@ -11,18 +11,18 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalDirectoryTest {
 
     @Test
-    void deletes_recursively_without_following_links(@TempDir Path folder) throws IOException {
-        Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
+    void deletes_recursively_without_following_links(@TempDir Path directory) throws IOException {
+        Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
         Files.writeString(elsewhere.resolve("kept"), "kept");
-        Path gone = folder.resolve("gone");
-        Files.createDirectories(gone.resolve("deeper"));
-        Files.writeString(gone.resolve("deeper/file"), "");
-        Files.createSymbolicLink(gone.resolve("link"), elsewhere);
+        Path deleted = directory.resolve("gone");
+        Files.createDirectories(deleted.resolve("deeper"));
+        Files.writeString(deleted.resolve("deeper/file"), "");
+        Files.createSymbolicLink(deleted.resolve("link"), elsewhere);
 
-        LocalDirectory.remove(gone);
-        LocalDirectory.remove(gone);
+        LocalDirectory.deleteRecursively(deleted);
+        LocalDirectory.deleteRecursively(deleted);
 
-        assertThat(gone).doesNotExist();
+        assertThat(deleted).doesNotExist();
         assertThat(elsewhere.resolve("kept")).exists();
     }
 }

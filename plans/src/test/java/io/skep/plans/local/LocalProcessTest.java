@@ -17,49 +17,49 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LocalProcessTest {
 
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void returns_the_output_and_exit_status_and_streams_lines() throws Exception {
-        List<String> printed = new ArrayList<>();
-        List<String> complained = new ArrayList<>();
+        List<String> stdout = new ArrayList<>();
+        List<String> stderr = new ArrayList<>();
         CommandResult output = new LocalProcess(
                         List.of("sh", "-c", "cat; echo one >&2; echo two >&2; exit 3"),
                         Optional.empty(),
                         Optional.of("fed".getBytes(StandardCharsets.US_ASCII)),
-                        LIMIT,
-                        printed::add,
-                        complained::add)
+                        TIMEOUT,
+                        stdout::add,
+                        stderr::add)
                 .run();
         assertThat(output).isEqualTo(new CommandResult(3, "fed\n", "one\ntwo\n"));
-        assertThat(printed).containsExactly("fed");
-        assertThat(complained).containsExactly("one", "two");
+        assertThat(stdout).containsExactly("fed");
+        assertThat(stderr).containsExactly("one", "two");
     }
 
     @Test
     void runs_in_the_given_directory() throws Exception {
         CommandResult output = new LocalProcess(
-                        List.of("pwd", "-P"), Optional.of(folder), Optional.empty(), LIMIT, line -> {}, line -> {})
+                        List.of("pwd", "-P"), Optional.of(directory), Optional.empty(), TIMEOUT, line -> {}, line -> {})
                 .run();
-        assertThat(output.out().strip()).isEqualTo(folder.toRealPath().toString());
+        assertThat(output.stdout().strip()).isEqualTo(directory.toRealPath().toString());
     }
 
     @Test
     void terminates_a_program_that_times_out() throws Exception {
         CommandResult output = LocalProcess.quiet(List.of("sleep", "60"), Duration.ofMillis(50))
                 .run();
-        assertThat(output.exit()).isEqualTo(124);
-        assertThat(output.err()).contains("sleep timed out");
+        assertThat(output.exitCode()).isEqualTo(124);
+        assertThat(output.stderr()).contains("sleep timed out");
     }
 
     @Test
     void does_not_wait_for_a_background_child_that_holds_the_pipe() throws Exception {
-        Path file = folder.resolve("child");
+        Path file = directory.resolve("child");
         CommandResult output = LocalProcess.quiet(
-                        List.of("sh", "-c", "echo begun; sleep 600 & echo $! > \"$0\"", file.toString()), LIMIT)
+                        List.of("sh", "-c", "echo begun; sleep 600 & echo $! > \"$0\"", file.toString()), TIMEOUT)
                 .run();
         long child = Long.parseLong(Files.readString(file).strip());
         Optional<ProcessHandle> background = ProcessHandle.of(child).filter(ProcessHandle::isAlive);
@@ -72,7 +72,7 @@ class LocalProcessTest {
     void fails_if_the_program_succeeds_without_reading_all_input() {
         byte[] large = new byte[1_000_000];
         assertThatThrownBy(() ->
-                        LocalProcess.quiet(List.of("true"), LIMIT).fed(large).run())
+                        LocalProcess.quiet(List.of("true"), TIMEOUT).withInput(large).run())
                 .isInstanceOf(IOException.class)
                 .hasMessage("true did not read all of its input");
     }

@@ -24,19 +24,19 @@ class CommandTest {
                 "~root | '~root'",
                 "\"\" | ''",
             })
-    void quotes_an_argument_so_that_the_shell_takes_it_literally(String word, String quoted) {
-        assertThat(Command.reading("echo", word).line()).isEqualTo("echo " + quoted);
+    void quotes_an_argument_so_that_the_shell_takes_it_literally(String arg, String quoted) {
+        assertThat(Command.readOnly("echo", arg).line()).isEqualTo("echo " + quoted);
     }
 
     @Test
     void a_line_break_stays_inside_its_argument() {
-        assertThat(Command.reading("echo", "a\nrm -rf /").line()).isEqualTo("echo 'a\nrm -rf /'");
+        assertThat(Command.readOnly("echo", "a\nrm -rf /").line()).isEqualTo("echo 'a\nrm -rf /'");
     }
 
     @Test
     void joins_commands_with_shell_operators() {
-        Command read = Command.reading("test", "-e", "/a");
-        Command change = Command.changing("touch", "/a b");
+        Command read = Command.readOnly("test", "-e", "/a");
+        Command change = Command.mutating("touch", "/a b");
 
         assertThat(read.and(change).line()).isEqualTo("test -e /a && touch '/a b'");
         assertThat(read.or(change).line()).isEqualTo("test -e /a || touch '/a b'");
@@ -46,18 +46,18 @@ class CommandTest {
 
     @Test
     void a_joined_command_mutates_if_either_part_does_and_uses_the_longer_timeout() {
-        Command read = Command.reading("true").within(Duration.ofSeconds(5));
-        Command change = Command.changing("reboot").within(Duration.ofSeconds(9));
+        Command read = Command.readOnly("true").withTimeout(Duration.ofSeconds(5));
+        Command change = Command.mutating("reboot").withTimeout(Duration.ofSeconds(9));
 
-        assertThat(read.and(read).changes()).isFalse();
-        assertThat(read.and(change).changes()).isTrue();
+        assertThat(read.and(read).mutates()).isFalse();
+        assertThat(read.and(change).mutates()).isTrue();
         assertThat(change.then(read).timeout()).isEqualTo(Duration.ofSeconds(9));
     }
 
     @Test
     void standard_input_is_not_part_of_the_command_text() {
         Command command =
-                Command.changing("chpasswd").fed("root:hunter2".getBytes(java.nio.charset.StandardCharsets.UTF_8));
+                Command.mutating("chpasswd").withInput("root:hunter2".getBytes(java.nio.charset.StandardCharsets.UTF_8));
 
         assertThat(command.line()).isEqualTo("chpasswd");
         assertThat(command.toString()).doesNotContain("hunter2");

@@ -20,13 +20,13 @@ class JumpResolverTest {
     private static final Address CHARLIE = Address.of("host", "charlie");
 
     private final Map<Address, Entries> outputs = new TreeMap<>();
-    private final JumpResolver route = new JumpResolver(address -> outputs.getOrDefault(address, Entries.NONE));
+    private final JumpResolver resolver = new JumpResolver(address -> outputs.getOrDefault(address, Entries.NONE));
 
-    private static Endpoint at(String address) {
+    private static Endpoint endpointAt(String address) {
         return new Endpoint(address, 22, "root", Optional.empty(), new HostTrust.PublicKey("ssh-ed25519 AAAA"));
     }
 
-    private void known(Address host, Endpoint endpoint) {
+    private void putHost(Address host, Endpoint endpoint) {
         outputs.put(host, endpoint.toOutputs().with("name", Values.text(host.name())));
     }
 
@@ -36,8 +36,8 @@ class JumpResolverTest {
         Optional<Path> file = Optional.of(Path.of("/keys/id"));
         Credentials all =
                 new Credentials(file, file, file, Optional.of(secret), Optional.of(secret), Optional.of(secret));
-        Jump first = new Jump.Machine("one", at("192.0.2.1").with(all));
-        Jump second = new Jump.Machine("two", at("192.0.2.2").through(first));
+        Jump first = new Jump.Machine("one", endpointAt("192.0.2.1").with(all));
+        Jump second = new Jump.Machine("two", endpointAt("192.0.2.2").through(first));
         Endpoint endpoint = new Endpoint(
                 "192.0.2.3", 2222, "ann", new HostTrust.KnownHosts(Path.of("/known")), all, Optional.of(second), true);
 
@@ -48,44 +48,44 @@ class JumpResolverTest {
 
     @Test
     void resolves_jump_hosts_from_their_current_outputs() throws RemoteException {
-        known(ALPHA, at("192.0.2.1"));
-        known(BRAVO, at("192.0.2.2").through(new Jump.OfTopology("host.alpha")));
-        known(CHARLIE, at("192.0.2.3").through(new Jump.OfTopology("host.bravo")));
+        putHost(ALPHA, endpointAt("192.0.2.1"));
+        putHost(BRAVO, endpointAt("192.0.2.2").through(new Jump.OfTopology("host.alpha")));
+        putHost(CHARLIE, endpointAt("192.0.2.3").through(new Jump.OfTopology("host.bravo")));
 
-        Endpoint expected = at("192.0.2.3")
+        Endpoint expected = endpointAt("192.0.2.3")
                 .through(
-                        new Jump.Machine("bravo", at("192.0.2.2").through(new Jump.Machine("alpha", at("192.0.2.1")))));
-        assertThat(Endpoint.fromOutputs(route.to(CHARLIE))).contains(expected);
+                        new Jump.Machine("bravo", endpointAt("192.0.2.2").through(new Jump.Machine("alpha", endpointAt("192.0.2.1")))));
+        assertThat(Endpoint.fromOutputs(resolver.resolve(CHARLIE))).contains(expected);
 
-        known(ALPHA, at("192.0.2.9"));
-        assertThat(route.to(CHARLIE).toString()).contains("192.0.2.9").doesNotContain("192.0.2.1");
+        putHost(ALPHA, endpointAt("192.0.2.9"));
+        assertThat(resolver.resolve(CHARLIE).toString()).contains("192.0.2.9").doesNotContain("192.0.2.1");
     }
 
     @Test
     void an_external_jump_host_can_be_behind_a_topology_host() throws RemoteException {
-        known(ALPHA, at("192.0.2.1"));
-        Jump machine = new Jump.Machine("gate", at("192.0.2.7").through(new Jump.OfTopology("host.alpha")));
-        known(BRAVO, at("192.0.2.2").through(machine));
+        putHost(ALPHA, endpointAt("192.0.2.1"));
+        Jump machine = new Jump.Machine("gate", endpointAt("192.0.2.7").through(new Jump.OfTopology("host.alpha")));
+        putHost(BRAVO, endpointAt("192.0.2.2").through(machine));
 
-        assertThat(Endpoint.fromOutputs(route.to(BRAVO)).orElseThrow().via())
+        assertThat(Endpoint.fromOutputs(resolver.resolve(BRAVO)).orElseThrow().via())
                 .contains(
-                        new Jump.Machine("gate", at("192.0.2.7").through(new Jump.Machine("alpha", at("192.0.2.1")))));
+                        new Jump.Machine("gate", endpointAt("192.0.2.7").through(new Jump.Machine("alpha", endpointAt("192.0.2.1")))));
     }
 
     @Test
     void a_jump_host_without_an_address_is_retryable_but_a_cycle_is_not() {
-        known(BRAVO, at("192.0.2.2").through(new Jump.OfTopology("host.alpha")));
-        assertThatThrownBy(() -> route.to(BRAVO))
+        putHost(BRAVO, endpointAt("192.0.2.2").through(new Jump.OfTopology("host.alpha")));
+        assertThatThrownBy(() -> resolver.resolve(BRAVO))
                 .isInstanceOfSatisfying(
                         RemoteException.class,
-                        failed -> assertThat(failed.retryable()).isTrue())
+                        e -> assertThat(e.retryable()).isTrue())
                 .hasMessage("host.bravo is reached through host.alpha, which has no address yet");
 
-        known(ALPHA, at("192.0.2.1").through(new Jump.OfTopology("host.bravo")));
-        assertThatThrownBy(() -> route.to(BRAVO))
+        putHost(ALPHA, endpointAt("192.0.2.1").through(new Jump.OfTopology("host.bravo")));
+        assertThatThrownBy(() -> resolver.resolve(BRAVO))
                 .isInstanceOfSatisfying(
                         RemoteException.class,
-                        failed -> assertThat(failed.retryable()).isFalse())
+                        e -> assertThat(e.retryable()).isFalse())
                 .hasMessage(
                         "the jump hosts of host.bravo form a cycle: host.bravo through host.alpha through host.bravo");
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class RetryPolicyTest {
 
-    private static final RetryPolicy THREE = RetryPolicy.ofAttempts(3, Duration.ZERO);
+    private static final RetryPolicy THREE_ATTEMPTS = RetryPolicy.ofAttempts(3, Duration.ZERO);
 
     private final AtomicInteger calls = new AtomicInteger();
 
@@ -45,19 +45,19 @@ class RetryPolicyTest {
 
     @Test
     void polling_returns_the_first_result() throws Exception {
-        assertThat(THREE.poll(() -> Optional.of(calls.incrementAndGet()).filter(call -> call > 1)))
+        assertThat(THREE_ATTEMPTS.poll(() -> Optional.of(calls.incrementAndGet()).filter(call -> call > 1)))
                 .contains(2);
     }
 
     @Test
     void polling_stops_when_the_attempts_run_out() throws Exception {
-        assertThat(THREE.await(() -> calls.incrementAndGet() > 3)).isFalse();
+        assertThat(THREE_ATTEMPTS.await(() -> calls.incrementAndGet() > 3)).isFalse();
         assertThat(calls).hasValue(3);
     }
 
     @Test
     void an_exception_ends_the_polling() {
-        assertThatThrownBy(() -> THREE.await(() -> {
+        assertThatThrownBy(() -> THREE_ATTEMPTS.await(() -> {
                     throw new IOException("call " + calls.incrementAndGet());
                 }))
                 .hasMessage("call 1");

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AttributeConversionTest {
 
-    private static final SourceRange PLACE = new SourceRange("main.hcl", new SourcePosition(3, 7, 0), new SourcePosition(3, 9, 2));
+    private static final SourceRange RANGE = new SourceRange("main.hcl", new SourcePosition(3, 7, 0), new SourcePosition(3, 9, 2));
     private static final Source SOURCE = new Source("var.x", Entries.NONE);
 
     @ParameterizedTest
@@ -47,14 +47,14 @@ class AttributeConversionTest {
         "7ns, 7ns",
         "61.25s, 1m1.25s",
     })
-    void normalizes_a_duration_to_its_shortest_form(String written, String kept) {
-        assertThat(converted(Values.text(written), new Type.Duration())).isEqualTo("\"" + kept + "\"");
+    void normalizes_a_duration_to_its_shortest_form(String input, String expected) {
+        assertThat(convertAndPrint(Values.text(input), new Type.Duration())).isEqualTo("\"" + expected + "\"");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "10", "s", "-5s", "1 s", "10x", "1m 30s", "99999999999h"})
-    void rejects_an_invalid_duration(String written) {
-        assertThat(problem(Values.text(written), new Type.Duration()))
+    void rejects_an_invalid_duration(String input) {
+        assertThat(conversionError(Values.text(input), new Type.Duration()))
                 .startsWith("main.hcl:3:7: Wrong type of value; \"delay\" must be a duration such as \"10s\"");
     }
 
@@ -69,43 +69,43 @@ class AttributeConversionTest {
         "10b, 10",
         "1 mb, 1048576",
     })
-    void converts_a_size_to_bytes(String written, String kept) {
-        assertThat(converted(Values.text(written), new Type.Size())).isEqualTo(kept);
+    void converts_a_size_to_bytes(String input, String expected) {
+        assertThat(convertAndPrint(Values.text(input), new Type.Size())).isEqualTo(expected);
     }
 
     @Test
     void accepts_a_number_as_a_size_and_rejects_other_text() {
-        assertThat(converted(Values.number(7), new Type.Size())).isEqualTo("7");
-        assertThat(problem(Values.text("big"), new Type.Size()))
+        assertThat(convertAndPrint(Values.number(7), new Type.Size())).isEqualTo("7");
+        assertThat(conversionError(Values.text("big"), new Type.Size()))
                 .contains("\"512m\"")
                 .contains("a string, \"big\"");
     }
 
     @Test
     void converts_primitives_to_the_attribute_type() {
-        assertThat(converted(Values.number(5), new Type.Text())).isEqualTo("\"5\"");
-        assertThat(converted(Values.bool(true), new Type.Text())).isEqualTo("\"true\"");
-        assertThat(converted(Values.text("5"), new Type.Number(true))).isEqualTo("5");
-        assertThat(converted(Values.text("5.5"), new Type.Number(false))).isEqualTo("5.5");
-        assertThat(converted(Values.text("true"), new Type.Bool())).isEqualTo("true");
+        assertThat(convertAndPrint(Values.number(5), new Type.Text())).isEqualTo("\"5\"");
+        assertThat(convertAndPrint(Values.bool(true), new Type.Text())).isEqualTo("\"true\"");
+        assertThat(convertAndPrint(Values.text("5"), new Type.Number(true))).isEqualTo("5");
+        assertThat(convertAndPrint(Values.text("5.5"), new Type.Number(false))).isEqualTo("5.5");
+        assertThat(convertAndPrint(Values.text("true"), new Type.Bool())).isEqualTo("true");
     }
 
     @Test
     void reports_the_expected_and_actual_types() {
-        assertThat(problem(Values.text("5.5"), new Type.Number(true)))
+        assertThat(conversionError(Values.text("5.5"), new Type.Number(true)))
                 .isEqualTo("main.hcl:3:7: Wrong type of value; \"delay\" must be a whole number, but it is a string," + " \"5.5\".");
-        assertThat(problem(Entries.NONE, new Type.Text())).contains("must be a string, but it is an object.");
-        assertThat(problem(Values.number(1), new Type.Bool()))
+        assertThat(conversionError(Entries.NONE, new Type.Text())).contains("must be a string, but it is an object.");
+        assertThat(conversionError(Values.number(1), new Type.Bool()))
                 .contains("must be true or false")
                 .contains("a number, 1");
     }
 
     @Test
     void suggests_a_correction_for_an_invalid_choice() {
-        Type words = new Type.OneOf(List.of("overlay", "bridge"));
+        Type choices = new Type.OneOf(List.of("overlay", "bridge"));
 
-        assertThat(converted(Values.text("bridge"), words)).isEqualTo("\"bridge\"");
-        assertThat(problem(Values.text("overlya"), words))
+        assertThat(convertAndPrint(Values.text("bridge"), choices)).isEqualTo("\"bridge\"");
+        assertThat(conversionError(Values.text("overlya"), choices))
                 .contains("one of \"overlay\", \"bridge\"")
                 .endsWith("Did you mean \"overlay\"?");
     }
@@ -117,32 +117,32 @@ class AttributeConversionTest {
 
         assertThat(Values.textOf(new Entries(new TreeMap<>(Map.of("n", convert(instance, network)))), "n"))
                 .contains("net[\"a\"]");
-        assertThat(converted(Values.text("front"), network)).isEqualTo("\"front\"");
-        assertThat(problem(Entries.of(Map.of("resource", Values.text("host.web"))), network))
+        assertThat(convertAndPrint(Values.text("front"), network)).isEqualTo("\"front\"");
+        assertThat(conversionError(Entries.of(Map.of("resource", Values.text("host.web"))), network))
                 .contains("Wrong kind of reference")
                 .contains("it is host.web");
-        assertThat(problem(Values.number(3), network)).contains("network.NAME");
+        assertThat(conversionError(Values.number(3), network)).contains("network.NAME");
     }
 
     @Test
     void sorts_and_deduplicates_an_unordered_list() {
         Items list = Values.texts(List.of("b", "a", "b"));
 
-        assertThat(converted(list, new Type.ListOf(new Type.Text(), false))).isEqualTo("[\"a\", \"b\"]");
-        assertThat(converted(list, new Type.ListOf(new Type.Text(), true))).isEqualTo("[\"b\", \"a\", \"b\"]");
-        assertThat(converted(new Unique(new TreeSet<>(Set.of("y", "x"))), new Type.ListOf(new Type.Text(), true)))
+        assertThat(convertAndPrint(list, new Type.ListOf(new Type.Text(), false))).isEqualTo("[\"a\", \"b\"]");
+        assertThat(convertAndPrint(list, new Type.ListOf(new Type.Text(), true))).isEqualTo("[\"b\", \"a\", \"b\"]");
+        assertThat(convertAndPrint(new Unique(new TreeSet<>(Set.of("y", "x"))), new Type.ListOf(new Type.Text(), true)))
                 .isEqualTo("[\"x\", \"y\"]");
     }
 
     @Test
     void reports_every_invalid_element() {
-        Diagnostics problems = new Diagnostics();
+        Diagnostics diagnostics = new Diagnostics();
         Items list = new Items(List.of(Values.number(1), Values.text("x"), Values.bool(true)));
 
-        AttributeConversion.convert(list, new Type.ListOf(new Type.Number(true), true), "ports", PLACE, problems);
+        AttributeConversion.convert(list, new Type.ListOf(new Type.Number(true), true), "ports", RANGE, diagnostics);
 
-        assertThat(problems.list())
-                .extracting(problem -> problem.detail().replaceFirst(" must.*", ""))
+        assertThat(diagnostics.list())
+                .extracting(diagnostic -> diagnostic.detail().replaceFirst(" must.*", ""))
                 .containsExactly("\"ports[1]\"", "\"ports[2]\"");
     }
 
@@ -150,37 +150,37 @@ class AttributeConversionTest {
     void drops_null_values_from_a_map() {
         Entries map = Entries.of(Map.of("a", Value.NOTHING, "b", Values.number(1)));
 
-        assertThat(converted(map, new Type.MapOf(new Type.Text(), false))).isEqualTo("{b = \"1\"}");
+        assertThat(convertAndPrint(map, new Type.MapOf(new Type.Text(), false))).isEqualTo("{b = \"1\"}");
     }
 
     @Test
     void passes_unknown_values_through_and_converts_the_content_of_secrets() {
-        Later later = new Later(SOURCE, new TreeSet<>());
+        Later unknown = new Later(SOURCE, new TreeSet<>());
         Secret secret = new Secret(Values.text("5"), SOURCE);
 
-        assertThat(convert(later, new Type.Number(true))).isEqualTo(later);
+        assertThat(convert(unknown, new Type.Number(true))).isEqualTo(unknown);
         assertThat(convert(secret, new Type.Number(true))).isEqualTo(new Secret(Values.number(5), SOURCE));
-        assertThat(problem(new Secret(Values.text("hunter2"), SOURCE), new Type.Number(true)))
+        assertThat(conversionError(new Secret(Values.text("hunter2"), SOURCE), new Type.Number(true)))
                 .contains("a sensitive value")
                 .doesNotContain("hunter2");
-        assertThat(problem(new Secret(Values.text("hunter2"), SOURCE), new Type.OneOf(List.of("hunter1"))))
+        assertThat(conversionError(new Secret(Values.text("hunter2"), SOURCE), new Type.OneOf(List.of("hunter1"))))
                 .doesNotContain("hunter2")
                 .doesNotContain("Did you mean");
     }
 
-    private static String converted(Value value, Type type) {
-        return ValuePrinter.line(convert(value, type));
+    private static String convertAndPrint(Value value, Type type) {
+        return ValuePrinter.print(convert(value, type));
     }
 
     private static Value convert(Value value, Type type) {
-        Diagnostics problems = new Diagnostics();
-        return AttributeConversion.convert(value, type, "delay", PLACE, problems)
-                .orElseThrow(() -> new AssertionError(problems.list()));
+        Diagnostics diagnostics = new Diagnostics();
+        return AttributeConversion.convert(value, type, "delay", RANGE, diagnostics)
+                .orElseThrow(() -> new AssertionError(diagnostics.list()));
     }
 
-    private static String problem(Value value, Type type) {
-        Diagnostics problems = new Diagnostics();
-        assertThat(AttributeConversion.convert(value, type, "delay", PLACE, problems)).isEmpty();
-        return problems.list().getFirst().toString();
+    private static String conversionError(Value value, Type type) {
+        Diagnostics diagnostics = new Diagnostics();
+        assertThat(AttributeConversion.convert(value, type, "delay", RANGE, diagnostics)).isEmpty();
+        return diagnostics.list().getFirst().toString();
     }
 }

@@ -7,8 +7,8 @@ public final class Soak {
     private Soak() {}
 
     /** Returns {@code full} in a full soak run, and {@code normal} otherwise. */
-    public static int size(int usual, int full) {
-        return Boolean.getBoolean("skep.soak") ? full : usual;
+    public static int size(int normal, int full) {
+        return Boolean.getBoolean("skep.soak") ? full : normal;
     }
 
     /** Returns the random seed, which {@code -Dskep.seed} overrides. */
@@ -17,9 +17,9 @@ public final class Soak {
     }
 
     /** Prints a result, in a full soak run only. */
-    public static void report(String figure) {
+    public static void report(String result) {
         if (Boolean.getBoolean("skep.soak")) {
-            System.out.println("soak: " + figure);
+            System.out.println("soak: " + result);
         }
     }
 }

@@ -24,26 +24,26 @@ public final class ParseSpeed {
      * The wall-clock time and the CPU time of the parsing thread. Other load on the machine affects only the wall-clock
      * time.
      */
-    private record Took(double wall, double processor) {
+    private record Timing(double wall, double cpu) {
         @Override
         public String toString() {
-            return "%.3f s (wall %.3f s)".formatted(processor, wall);
+            return "%.3f s (wall %.3f s)".formatted(cpu, wall);
         }
     }
 
     public static void main(String[] arguments) {
-        String text = text(1 << 20);
-        Took cold = timed(() -> parse(text));
-        List<Took> warm = new ArrayList<>();
+        String text = generateInput(1 << 20);
+        Timing cold = measure(() -> parse(text));
+        List<Timing> warm = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
-            warm.add(timed(() -> parse(text)));
+            warm.add(measure(() -> parse(text)));
         }
-        warm.sort(Comparator.comparingDouble(Took::processor));
-        Took twice = timed(() -> parse(text + text));
-        Took format = timed(() -> format(text));
+        warm.sort(Comparator.comparingDouble(Timing::cpu));
+        Timing doubleSize = measure(() -> parse(text + text));
+        Timing format = measure(() -> format(text));
         System.out.printf(
                 "1 MB of HCL: cold %s, warm %s; 2 MB %s; fmt %s; peak heap %d MB%n",
-                cold, warm.get(ROUNDS / 2), twice, format, peakHeap() >> 20);
+                cold, warm.get(ROUNDS / 2), doubleSize, format, peakHeap() >> 20);
     }
 
     private static long peakHeap() {
@@ -54,13 +54,13 @@ public final class ParseSpeed {
     }
 
     private static void parse(String text) {
-        Diagnostics problems = new Diagnostics();
-        if (HclSyntax.parseHcl(new SourceFile("bench.hcl", text), problems)
+        Diagnostics diagnostics = new Diagnostics();
+        if (HclSyntax.parseHcl(new SourceFile("bench.hcl", text), diagnostics)
                         .body()
                         .blocks()
                         .isEmpty()
-                || problems.hasErrors()) {
-            throw new IllegalStateException("The benchmark input is invalid: " + problems.list());
+                || diagnostics.hasErrors()) {
+            throw new IllegalStateException("The benchmark input is invalid: " + diagnostics.list());
         }
     }
 
@@ -71,16 +71,16 @@ public final class ParseSpeed {
         }
     }
 
-    private static Took timed(Runnable act) {
+    private static Timing measure(Runnable action) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long begun = System.nanoTime();
-        long processor = threads.getCurrentThreadCpuTime();
-        act.run();
-        return new Took((System.nanoTime() - begun) / 1e9, (threads.getCurrentThreadCpuTime() - processor) / 1e9);
+        long startNanos = System.nanoTime();
+        long cpu = threads.getCurrentThreadCpuTime();
+        action.run();
+        return new Timing((System.nanoTime() - startNanos) / 1e9, (threads.getCurrentThreadCpuTime() - cpu) / 1e9);
     }
 
     /** Generates realistic blocks until the text reaches the given size in bytes. */
-    private static String text(int bytes) {
+    private static String generateInput(int bytes) {
         StringBuilder text = new StringBuilder(bytes + 1000);
         int size = 0;
         for (int number = 0; size < bytes; number++) {

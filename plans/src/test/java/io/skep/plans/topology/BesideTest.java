@@ -33,14 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 class BesideTest {
 
     /** A {@code pile} block type that produces one {@code thing} resource for each line of a file. */
-    private record Pile() implements BlockType {
+    private record PileBlockType() implements BlockType {
         @Override
         public String name() {
             return "pile";
         }
 
         @Override
-        public boolean named() {
+        public boolean hasLabel() {
             return true;
         }
 
@@ -55,39 +55,39 @@ class BesideTest {
         }
 
         @Override
-        public List<Resource> resources(EvaluatedBlock item) {
+        public List<Resource> resources(EvaluatedBlock block) {
             try {
-                Beside beside = item.beside();
-                String file = Values.textOf(item.body(), "file").orElseThrow();
-                String secret = new String(beside.bytes("secret.txt"), StandardCharsets.UTF_8);
-                return beside.document(file)
+                Beside files = block.files();
+                String file = Values.textOf(block.body(), "file").orElseThrow();
+                String secret = new String(files.bytes("secret.txt"), StandardCharsets.UTF_8);
+                return files.document(file)
                         .text()
                         .lines()
                         .map(line -> new Resource(
-                                Address.of("thing", item.address().name() + "_" + line),
+                                Address.of("thing", block.address().name() + "_" + line),
                                 Entries.NONE
                                         .with("length", Values.number(secret.length()))
                                         .with(
                                                 "who",
-                                                Values.text(beside.environment().getOrDefault("WHO", ""))),
-                                item.needs(),
-                                item.place().toString()))
+                                                Values.text(files.environment().getOrDefault("WHO", ""))),
+                                block.dependencies(),
+                                block.range().toString()))
                         .toList();
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
     }
 
     private static final List<BlockType> TYPES =
-            Stream.concat(Example.TYPES.stream(), Stream.of(new Pile())).toList();
-    private static final Address A = Address.of("thing", "all_a");
-    private static final Address B = Address.of("thing", "all_b");
+            Stream.concat(Example.TYPES.stream(), Stream.of(new PileBlockType())).toList();
+    private static final Address THING_A = Address.of("thing", "all_a");
+    private static final Address THING_B = Address.of("thing", "all_b");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private final Diagnostics problems = new Diagnostics();
+    private final Diagnostics diagnostics = new Diagnostics();
 
     @BeforeEach
     void writeTopologyWithTwoResources() throws IOException {
@@ -100,27 +100,27 @@ class BesideTest {
     }
 
     private void write(String name, String text) throws IOException {
-        Files.writeString(folder.resolve(name), text);
+        Files.writeString(directory.resolve(name), text);
     }
 
     private TopologyReader reader() {
-        return new TopologyReader(TYPES, Map.of("WHO", "me"), problems);
+        return new TopologyReader(TYPES, Map.of("WHO", "me"), diagnostics);
     }
 
     private Topology read() {
-        return reader().read(folder, List.of()).orElseThrow(() -> new AssertionError(problems.list()));
+        return reader().read(directory, List.of()).orElseThrow(() -> new AssertionError(diagnostics.list()));
     }
 
     @Test
     void a_block_can_read_sibling_files_and_the_environment() {
-        assertThat(read().resources()).containsKeys(A, B);
-        assertThat(resource(A).spec())
+        assertThat(read().resources()).containsKeys(THING_A, THING_B);
+        assertThat(resource(THING_A).spec())
                 .isEqualTo(Entries.NONE.with("length", Values.number(4)).with("who", Values.text("me")));
     }
 
     @Test
     void depending_on_a_block_depends_on_all_its_resources() {
-        assertThat(resource(Address.of("network", "after")).needs()).containsExactly(A, B);
+        assertThat(resource(Address.of("network", "after")).dependencies()).containsExactly(THING_A, THING_B);
     }
 
     @Test
@@ -137,19 +137,19 @@ class BesideTest {
     @Test
     void reads_a_deleted_document_from_the_saved_sources() throws IOException {
         Topology before = read();
-        Files.delete(folder.resolve("pile.txt"));
+        Files.delete(directory.resolve("pile.txt"));
 
-        Topology again =
-                reader().read(folder, before.sources(), Map.of(), List.of()).orElseThrow();
+        Topology reloaded =
+                reader().read(directory, before.sources(), Map.of(), List.of()).orElseThrow();
 
-        assertThat(again.resources()).containsKeys(A, B);
-        assertThat(again.digest()).isEqualTo(before.digest());
+        assertThat(reloaded.resources()).containsKeys(THING_A, THING_B);
+        assertThat(reloaded.digest()).isEqualTo(before.digest());
     }
 
     @Test
     void keeps_documents_for_diagnostics() {
         TopologyReader reader = reader();
-        reader.read(folder, List.of());
+        reader.read(directory, List.of());
 
         assertThat(reader.files()).extracting(SourceFile::name).containsExactly("main.hcl", "pile.txt");
     }

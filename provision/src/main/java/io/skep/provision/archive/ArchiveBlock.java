@@ -28,7 +28,7 @@ public final class ArchiveBlock implements BlockType {
     }
 
     @Override
-    public boolean named() {
+    public boolean hasLabel() {
         return true;
     }
 
@@ -43,8 +43,8 @@ public final class ArchiveBlock implements BlockType {
     }
 
     @Override
-    public List<Resource> resources(EvaluatedBlock item) {
+    public List<Resource> resources(EvaluatedBlock block) {
         return List.of(new Resource(
-                item.address(), item.body(), item.needs(), item.place().toString()));
+                block.address(), block.body(), block.dependencies(), block.range().toString()));
     }
 }

@@ -14,53 +14,53 @@ import java.nio.file.Path;
  * archive existed before. The marker "begun" means that a build was interrupted. The marker "made" means that skep
  * built the archive and may delete it.
  */
-record ArchiveFile(Path file, Path mark) {
+record ArchiveFile(Path file, Path marker) {
 
-    private static final String BEGUN = "begun";
-    private static final String MADE = "made";
+    private static final String BUILD_STARTED = "begun";
+    private static final String BUILD_FINISHED = "made";
 
-    static ArchiveFile of(ReadContext window, Address address, Entries spec) {
+    static ArchiveFile of(ReadContext context, Address address, Entries spec) {
         String path = Values.textOf(spec, "file").orElseThrow();
         return new ArchiveFile(
-                window.folder().resolve(path),
-                window.ownFolder()
+                context.directory().resolve(path),
+                context.dataDirectory()
                         .resolve("archives")
                         .resolve(address.toString().replaceAll("[^\\w.-]", "_")));
     }
 
     /** Returns whether the archive exists and is not the leftover of an interrupted build. */
-    boolean complete() {
-        return Files.isRegularFile(file) && !marked().equals(BEGUN);
+    boolean isComplete() {
+        return Files.isRegularFile(file) && !readMarker().equals(BUILD_STARTED);
     }
 
     /** Returns whether skep built the archive, or started to. */
-    boolean ours() {
-        return !marked().isEmpty();
+    boolean isManaged() {
+        return !readMarker().isEmpty();
     }
 
-    void begin() throws IOException {
-        Files.createDirectories(mark.getParent());
-        Files.writeString(mark, BEGUN);
+    void startBuild() throws IOException {
+        Files.createDirectories(marker.getParent());
+        Files.writeString(marker, BUILD_STARTED);
         Files.deleteIfExists(file);
     }
 
-    void end() throws IOException {
-        Files.writeString(mark, MADE);
+    void finishBuild() throws IOException {
+        Files.writeString(marker, BUILD_FINISHED);
     }
 
     /** Deletes the archive and its marker if skep built the archive. */
     void remove() throws IOException {
-        if (ours()) {
+        if (isManaged()) {
             Files.deleteIfExists(file);
-            Files.deleteIfExists(mark);
+            Files.deleteIfExists(marker);
         }
     }
 
-    private String marked() {
+    private String readMarker() {
         try {
-            return Files.exists(mark) ? Files.readString(mark) : "";
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot read " + mark, unreadable);
+            return Files.exists(marker) ? Files.readString(marker) : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + marker, e);
         }
     }
 }

@@ -34,25 +34,25 @@ public final class ArchiveType implements ResourceType {
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return List.of();
     }
 
     /** Reports the archive as absent if it does not exist or if its build was interrupted. */
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) {
+    public Observed read(ReadContext context, RefreshTarget target) {
         Entries spec = target.spec();
-        ArchiveFile file = ArchiveFile.of(window, target.address(), spec);
-        return file.complete() ? new Observed.Present(spec, Entries.NONE) : new Observed.Absent();
+        ArchiveFile file = ArchiveFile.of(context, target.address(), spec);
+        return file.isComplete() ? new Observed.Present(spec, Entries.NONE) : new Observed.Absent();
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext planContext) {
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> List.of();
             case Change.Create create -> List.of(new BuildArchive(create.address(), create.after(), false));
-            case Change.Update update -> again(update.address(), update.before(), update.after());
-            case Change.Replace replace -> again(replace.address(), replace.before(), replace.after());
+            case Change.Update update -> rebuildSteps(update.address(), update.before(), update.after());
+            case Change.Replace replace -> rebuildSteps(replace.address(), replace.before(), replace.after());
             case Change.Delete delete -> List.of(new RemoveArchive(delete.address(), delete.before()));
         };
     }
@@ -61,19 +61,19 @@ public final class ArchiveType implements ResourceType {
      * Returns the steps for a changed archive. A new path replaces the old file, and a new build command rebuilds the
      * same file.
      */
-    private static List<Step> again(Address address, Entries before, Entries after) {
+    private static List<Step> rebuildSteps(Address address, Entries before, Entries after) {
         return before.get("file").equals(after.get("file"))
                 ? List.of(new BuildArchive(address, after, true))
                 : List.of(new RemoveArchive(address, before), new BuildArchive(address, after, false));
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
+    public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of("build-archive", BuildArchive.class, "remove-archive", RemoveArchive.class);
     }
 
     /** Returns the archive's configured path, for step descriptions. */
-    static String shown(Entries spec) {
+    static String displayPath(Entries spec) {
         return Values.textOf(spec, "file").orElse("(unknown)");
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.provision.archive;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
@@ -16,11 +17,11 @@ import java.util.Optional;
 /**
  * Builds an image archive with the configured command, unless the file already exists.
  *
- * @param anew whether to rebuild an existing archive that skep built
+ * @param rebuild whether to rebuild an existing archive that skep built
  */
-record BuildArchive(Address address, Entries spec, boolean anew) implements Step {
+record BuildArchive(Address address, Entries spec, @JsonProperty("anew") boolean rebuild) implements Step {
 
-    private static final Duration LIMIT = Duration.ofMinutes(30);
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
     @Override
     public Address target() {
@@ -29,43 +30,43 @@ record BuildArchive(Address address, Entries spec, boolean anew) implements Step
 
     @Override
     public String title() {
-        return "Build image archive " + ArchiveType.shown(spec);
+        return "Build image archive " + ArchiveType.displayPath(spec);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws InterruptedException {
-        Entries wanted = world.resolve(spec);
-        ArchiveFile archive = ArchiveFile.of(world, address, wanted);
-        if (archive.complete() && !(anew && archive.ours())) {
+    public Entries run(ApplyContext context) throws InterruptedException {
+        Entries resolvedSpec = context.resolve(spec);
+        ArchiveFile archive = ArchiveFile.of(context, address, resolvedSpec);
+        if (archive.isComplete() && !(rebuild && archive.isManaged())) {
             return Entries.NONE;
         }
-        List<String> words = Values.textsOf(wanted, "build");
-        if (words.isEmpty()) {
+        List<String> args = Values.textsOf(resolvedSpec, "build");
+        if (args.isEmpty()) {
             throw new UserError(address + ": " + archive.file() + " does not exist. Create the file, or set \"build\" to a command that creates it.");
         }
         try {
-            archive.begin();
-            CommandResult output = process(words, world).run();
-            if (!output.ok()) {
+            archive.startBuild();
+            CommandResult result = buildProcess(args, context).run();
+            if (!result.isSuccess()) {
                 throw new UserError("%s: \"%s\" exited with status %d: %s"
                         .formatted(
                                 address,
-                                String.join(" ", words),
-                                output.exit(),
-                                output.err().strip()));
+                                String.join(" ", args),
+                                result.exitCode(),
+                                result.stderr().strip()));
             }
-            ImageArchive.of(archive.file());
-            archive.end();
-        } catch (IOException failed) {
+            ImageArchive.read(archive.file());
+            archive.finishBuild();
+        } catch (IOException e) {
             throw new UserError(
                     "%s: failed to build %s with \"%s\": %s"
-                            .formatted(address, archive.file(), String.join(" ", words), failed.getMessage()),
-                    failed);
+                            .formatted(address, archive.file(), String.join(" ", args), e.getMessage()),
+                    e);
         }
         return Entries.NONE;
     }
 
-    private static LocalProcess process(List<String> words, ApplyContext world) {
-        return new LocalProcess(words, Optional.of(world.folder()), Optional.empty(), LIMIT, world::say, world::say);
+    private static LocalProcess buildProcess(List<String> args, ApplyContext context) {
+        return new LocalProcess(args, Optional.of(context.directory()), Optional.empty(), TIMEOUT, context::progress, context::progress);
     }
 }

@@ -46,28 +46,28 @@ public record ImageArchive(List<Image> images) {
      *
      * @throws IOException with a user-facing message if the file is not a readable image archive
      */
-    public static ImageArchive of(Path file) throws IOException {
+    public static ImageArchive read(Path file) throws IOException {
         try {
-            return new ImageArchive(imagesIn(manifest(file)));
-        } catch (IOException | JacksonException | IllegalArgumentException broken) {
-            throw new IOException(file + " is not an image archive: " + broken.getMessage(), broken);
+            return new ImageArchive(parseImages(readManifest(file)));
+        } catch (IOException | JacksonException | IllegalArgumentException e) {
+            throw new IOException(file + " is not an image archive: " + e.getMessage(), e);
         }
     }
 
     /** Writes a valid archive that contains no images, for use as a placeholder. */
     public static void writeEmpty(Path file) throws IOException {
-        byte[] none = "[]".getBytes(StandardCharsets.UTF_8);
+        byte[] emptyManifest = "[]".getBytes(StandardCharsets.UTF_8);
         TarArchiveEntry entry = new TarArchiveEntry("manifest.json");
-        entry.setSize(none.length);
+        entry.setSize(emptyManifest.length);
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(file))) {
             tar.putArchiveEntry(entry);
-            tar.write(none);
+            tar.write(emptyManifest);
             tar.closeArchiveEntry();
         }
     }
 
-    private static byte[] manifest(Path file) throws IOException {
-        try (TarArchiveInputStream tar = new TarArchiveInputStream(opened(file))) {
+    private static byte[] readManifest(Path file) throws IOException {
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(openStream(file))) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (entry.getName().replaceFirst("^\\./", "").equals("manifest.json")) {
                     return tar.readAllBytes();
@@ -77,7 +77,7 @@ public record ImageArchive(List<Image> images) {
         throw new IOException("it has no manifest.json (`docker save` writes one)");
     }
 
-    private static InputStream opened(Path file) throws IOException {
+    private static InputStream openStream(Path file) throws IOException {
         BufferedInputStream raw = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
         raw.mark(2);
         boolean compressed = raw.read() == 0x1f && raw.read() == 0x8b;
@@ -85,12 +85,12 @@ public record ImageArchive(List<Image> images) {
         return compressed ? new GZIPInputStream(raw, 1 << 16) : raw;
     }
 
-    private static List<Image> imagesIn(byte[] manifest) {
+    private static List<Image> parseImages(byte[] manifest) {
         List<Image> images = new ArrayList<>();
         for (JsonNode image : JSON.readTree(manifest)) {
             List<String> tags = new ArrayList<>();
             image.path("RepoTags").forEach(tag -> tags.add(tag.asString()));
-            images.add(new Image(tags, "sha256:" + digestIn(image.path("Config").asString(""))));
+            images.add(new Image(tags, "sha256:" + parseDigest(image.path("Config").asString(""))));
         }
         return images;
     }
@@ -99,7 +99,7 @@ public record ImageArchive(List<Image> images) {
      * Extracts the digest from a config path, which is {@code <digest>.json} in older archives and {@code
      * blobs/sha256/<digest>} in newer ones.
      */
-    private static String digestIn(String config) {
+    private static String parseDigest(String config) {
         return config.substring(config.lastIndexOf('/') + 1).replaceFirst("\\.json$", "");
     }
 }

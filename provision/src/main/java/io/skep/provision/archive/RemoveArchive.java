@@ -17,16 +17,16 @@ record RemoveArchive(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Remove image archive " + ArchiveType.shown(spec);
+        return "Remove image archive " + ArchiveType.displayPath(spec);
     }
 
     @Override
-    public Entries run(ApplyContext world) {
-        ArchiveFile archive = ArchiveFile.of(world, address, world.resolve(spec));
+    public Entries run(ApplyContext context) {
+        ArchiveFile archive = ArchiveFile.of(context, address, context.resolve(spec));
         try {
             archive.remove();
-        } catch (IOException failed) {
-            throw new UserError(address + ": cannot remove " + archive.file() + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UserError(address + ": cannot remove " + archive.file() + ": " + e.getMessage(), e);
         }
         return Entries.NONE;
     }

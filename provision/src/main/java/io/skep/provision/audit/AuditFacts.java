@@ -21,102 +21,102 @@ import java.util.TreeSet;
  * @param info the running engine's {@code docker info}
  * @param settings the contents of daemon.json
  * @param arguments the engine's command-line arguments
- * @param places paths by logical name, such as {@code dockerd}, {@code docker.service} and {@code root} (the data root)
+ * @param namedPaths paths by logical name, such as {@code dockerd}, {@code docker.service} and {@code root} (the data root)
  * @param files the owner and mode of files, directories and sockets, by path
- * @param rules the auditd rules, in auditctl syntax
- * @param trusted the members of the docker group
- * @param apart whether the data root is on a separate file system
+ * @param auditRules the auditd rules, in auditctl syntax
+ * @param dockerGroupMembers the members of the docker group
+ * @param separateDataRoot whether the data root is on a separate file system
  * @param sockets the addresses on which the docker.socket unit listens
- * @param managers the local addresses that listen on the swarm management port
+ * @param managerListeners the local addresses that listen on the swarm management port
  * @param containers the running containers
  * @param networks the overlay networks known to the engine
- * @param shells the IDs of containers that run an SSH server
- * @param free the IDs of containers whose main process can gain new privileges, regardless of the current settings
+ * @param sshContainerIds the IDs of containers that run an SSH server
+ * @param escalatableContainerIds the IDs of containers whose main process can gain new privileges, regardless of the current settings
  */
 public record AuditFacts(
         Entries info,
         Entries settings,
         List<String> arguments,
-        SortedMap<String, String> places,
-        SortedMap<String, Owned> files,
-        List<String> rules,
-        List<String> trusted,
-        boolean apart,
+        SortedMap<String, String> namedPaths,
+        SortedMap<String, FilePermissions> files,
+        List<String> auditRules,
+        List<String> dockerGroupMembers,
+        boolean separateDataRoot,
         List<String> sockets,
-        List<String> managers,
+        List<String> managerListeners,
         List<Entries> containers,
         List<Entries> networks,
-        Set<String> shells,
-        Set<String> free) {
+        Set<String> sshContainerIds,
+        Set<String> escalatableContainerIds) {
 
     /** Maps dockerd's short flags to their long names. */
-    private static final Map<String, String> SHORT = Map.of("-D", "--debug", "-H", "--host", "-l", "--log-level");
+    private static final Map<String, String> SHORT_FLAGS = Map.of("-D", "--debug", "-H", "--host", "-l", "--log-level");
 
     /**
      * The mode and ownership of a file.
      *
      * @param owner the owner as {@code user:group}
      */
-    public record Owned(int mode, String owner) {}
+    public record FilePermissions(int mode, String owner) {}
 
     /** Parses the output of {@link AuditProbe#COMMAND}. */
-    static AuditFacts parse(String printed) {
+    static AuditFacts parse(String output) {
         TreeMap<String, List<String>> lines = new TreeMap<>();
-        printed.lines().forEach(line -> {
-            String[] words = line.split(" ", 2);
-            lines.computeIfAbsent(words[0], _ -> new ArrayList<>()).add(words.length == 2 ? words[1] : "");
+        output.lines().forEach(line -> {
+            String[] fields = line.split(" ", 2);
+            lines.computeIfAbsent(fields[0], _ -> new ArrayList<>()).add(fields.length == 2 ? fields[1] : "");
         });
         return new AuditFacts(
-                first(lines, "info"),
-                first(lines, "daemon"),
-                all(lines, "argument").stream().map(AuditFacts::inFull).toList(),
-                parsePaths(all(lines, "place")),
-                parseFiles(all(lines, "file")),
-                all(lines, "rule"),
-                all(lines, "trusted").stream()
+                firstJsonObject(lines, "info"),
+                firstJsonObject(lines, "daemon"),
+                valuesOf(lines, "argument").stream().map(AuditFacts::expandShortFlag).toList(),
+                parsePaths(valuesOf(lines, "place")),
+                parseFiles(valuesOf(lines, "file")),
+                valuesOf(lines, "rule"),
+                valuesOf(lines, "trusted").stream()
                         .flatMap(members -> List.of(members.split(",", -1)).stream())
                         .filter(member -> !member.isBlank())
                         .toList(),
                 lines.containsKey("apart"),
-                all(lines, "socket"),
-                all(lines, "managers"),
-                all(lines, "container").stream().map(JsonValues::entries).toList(),
-                all(lines, "network").stream().map(JsonValues::entries).toList(),
-                new TreeSet<>(all(lines, "sshd")),
-                new TreeSet<>(all(lines, "free")));
+                valuesOf(lines, "socket"),
+                valuesOf(lines, "managers"),
+                valuesOf(lines, "container").stream().map(JsonValues::parseEntries).toList(),
+                valuesOf(lines, "network").stream().map(JsonValues::parseEntries).toList(),
+                new TreeSet<>(valuesOf(lines, "sshd")),
+                new TreeSet<>(valuesOf(lines, "free")));
     }
 
     /** Returns whether an engine is running and responding. */
-    boolean runs() {
+    boolean isEngineRunning() {
         return Values.textOf(info, "version").filter(text -> !text.isEmpty()).isPresent();
     }
 
     /** Returns whether the engine is, or was, a swarm node: its swarm state is anything but inactive. */
-    boolean inSwarm() {
+    boolean isInSwarm() {
         return Values.textOf(info, "swarm")
                 .filter(state -> !state.equals("inactive"))
                 .isPresent();
     }
 
     /** Returns whether the engine reports a security option with the given prefix, such as {@code name=seccomp}. */
-    boolean guards(String beginning) {
-        return Values.textsOf(info, "security").stream().anyMatch(each -> each.startsWith(beginning));
+    boolean hasSecurityOption(String prefix) {
+        return Values.textsOf(info, "security").stream().anyMatch(option -> option.startsWith(prefix));
     }
 
     /** Resolves a logical name or a path to a path, or returns empty if the file does not exist. */
     Optional<String> path(String name) {
-        return Optional.ofNullable(places.get(name))
+        return Optional.ofNullable(namedPaths.get(name))
                 .or(() -> files.containsKey(name) ? Optional.of(name) : Optional.empty());
     }
 
     /** Returns the permissions of the file with the given logical name or path, or empty if it does not exist. */
-    Optional<Owned> owned(String name) {
+    Optional<FilePermissions> permissions(String name) {
         return path(name).flatMap(path -> Optional.ofNullable(files.get(path)));
     }
 
     /** Returns an engine setting from daemon.json or from the command line, or empty if it is not set. */
     Optional<String> setting(String key) {
-        return Values.textOf(settings, key).or(() -> said("--" + key).stream().findFirst());
+        return Values.textOf(settings, key).or(() -> flagValues("--" + key).stream().findFirst());
     }
 
     /**
@@ -124,67 +124,67 @@ public record AuditFacts(
      *
      * @param flag the name of the command-line flag, which is singular for list settings
      */
-    boolean sets(String key, String flag) {
-        boolean written = switch (settings.get(key)) {
+    boolean isSet(String key, String flag) {
+        boolean inConfigFile = switch (settings.get(key)) {
             case Value.Nothing _ -> false;
             case Items(List<Value> items) -> !items.isEmpty();
             case Entries inner -> !inner.entries().isEmpty();
             case Value.Text(String text) -> !text.isEmpty();
             case Value.Numeric _, Value.Bool _, Value.Unique _, Value.Later _, Value.Secret _, Value.Masked _ -> true;
         };
-        return written || !said("--" + flag).isEmpty();
+        return inConfigFile || !flagValues("--" + flag).isEmpty();
     }
 
     /**
      * Returns a flag's values from the command line, given as {@code --flag=value} or {@code --flag value}. A flag
      * without a value yields {@code true}.
      */
-    List<String> said(String flag) {
-        List<String> said = new ArrayList<>();
-        for (int word = 0; word < arguments.size(); word++) {
-            if (arguments.get(word).startsWith(flag + "=")) {
-                said.add(arguments.get(word).substring(flag.length() + 1));
-            } else if (arguments.get(word).equals(flag)) {
-                boolean alone = (word + 1 == arguments.size())
-                        || arguments.get(word + 1).startsWith("-");
-                said.add(alone ? "true" : arguments.get(word + 1));
+    List<String> flagValues(String flag) {
+        List<String> values = new ArrayList<>();
+        for (int index = 0; index < arguments.size(); index++) {
+            if (arguments.get(index).startsWith(flag + "=")) {
+                values.add(arguments.get(index).substring(flag.length() + 1));
+            } else if (arguments.get(index).equals(flag)) {
+                boolean hasNoValue = (index + 1 == arguments.size())
+                        || arguments.get(index + 1).startsWith("-");
+                values.add(hasNoValue ? "true" : arguments.get(index + 1));
             }
         }
-        return said;
+        return values;
     }
 
     /** Expands a short flag to its long form, for example {@code -Hfd://} to {@code --host=fd://}. */
-    private static String inFull(String word) {
-        String flag = word.substring(0, Math.min(2, word.length()));
-        String rest = word.substring(flag.length()).replaceFirst("^=", "");
-        return Optional.ofNullable(SHORT.get(flag))
+    private static String expandShortFlag(String argument) {
+        String flag = argument.substring(0, Math.min(2, argument.length()));
+        String rest = argument.substring(flag.length()).replaceFirst("^=", "");
+        return Optional.ofNullable(SHORT_FLAGS.get(flag))
                 .map(name -> rest.isEmpty() ? name : name + "=" + rest)
-                .orElse(word);
+                .orElse(argument);
     }
 
-    private static Entries first(SortedMap<String, List<String>> lines, String key) {
-        return JsonValues.entries(lines.getOrDefault(key, List.of("")).getFirst());
+    private static Entries firstJsonObject(SortedMap<String, List<String>> lines, String key) {
+        return JsonValues.parseEntries(lines.getOrDefault(key, List.of("")).getFirst());
     }
 
-    private static List<String> all(SortedMap<String, List<String>> lines, String key) {
+    private static List<String> valuesOf(SortedMap<String, List<String>> lines, String key) {
         return List.copyOf(lines.getOrDefault(key, List.of()));
     }
 
     private static SortedMap<String, String> parsePaths(List<String> lines) {
-        TreeMap<String, String> places = new TreeMap<>();
+        TreeMap<String, String> namedPaths = new TreeMap<>();
         lines.stream()
                 .map(line -> line.split(" ", 2))
-                .filter(words -> words.length == 2)
-                .forEach(words -> places.put(words[0], words[1]));
-        return places;
+                .filter(fields -> fields.length == 2)
+                .forEach(fields -> namedPaths.put(fields[0], fields[1]));
+        return namedPaths;
     }
 
-    private static SortedMap<String, Owned> parseFiles(List<String> lines) {
-        TreeMap<String, Owned> files = new TreeMap<>();
+    private static SortedMap<String, FilePermissions> parseFiles(List<String> lines) {
+        TreeMap<String, FilePermissions> files = new TreeMap<>();
         lines.stream()
                 .map(line -> line.split(" ", 3))
-                .filter(words -> words.length == 3 && words[0].matches("[0-7]{1,5}"))
-                .forEach(words -> files.put(words[2], new Owned(Integer.parseInt(words[0], 8), words[1])));
+                .filter(fields -> fields.length == 3 && fields[0].matches("[0-7]{1,5}"))
+                .forEach(fields -> files.put(fields[2], new FilePermissions(Integer.parseInt(fields[0], 8), fields[1])));
         return files;
     }
 }

@@ -17,7 +17,7 @@ import java.time.Duration;
  */
 public final class AuditProbe {
 
-    private static final String INFO = """
+    private static final String INFO_FORMAT = """
             {"version":{{json .ServerVersion}},\
             "root":{{json .DockerRootDir}},\
             "driver":{{json .Driver}},\
@@ -31,7 +31,7 @@ public final class AuditProbe {
             "trouble":{{json .Swarm.Error}},\
             "cluster":{{json .Swarm.Cluster}}}""";
 
-    private static final String CONTAINER = """
+    private static final String CONTAINER_FORMAT = """
             {"id":{{json .ID}},\
             "name":{{json .Name}},\
             "apparmor":{{json .AppArmorProfile}},\
@@ -104,19 +104,19 @@ public final class AuditProbe {
               grep -oE '[0-9a-f]{64}' "/proc/$process/cgroup" 2> /dev/null
             done | sort -u | sed 's/^/sshd /'
             exit 0
-            """.formatted(Rootless.ASKABLE, INFO, CONTAINER);
+            """.formatted(Rootless.SAFE_TO_QUERY, INFO_FORMAT, CONTAINER_FORMAT);
 
     /** The command that runs the probe on a host. */
-    static final Command COMMAND = Command.reading("sh", "-c", SCRIPT).within(Duration.ofSeconds(90));
+    static final Command COMMAND = Command.readOnly("sh", "-c", SCRIPT).withTimeout(Duration.ofSeconds(90));
 
     private AuditProbe() {}
 
     /** Collects a host's audit data in one round trip. */
-    public static AuditFacts at(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        CommandResult output = host.look(COMMAND);
-        if (!output.ok()) {
-            throw new RemoteException("the audit script failed: " + output.err().strip(), false);
+    public static AuditFacts collect(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+        CommandResult result = host.look(COMMAND);
+        if (!result.isSuccess()) {
+            throw new RemoteException("the audit script failed: " + result.stderr().strip(), false);
         }
-        return AuditFacts.parse(output.out());
+        return AuditFacts.parse(result.stdout());
     }
 }

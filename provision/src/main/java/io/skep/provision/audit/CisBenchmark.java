@@ -13,7 +13,7 @@ public final class CisBenchmark {
     public static final String VERSION = "1.6";
 
     /** All controls, in benchmark order. */
-    public static final List<CisControl> ITEMS = Stream.of(
+    public static final List<CisControl> CONTROLS = Stream.of(
                     HostControls.ALL, DaemonControls.ALL, FileControls.ALL, ImageControls.ALL, ContainerControls.ALL, SwarmControls.ALL)
             .flatMap(List::stream)
             .toList();

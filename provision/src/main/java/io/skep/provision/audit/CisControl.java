@@ -8,30 +8,30 @@ import java.util.function.Function;
  * @param number the control's number in version 1.6 of the benchmark
  * @param title the requirement, in skep's own wording
  * @param setting the daemon.json key that the control checks, or an empty string if there is none
- * @param judge a pure function that evaluates the control against a host's audit data
+ * @param evaluator a pure function that evaluates the control against a host's audit data
  */
-public record CisControl(String number, String title, String setting, Function<AuditFacts, ControlResult> judge) {
+public record CisControl(String number, String title, String setting, Function<AuditFacts, ControlResult> evaluator) {
 
-    static CisControl of(String number, String title, Function<AuditFacts, ControlResult> judge) {
-        return new CisControl(number, title, "", judge);
+    static CisControl of(String number, String title, Function<AuditFacts, ControlResult> evaluator) {
+        return new CisControl(number, title, "", evaluator);
     }
 
     /** Creates a control that requires manual review. */
-    static CisControl byHand(String number, String title, String why) {
-        return of(number, title, _ -> ControlResult.byHand(why));
+    static CisControl manual(String number, String title, String reason) {
+        return of(number, title, _ -> ControlResult.manual(reason));
     }
 
     /** Creates a control that applies only when an engine is running. */
-    static CisControl engine(String number, String title, Function<AuditFacts, ControlResult> judge) {
-        return setting(number, title, "", judge);
+    static CisControl forEngine(String number, String title, Function<AuditFacts, ControlResult> evaluator) {
+        return setting(number, title, "", evaluator);
     }
 
     /** Creates a control that checks a setting of the running engine. */
-    static CisControl setting(String number, String title, String setting, Function<AuditFacts, ControlResult> judge) {
+    static CisControl setting(String number, String title, String setting, Function<AuditFacts, ControlResult> evaluator) {
         return new CisControl(
                 number,
                 title,
                 setting,
-                sight -> sight.runs() ? judge.apply(sight) : ControlResult.none("the engine is not running"));
+                facts -> facts.isEngineRunning() ? evaluator.apply(facts) : ControlResult.notApplicable("the engine is not running"));
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class ContainerInspection {
 
     /** The capabilities that the engine grants to a container by default. */
-    private static final Set<String> USUAL_CAPABILITIES = Set.of(
+    private static final Set<String> DEFAULT_CAPABILITIES = Set.of(
             "AUDIT_WRITE",
             "CHOWN",
             "DAC_OVERRIDE",
@@ -28,11 +28,11 @@ final class ContainerInspection {
             "SETUID",
             "SYS_CHROOT");
 
-    private static final Set<String> SENSITIVE = Set.of("/boot", "/dev", "/etc", "/lib", "/proc", "/sys", "/usr");
-    private static final Set<String> AROUND_THE_SOCKET = Set.of("/", "/run", "/var/run");
-    private static final int PRIVILEGED_PORTS = 1024;
-    private static final int RESTARTS = 5;
-    private static final int USUAL_SHARES = 1024;
+    private static final Set<String> SENSITIVE_DIRECTORIES = Set.of("/boot", "/dev", "/etc", "/lib", "/proc", "/sys", "/usr");
+    private static final Set<String> SOCKET_PARENT_DIRECTORIES = Set.of("/", "/run", "/var/run");
+    private static final int FIRST_UNPRIVILEGED_PORT = 1024;
+    private static final int MAX_RESTARTS = 5;
+    private static final int DEFAULT_CPU_SHARES = 1024;
 
     private ContainerInspection() {}
 
@@ -51,47 +51,47 @@ final class ContainerInspection {
         return Values.textOf(container, "id").orElse("");
     }
 
-    static boolean isRoot(Entries container) {
+    static boolean runsAsRoot(Entries container) {
         String user = Values.textOf(container, "user").orElse("").split(":", 2)[0];
         return user.isEmpty() || user.equals("0") || user.equals("root");
     }
 
     /** Returns whether the given namespace mode, such as {@code PidMode}, is {@code host}. */
-    static boolean shares(Entries container, String mode) {
-        return Values.textOf(host(container), mode).filter("host"::equals).isPresent();
+    static boolean sharesHostNamespace(Entries container, String mode) {
+        return Values.textOf(hostConfig(container), mode).filter("host"::equals).isPresent();
     }
 
-    static boolean is(Entries container, String setting) {
-        return Values.boolOf(host(container), setting).orElse(false);
+    static boolean isEnabled(Entries container, String setting) {
+        return Values.boolOf(hostConfig(container), setting).orElse(false);
     }
 
     /** Returns a numeric HostConfig setting, or 0 if it is not set. */
-    static long number(Entries container, String setting) {
-        return Values.longOf(host(container), setting).orElse(0L);
+    static long numericSetting(Entries container, String setting) {
+        return Values.longOf(hostConfig(container), setting).orElse(0L);
     }
 
     /**
      * Returns whether the container has a security option such as {@code seccomp=unconfined}. Older engines separate
      * the name and value with a colon.
      */
-    static boolean secured(Entries container, String option) {
-        return Values.textsOf(host(container), "SecurityOpt").stream()
-                .anyMatch(each -> each.replace(':', '=').startsWith(option));
+    static boolean hasSecurityOption(Entries container, String option) {
+        return Values.textsOf(hostConfig(container), "SecurityOpt").stream()
+                .anyMatch(actual -> actual.replace(':', '=').startsWith(option));
     }
 
     /**
      * Returns whether the container has capabilities beyond the defaults. A privileged container has all of them,
      * although its CapAdd list is empty.
      */
-    static boolean isMoreCapable(Entries container) {
+    static boolean hasExtraCapabilities(Entries container) {
         return isPrivileged(container)
-                || Values.textsOf(host(container), "CapAdd").stream()
-                        .map(each -> each.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", ""))
-                        .anyMatch(each -> !USUAL_CAPABILITIES.contains(each));
+                || Values.textsOf(hostConfig(container), "CapAdd").stream()
+                        .map(capability -> capability.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", ""))
+                        .anyMatch(capability -> !DEFAULT_CAPABILITIES.contains(capability));
     }
 
     static boolean isPrivileged(Entries container) {
-        return is(container, "Privileged");
+        return isEnabled(container, "Privileged");
     }
 
     /**
@@ -99,95 +99,95 @@ final class ContainerInspection {
      * none is listed.
      */
     static boolean hasDevices(Entries container) {
-        return isPrivileged(container) || has(container, "Devices");
+        return isPrivileged(container) || hasItems(container, "Devices");
     }
 
     /**
      * Returns whether the container runs without a seccomp profile.
      *
-     * @param usual whether the engine applies a default profile; that profile never applies to a privileged container
+     * @param hasDefaultProfile whether the engine applies a default profile; that profile never applies to a privileged container
      */
-    static boolean isUnfiltered(Entries container, boolean usual) {
-        return secured(container, "seccomp=unconfined")
-                || (!secured(container, "seccomp=") && (!usual || isPrivileged(container)));
+    static boolean isSeccompDisabled(Entries container, boolean hasDefaultProfile) {
+        return hasSecurityOption(container, "seccomp=unconfined")
+                || (!hasSecurityOption(container, "seccomp=") && (!hasDefaultProfile || isPrivileged(container)));
     }
 
     /** Returns whether the container has neither a CPU limit nor CPU shares other than the default of 1024. */
-    static boolean isUnlimitedInCpu(Entries container) {
-        long shares = number(container, "CpuShares");
-        return (shares == 0 || shares == USUAL_SHARES)
-                && number(container, "NanoCpus") == 0
-                && number(container, "CpuQuota") <= 0;
+    static boolean hasUnlimitedCpu(Entries container) {
+        long shares = numericSetting(container, "CpuShares");
+        return (shares == 0 || shares == DEFAULT_CPU_SHARES)
+                && numericSetting(container, "NanoCpus") == 0
+                && numericSetting(container, "CpuQuota") <= 0;
     }
 
-    static boolean isIn(Entries container, String network) {
+    static boolean isOnNetwork(Entries container, String network) {
         return Values.entriesOf(container, "networks").entries().containsKey(network);
     }
 
-    static boolean restartsForEver(Entries container) {
-        Entries policy = Values.entriesOf(host(container), "RestartPolicy");
-        long most = Values.longOf(policy, "MaximumRetryCount").orElse(0L);
+    static boolean exceedsRestartLimit(Entries container) {
+        Entries policy = Values.entriesOf(hostConfig(container), "RestartPolicy");
+        long maxRetries = Values.longOf(policy, "MaximumRetryCount").orElse(0L);
         return switch (Values.textOf(policy, "Name").orElse("")) {
             case "always", "unless-stopped" -> true;
-            case "on-failure" -> most == 0 || most > RESTARTS;
+            case "on-failure" -> maxRetries == 0 || maxRetries > MAX_RESTARTS;
             default -> false;
         };
     }
 
     /** Returns whether the container mounts a host system directory, or has a writable mount below one. */
-    static boolean mountsTheHost(Entries container) {
+    static boolean mountsSystemDirectory(Entries container) {
         return mounts(container).anyMatch(mount -> {
             String source = Values.textOf(mount, "Source").orElse("");
-            boolean writes = Values.boolOf(mount, "RW").orElse(false);
+            boolean writable = Values.boolOf(mount, "RW").orElse(false);
             return source.equals("/")
-                    || SENSITIVE.contains(source)
-                    || (writes && SENSITIVE.stream().anyMatch(folder -> source.startsWith(folder + "/")));
+                    || SENSITIVE_DIRECTORIES.contains(source)
+                    || (writable && SENSITIVE_DIRECTORIES.stream().anyMatch(directory -> source.startsWith(directory + "/")));
         });
     }
 
-    static boolean mountsTheSocket(Entries container) {
+    static boolean mountsDockerSocket(Entries container) {
         return mounts(container)
                 .map(mount -> Values.textOf(mount, "Source").orElse(""))
-                .anyMatch(source -> AROUND_THE_SOCKET.contains(source) || source.endsWith("/docker.sock"));
+                .anyMatch(source -> SOCKET_PARENT_DIRECTORIES.contains(source) || source.endsWith("/docker.sock"));
     }
 
-    static boolean sharesMounts(Entries container) {
+    static boolean hasSharedMount(Entries container) {
         return mounts(container)
                 .anyMatch(mount -> Values.textOf(mount, "Propagation")
                         .filter(kind -> kind.equals("shared") || kind.equals("rshared"))
                         .isPresent());
     }
 
-    static boolean publishesPrivileged(Entries container) {
-        return published(container)
+    static boolean publishesPrivilegedPort(Entries container) {
+        return portBindings(container)
                 .map(port -> Values.textOf(port, "HostPort").orElse(""))
-                .anyMatch(port -> port.matches("\\d{1,5}") && Integer.parseInt(port) < PRIVILEGED_PORTS);
+                .anyMatch(port -> port.matches("\\d{1,5}") && Integer.parseInt(port) < FIRST_UNPRIVILEGED_PORT);
     }
 
-    static boolean publishesEverywhere(Entries container) {
-        return published(container)
+    static boolean publishesOnAllAddresses(Entries container) {
+        return portBindings(container)
                 .map(port -> Values.textOf(port, "HostIp").orElse(""))
                 .anyMatch(address -> List.of("", "0.0.0.0", "::").contains(address));
     }
 
-    private static boolean has(Entries container, String list) {
-        return !Values.itemsOf(host(container), list).isEmpty();
+    private static boolean hasItems(Entries container, String list) {
+        return !Values.itemsOf(hostConfig(container), list).isEmpty();
     }
 
-    private static Entries host(Entries container) {
+    private static Entries hostConfig(Entries container) {
         return Values.entriesOf(container, "host");
     }
 
     private static Stream<Entries> mounts(Entries container) {
-        return entries(Values.itemsOf(container, "mounts"));
+        return objectsIn(Values.itemsOf(container, "mounts"));
     }
 
-    private static Stream<Entries> published(Entries container) {
+    private static Stream<Entries> portBindings(Entries container) {
         Entries ports = Values.entriesOf(container, "ports");
-        return ports.entries().keySet().stream().flatMap(port -> entries(Values.itemsOf(ports, port)));
+        return ports.entries().keySet().stream().flatMap(port -> objectsIn(Values.itemsOf(ports, port)));
     }
 
-    private static Stream<Entries> entries(List<Value> items) {
+    private static Stream<Entries> objectsIn(List<Value> items) {
         return items.stream().filter(Entries.class::isInstance).map(Entries.class::cast);
     }
 }

@@ -3,33 +3,33 @@ package io.skep.provision.audit;
 /**
  * The outcome of evaluating one control on one host.
  *
- * @param why a short explanation, without a trailing period
+ * @param reason a short explanation, without a trailing period
  */
-public record ControlResult(ControlStatus verdict, String why) {
+public record ControlResult(ControlStatus status, String reason) {
 
-    static ControlResult pass(String why) {
-        return new ControlResult(ControlStatus.PASS, why);
+    static ControlResult pass(String reason) {
+        return new ControlResult(ControlStatus.PASS, reason);
     }
 
-    static ControlResult fail(String why) {
-        return new ControlResult(ControlStatus.FAIL, why);
+    static ControlResult fail(String reason) {
+        return new ControlResult(ControlStatus.FAIL, reason);
     }
 
-    static ControlResult none(String why) {
-        return new ControlResult(ControlStatus.NOT_APPLICABLE, why);
+    static ControlResult notApplicable(String reason) {
+        return new ControlResult(ControlStatus.NOT_APPLICABLE, reason);
     }
 
-    static ControlResult byHand(String why) {
-        return new ControlResult(ControlStatus.BY_HAND, why);
+    static ControlResult manual(String reason) {
+        return new ControlResult(ControlStatus.BY_HAND, reason);
     }
 
     /** Returns a passing or a failing result. */
-    static ControlResult of(boolean passes, String why) {
-        return passes ? pass(why) : fail(why);
+    static ControlResult of(boolean passes, String reason) {
+        return passes ? pass(reason) : fail(reason);
     }
 
     /** Returns a copy with more detail appended to the reason. */
-    ControlResult and(String more) {
-        return new ControlResult(verdict, why + "; " + more);
+    ControlResult withDetail(String detail) {
+        return new ControlResult(status, reason + "; " + detail);
     }
 }

@@ -12,14 +12,14 @@ public enum ControlStatus {
     /** The control requires manual review. */
     BY_HAND("by hand");
 
-    private final String words;
+    private final String label;
 
-    ControlStatus(String words) {
-        this.words = words;
+    ControlStatus(String label) {
+        this.label = label;
     }
 
     /** Returns the text shown in the audit report. */
-    public String words() {
-        return words;
+    public String label() {
+        return label;
     }
 }

@@ -1,6 +1,6 @@
 package io.skep.provision.audit;
 
-import io.skep.provision.audit.AuditFacts.Owned;
+import io.skep.provision.audit.AuditFacts.FilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -10,90 +10,90 @@ import java.util.function.Predicate;
 final class FileControls {
 
     private static final String ROOT = "root:root";
-    private static final String REGISTRIES = "/etc/docker/certs.d/";
+    private static final String REGISTRY_CERTS_DIRECTORY = "/etc/docker/certs.d/";
 
     static final List<CisControl> ALL = List.of(
-            owner("3.1", "docker.service", ROOT),
-            mode("3.2", "docker.service", 0644),
-            owner("3.3", "docker.socket", ROOT),
-            mode("3.4", "docker.socket", 0644),
-            owner("3.5", "/etc/docker", ROOT),
-            mode("3.6", "/etc/docker", 0755),
-            registries("3.7", "are owned by root:root", owned -> owned.owner().equals(ROOT)),
-            registries("3.8", "have mode 444 or stricter", owned -> within(owned, 0444)),
-            certificate("3.9", "CA certificate", "tlscacert", of(ROOT)),
-            certificate("3.10", "CA certificate", "tlscacert", atMost(0444)),
-            certificate("3.11", "server certificate", "tlscert", of(ROOT)),
-            certificate("3.12", "server certificate", "tlscert", atMost(0444)),
-            certificate("3.13", "private key", "tlskey", of(ROOT)),
-            certificate("3.14", "private key", "tlskey", atMost(0400)),
-            owner("3.15", "/run/docker.sock", "root:docker"),
-            mode("3.16", "/run/docker.sock", 0660),
-            owner("3.17", "/etc/docker/daemon.json", ROOT),
-            mode("3.18", "/etc/docker/daemon.json", 0644),
-            owner("3.19", "/etc/default/docker", ROOT),
-            mode("3.20", "/etc/default/docker", 0644),
-            mode("3.21", "/etc/sysconfig/docker", 0644),
-            owner("3.22", "/etc/sysconfig/docker", ROOT),
-            owner("3.23", "/run/containerd/containerd.sock", ROOT),
-            mode("3.24", "/run/containerd/containerd.sock", 0660));
+            ownerControl("3.1", "docker.service", ROOT),
+            modeControl("3.2", "docker.service", 0644),
+            ownerControl("3.3", "docker.socket", ROOT),
+            modeControl("3.4", "docker.socket", 0644),
+            ownerControl("3.5", "/etc/docker", ROOT),
+            modeControl("3.6", "/etc/docker", 0755),
+            registryCertsControl("3.7", "are owned by root:root", permissions -> permissions.owner().equals(ROOT)),
+            registryCertsControl("3.8", "have mode 444 or stricter", permissions -> isWithinMode(permissions, 0444)),
+            tlsFileControl("3.9", "CA certificate", "tlscacert", ownedBy(ROOT)),
+            tlsFileControl("3.10", "CA certificate", "tlscacert", modeAtMost(0444)),
+            tlsFileControl("3.11", "server certificate", "tlscert", ownedBy(ROOT)),
+            tlsFileControl("3.12", "server certificate", "tlscert", modeAtMost(0444)),
+            tlsFileControl("3.13", "private key", "tlskey", ownedBy(ROOT)),
+            tlsFileControl("3.14", "private key", "tlskey", modeAtMost(0400)),
+            ownerControl("3.15", "/run/docker.sock", "root:docker"),
+            modeControl("3.16", "/run/docker.sock", 0660),
+            ownerControl("3.17", "/etc/docker/daemon.json", ROOT),
+            modeControl("3.18", "/etc/docker/daemon.json", 0644),
+            ownerControl("3.19", "/etc/default/docker", ROOT),
+            modeControl("3.20", "/etc/default/docker", 0644),
+            modeControl("3.21", "/etc/sysconfig/docker", 0644),
+            ownerControl("3.22", "/etc/sysconfig/docker", ROOT),
+            ownerControl("3.23", "/run/containerd/containerd.sock", ROOT),
+            modeControl("3.24", "/run/containerd/containerd.sock", 0660));
 
     /** A requirement for a file: its wording in the control's title, and the function that checks it. */
-    private record Rule(String words, Function<Owned, ControlResult> judge) {}
+    private record Rule(String description, Function<FilePermissions, ControlResult> evaluator) {}
 
     private FileControls() {}
 
-    private static Rule of(String owner) {
+    private static Rule ownedBy(String owner) {
         return new Rule(
-                "is owned by " + owner, owned -> ControlResult.of(owned.owner().equals(owner), "the owner is " + owned.owner()));
+                "is owned by " + owner, permissions -> ControlResult.of(permissions.owner().equals(owner), "the owner is " + permissions.owner()));
     }
 
-    private static Rule atMost(int most) {
+    private static Rule modeAtMost(int maxMode) {
         return new Rule(
-                "has mode " + Integer.toOctalString(most) + " or stricter",
-                owned -> ControlResult.of(within(owned, most), "the mode is " + Integer.toOctalString(owned.mode())));
+                "has mode " + Integer.toOctalString(maxMode) + " or stricter",
+                permissions -> ControlResult.of(isWithinMode(permissions, maxMode), "the mode is " + Integer.toOctalString(permissions.mode())));
     }
 
-    private static boolean within(Owned owned, int most) {
-        return (owned.mode() & ~most) == 0;
+    private static boolean isWithinMode(FilePermissions permissions, int maxMode) {
+        return (permissions.mode() & ~maxMode) == 0;
     }
 
-    private static CisControl owner(String number, String name, String owner) {
-        return named(number, name, of(owner));
+    private static CisControl ownerControl(String number, String name, String owner) {
+        return fileControl(number, name, ownedBy(owner));
     }
 
-    private static CisControl mode(String number, String name, int most) {
-        return named(number, name, atMost(most));
+    private static CisControl modeControl(String number, String name, int maxMode) {
+        return fileControl(number, name, modeAtMost(maxMode));
     }
 
-    private static CisControl named(String number, String name, Rule rule) {
+    private static CisControl fileControl(String number, String name, Rule rule) {
         return CisControl.of(
                 number,
-                name + " " + rule.words(),
-                sight -> sight.owned(name).map(rule.judge()).orElse(ControlResult.none("the file does not exist")));
+                name + " " + rule.description(),
+                facts -> facts.permissions(name).map(rule.evaluator()).orElse(ControlResult.notApplicable("the file does not exist")));
     }
 
-    private static CisControl certificate(String number, String what, String key, Rule rule) {
+    private static CisControl tlsFileControl(String number, String fileDescription, String key, Rule rule) {
         return CisControl.of(
                 number,
-                "The engine's " + what + " " + rule.words(),
-                sight -> sight.setting(key)
-                        .map(path -> sight.owned(path)
-                                .map(rule.judge())
-                                .orElse(ControlResult.byHand("the audit did not inspect " + path)))
-                        .orElse(ControlResult.none("not configured")));
+                "The engine's " + fileDescription + " " + rule.description(),
+                facts -> facts.setting(key)
+                        .map(path -> facts.permissions(path)
+                                .map(rule.evaluator())
+                                .orElse(ControlResult.manual("the audit did not inspect " + path)))
+                        .orElse(ControlResult.notApplicable("not configured")));
     }
 
-    private static CisControl registries(String number, String words, Predicate<Owned> right) {
-        return CisControl.of(number, "Registry certificates " + words, sight -> {
-            List<String> wrong = sight.files().entrySet().stream()
-                    .filter(file -> file.getKey().startsWith(REGISTRIES) && !right.test(file.getValue()))
+    private static CisControl registryCertsControl(String number, String description, Predicate<FilePermissions> complies) {
+        return CisControl.of(number, "Registry certificates " + description, facts -> {
+            List<String> violators = facts.files().entrySet().stream()
+                    .filter(file -> file.getKey().startsWith(REGISTRY_CERTS_DIRECTORY) && !complies.test(file.getValue()))
                     .map(Map.Entry::getKey)
                     .toList();
-            boolean any = sight.files().keySet().stream().anyMatch(path -> path.startsWith(REGISTRIES));
-            return any
-                    ? ControlResult.of(wrong.isEmpty(), wrong.isEmpty() ? "all certificates comply" : "not compliant: " + AbbreviatedList.of(wrong))
-                    : ControlResult.none("no registry certificates are installed");
+            boolean hasCertificates = facts.files().keySet().stream().anyMatch(path -> path.startsWith(REGISTRY_CERTS_DIRECTORY));
+            return hasCertificates
+                    ? ControlResult.of(violators.isEmpty(), violators.isEmpty() ? "all certificates comply" : "not compliant: " + AbbreviatedList.format(violators))
+                    : ControlResult.notApplicable("no registry certificates are installed");
         });
     }
 }

@@ -9,29 +9,29 @@ import java.util.List;
 /**
  * The results of the CIS benchmark for one host.
  *
- * @param lines one result for each control, in benchmark order
+ * @param entries one result for each control, in benchmark order
  */
-public record HostAudit(List<Line> lines) {
+public record HostAudit(List<Entry> entries) {
 
     /** A control and its result. */
-    public record Line(CisControl item, ControlResult judgement) {}
+    public record Entry(CisControl control, ControlResult result) {}
 
     /**
      * Evaluates every control. Has no side effects.
      *
      * @param engine the desired configuration of the host's engine; empty if the topology declares no engine
      */
-    public static HostAudit of(AuditFacts sight, Entries engine) {
-        Entries asked = Hardening.asked(engine);
-        return new HostAudit(CisBenchmark.ITEMS.stream()
-                .map(item -> new Line(item, withItsCause(item, item.judge().apply(sight), sight, asked)))
+    public static HostAudit of(AuditFacts facts, Entries engine) {
+        Entries desiredSettings = Hardening.daemonSettings(engine);
+        return new HostAudit(CisBenchmark.CONTROLS.stream()
+                .map(control -> new Entry(control, withTopologyHint(control, control.evaluator().apply(facts), facts, desiredSettings)))
                 .toList());
     }
 
     /** Returns the number of controls that have the given status. */
-    public long count(ControlStatus verdict) {
-        return lines.stream()
-                .filter(line -> line.judgement().verdict() == verdict)
+    public long count(ControlStatus status) {
+        return entries.stream()
+                .filter(entry -> entry.result().status() == status)
                 .count();
     }
 
@@ -39,17 +39,17 @@ public record HostAudit(List<Line> lines) {
      * Adds a hint to a failed control whose setting is in the topology: either the topology sets the failing value, or
      * it sets another value that has not been applied yet.
      */
-    private static ControlResult withItsCause(CisControl item, ControlResult judgement, AuditFacts sight, Entries asked) {
-        Value wanted = Values.revealed(asked.get(item.setting()));
-        if (judgement.verdict() != ControlStatus.FAIL || wanted instanceof Value.Nothing) {
-            return judgement;
+    private static ControlResult withTopologyHint(CisControl control, ControlResult result, AuditFacts facts, Entries desiredSettings) {
+        Value desired = Values.revealed(desiredSettings.get(control.setting()));
+        if (result.status() != ControlStatus.FAIL || desired instanceof Value.Nothing) {
+            return result;
         }
-        if (wanted.equals(sight.settings().get(item.setting()))) {
-            return judgement.and("the topology sets this value");
+        if (desired.equals(facts.settings().get(control.setting()))) {
+            return result.withDetail("the topology sets this value");
         }
         // The desired value may fail the control too, so report it without calling it a fix.
-        boolean secret = asked.get(item.setting()) instanceof Value.Secret;
-        String other = secret ? "another value" : Values.textOf(asked, item.setting()).orElse("another value");
-        return judgement.and("the topology specifies " + other + ", which `skep apply` will set");
+        boolean secret = desiredSettings.get(control.setting()) instanceof Value.Secret;
+        String displayValue = secret ? "another value" : Values.textOf(desiredSettings, control.setting()).orElse("another value");
+        return result.withDetail("the topology specifies " + displayValue + ", which `skep apply` will set");
     }
 }

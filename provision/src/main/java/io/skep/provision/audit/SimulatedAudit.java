@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  */
 public final class SimulatedAudit {
 
-    private static final String DAEMON = "/etc/docker/daemon.json";
+    private static final String DAEMON_JSON = "/etc/docker/daemon.json";
 
     private SimulatedAudit() {}
 
@@ -20,27 +20,27 @@ public final class SimulatedAudit {
      * Returns the response to the audit command, or empty for any other command.
      *
      * @param files the host's files, by path
-     * @param engine the version of the running engine, or an empty string if none is running
-     * @param swarm supplies the engine's swarm state on demand
+     * @param engineVersion the version of the running engine, or an empty string if none is running
+     * @param swarmState supplies the engine's swarm state on demand
      */
-    public static Optional<CommandResult> answer(
-            Command command, SortedMap<String, String> files, String engine, Supplier<String> swarm) {
+    public static Optional<CommandResult> respond(
+            Command command, SortedMap<String, String> files, String engineVersion, Supplier<String> swarmState) {
         if (!command.line().equals(AuditProbe.COMMAND.line())) {
             return Optional.empty();
         }
-        StringBuilder told = new StringBuilder();
-        String settings = files.getOrDefault(DAEMON, "").replace('\n', ' ');
+        StringBuilder output = new StringBuilder();
+        String settings = files.getOrDefault(DAEMON_JSON, "").replace('\n', ' ');
         if (!settings.isEmpty()) {
-            told.append("file 644 root:root " + DAEMON + "\ndaemon ")
+            output.append("file 644 root:root " + DAEMON_JSON + "\ndaemon ")
                     .append(settings)
                     .append('\n');
         }
-        if (!engine.isEmpty()) {
-            told.append("""
+        if (!engineVersion.isEmpty()) {
+            output.append("""
                     info {"version":"%s","driver":"overlay2","logging":"json-file","swarm":"%s",\
                     "security":["name=seccomp,profile=builtin"]}
-                    """.formatted(engine, swarm.get()));
+                    """.formatted(engineVersion, swarmState.get()));
         }
-        return Optional.of(new CommandResult(0, told.toString(), ""));
+        return Optional.of(new CommandResult(0, output.toString(), ""));
     }
 }

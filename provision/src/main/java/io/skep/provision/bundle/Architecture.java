@@ -16,43 +16,43 @@ public enum Architecture {
     S390X("s390x", 22);
 
     /** The number of leading bytes of an ELF binary that identify its architecture. */
-    static final int HEAD = 20;
+    static final int ELF_HEADER_BYTES = 20;
 
     private static final int BIG_ENDIAN = 2;
 
-    private final String kernel;
-    private final int machine;
+    private final String kernelName;
+    private final int elfMachine;
 
-    Architecture(String kernel, int machine) {
-        this.kernel = kernel;
-        this.machine = machine;
+    Architecture(String kernelName, int elfMachine) {
+        this.kernelName = kernelName;
+        this.elfMachine = elfMachine;
     }
 
     /** Returns Docker's name for this architecture, such as {@code amd64}. */
-    public String word() {
+    public String dockerName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the architecture with the given Docker name, or empty if it is unknown. */
-    public static Optional<Architecture> of(String word) {
-        return Arrays.stream(values()).filter(each -> each.word().equals(word)).findFirst();
+    public static Optional<Architecture> of(String dockerName) {
+        return Arrays.stream(values()).filter(architecture -> architecture.dockerName().equals(dockerName)).findFirst();
     }
 
     /** Returns the architecture for a kernel machine name such as {@code x86_64} or {@code armv7l}. */
-    public static Optional<Architecture> ofKernel(String told) {
+    public static Optional<Architecture> ofKernel(String machineName) {
         return Arrays.stream(values())
-                .filter(each -> told.startsWith(each.kernel))
+                .filter(architecture -> machineName.startsWith(architecture.kernelName))
                 .findFirst();
     }
 
-    /** Returns the architecture of an ELF binary, given its first {@link #HEAD} bytes. */
-    static Optional<Architecture> ofProgram(byte[] head) {
-        if (head.length < HEAD || head[0] != 0x7f || head[1] != 'E' || head[2] != 'L' || head[3] != 'F') {
+    /** Returns the architecture of an ELF binary, given its first {@link #ELF_HEADER_BYTES} bytes. */
+    static Optional<Architecture> ofElfHeader(byte[] header) {
+        if (header.length < ELF_HEADER_BYTES || header[0] != 0x7f || header[1] != 'E' || header[2] != 'L' || header[3] != 'F') {
             return Optional.empty();
         }
-        int machine = head[5] == BIG_ENDIAN
-                ? (head[18] & 0xff) << 8 | (head[19] & 0xff)
-                : (head[19] & 0xff) << 8 | (head[18] & 0xff);
-        return Arrays.stream(values()).filter(each -> each.machine == machine).findFirst();
+        int elfMachine = header[5] == BIG_ENDIAN
+                ? (header[18] & 0xff) << 8 | (header[19] & 0xff)
+                : (header[19] & 0xff) << 8 | (header[18] & 0xff);
+        return Arrays.stream(values()).filter(architecture -> architecture.elfMachine == elfMachine).findFirst();
     }
 }

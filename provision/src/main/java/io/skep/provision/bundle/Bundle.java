@@ -24,23 +24,23 @@ import java.util.zip.ZipException;
  */
 public final class Bundle implements AutoCloseable {
 
-    private static final Set<Stamp> SOUND = ConcurrentHashMap.newKeySet();
-    private static final ReentrantLock CHECKING = new ReentrantLock();
+    private static final Set<FileVersion> VERIFIED = ConcurrentHashMap.newKeySet();
+    private static final ReentrantLock VERIFY_LOCK = new ReentrantLock();
 
     private final Path file;
-    private final FileSystem inside;
+    private final FileSystem zipFileSystem;
     private final BundleManifest manifest;
 
     /** Identifies one version of a file. Any modification of the file produces a different value. */
-    private record Stamp(Path file, long size, FileTime changed) {
-        static Stamp of(Path file) throws IOException {
-            return new Stamp(file.toRealPath(), Files.size(file), Files.getLastModifiedTime(file));
+    private record FileVersion(Path file, long size, FileTime lastModified) {
+        static FileVersion of(Path file) throws IOException {
+            return new FileVersion(file.toRealPath(), Files.size(file), Files.getLastModifiedTime(file));
         }
     }
 
-    private Bundle(Path file, FileSystem inside, BundleManifest manifest) {
+    private Bundle(Path file, FileSystem zipFileSystem, BundleManifest manifest) {
         this.file = file;
-        this.inside = inside;
+        this.zipFileSystem = zipFileSystem;
         this.manifest = manifest;
     }
 
@@ -49,44 +49,44 @@ public final class Bundle implements AutoCloseable {
         if (!Files.isRegularFile(file)) {
             throw new NoSuchFileException(file + " does not exist");
         }
-        FileSystem inside = mounted(file);
+        FileSystem zipFileSystem = openZip(file);
         try {
-            return new Bundle(file, inside, manifest(file, inside));
-        } catch (IOException unreadable) {
-            inside.close();
-            throw unreadable;
+            return new Bundle(file, zipFileSystem, readManifest(file, zipFileSystem));
+        } catch (IOException e) {
+            zipFileSystem.close();
+            throw e;
         }
     }
 
-    private static FileSystem mounted(Path file) throws IOException {
+    private static FileSystem openZip(Path file) throws IOException {
         try {
             return FileSystems.newFileSystem(file, Map.of());
-        } catch (ZipException | ProviderNotFoundException broken) {
+        } catch (ZipException | ProviderNotFoundException e) {
             // A ZIP file's central directory is at its end, so a truncated bundle fails here.
-            throw new IOException(file + " is not a bundle, or it is truncated; copy it again", broken);
-        } catch (AccessDeniedException closed) {
-            throw new IOException("cannot read " + file + ": permission denied", closed);
+            throw new IOException(file + " is not a bundle, or it is truncated; copy it again", e);
+        } catch (AccessDeniedException e) {
+            throw new IOException("cannot read " + file + ": permission denied", e);
         }
     }
 
-    private static BundleManifest manifest(Path file, FileSystem inside) throws IOException {
+    private static BundleManifest readManifest(Path file, FileSystem zipFileSystem) throws IOException {
         try {
-            return BundleManifest.read(Files.readAllBytes(inside.getPath(BundleManifest.PATH)));
-        } catch (NoSuchFileException none) {
-            throw new IOException(file + " is not a bundle: it has no " + BundleManifest.PATH, none);
-        } catch (IOException unreadable) {
-            throw new IOException(file + " cannot be used: " + unreadable.getMessage(), unreadable);
+            return BundleManifest.parse(Files.readAllBytes(zipFileSystem.getPath(BundleManifest.PATH)));
+        } catch (NoSuchFileException e) {
+            throw new IOException(file + " is not a bundle: it has no " + BundleManifest.PATH, e);
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be used: " + e.getMessage(), e);
         }
     }
 
     /** Returns the bundle's manifest. */
-    public BundleManifest contents() {
+    public BundleManifest manifest() {
         return manifest;
     }
 
     /** Returns the path of a part. The path is valid until the bundle is closed. */
     Path path(BundlePart part) {
-        return inside.getPath(part.path());
+        return zipFileSystem.getPath(part.path());
     }
 
     /**
@@ -94,36 +94,36 @@ public final class Bundle implements AutoCloseable {
      *
      * @throws IOException if a part is corrupt
      */
-    public void check() throws IOException {
-        CHECKING.lock();
+    public void verify() throws IOException {
+        VERIFY_LOCK.lock();
         try {
-            Stamp stamp = Stamp.of(file);
-            if (SOUND.contains(stamp)) {
+            FileVersion version = FileVersion.of(file);
+            if (VERIFIED.contains(version)) {
                 return;
             }
             for (BundlePart part : manifest.parts()) {
-                check(part);
+                verify(part);
             }
-            SOUND.add(stamp);
+            VERIFIED.add(version);
         } finally {
-            CHECKING.unlock();
+            VERIFY_LOCK.unlock();
         }
     }
 
-    private void check(BundlePart part) throws IOException {
-        String damaged = file + " is corrupt: part " + part.name() + " ";
+    private void verify(BundlePart part) throws IOException {
+        String messagePrefix = file + " is corrupt: part " + part.name() + " ";
         try {
-            FileDigest found = FileDigest.of(path(part));
-            if (!found.sha256().equals(part.sha256())) {
-                throw new IOException(damaged + "has SHA-256 " + found.sha256() + ", expected " + part.sha256());
+            FileDigest actual = FileDigest.of(path(part));
+            if (!actual.sha256().equals(part.sha256())) {
+                throw new IOException(messagePrefix + "has SHA-256 " + actual.sha256() + ", expected " + part.sha256());
             }
-        } catch (ZipException | EOFException | NoSuchFileException broken) {
-            throw new IOException(damaged + "cannot be read: " + broken.getMessage(), broken);
+        } catch (ZipException | EOFException | NoSuchFileException e) {
+            throw new IOException(messagePrefix + "cannot be read: " + e.getMessage(), e);
         }
     }
 
     @Override
     public void close() throws IOException {
-        inside.close();
+        zipFileSystem.close();
     }
 }

@@ -27,7 +27,7 @@ public record BundleBuilder(Path file, Engine engine, SortedSet<String> images) 
         record Archive(Path file) implements Engine {}
 
         /** A directory of packages for Debian or Ubuntu. */
-        record Packages(Path folder) implements Engine {}
+        record Packages(Path directory) implements Engine {}
 
         /** Packages downloaded with this machine's apt. */
         record Fetched() implements Engine {}
@@ -38,59 +38,59 @@ public record BundleBuilder(Path file, Engine engine, SortedSet<String> images) 
     }
 
     /** Writes all parts in sequence and returns the bundle's manifest. */
-    public BundleManifest make(LocalPrograms programs) throws InterruptedException {
-        if (!Files.isDirectory(parent())) {
-            throw new UserError("Cannot create the bundle: directory " + parent() + " does not exist.");
+    public BundleManifest build(LocalPrograms programs) throws InterruptedException {
+        if (!Files.isDirectory(parentDirectory())) {
+            throw new UserError("Cannot create the bundle: directory " + parentDirectory() + " does not exist.");
         }
         // Stage the parts next to the bundle, because the temporary directory may not have enough space.
-        try (StagingDirectory work = StagingDirectory.anew(parent().resolve(file.getFileName() + ".parts"));
+        try (StagingDirectory staging = StagingDirectory.recreate(parentDirectory().resolve(file.getFileName() + ".parts"));
                 BundleWriter writer = new BundleWriter(file)) {
             Architecture architecture = switch (engine) {
                 case Engine.None _ -> new LocalImages(programs).architecture();
                 case Engine.Archive(Path archive) -> {
-                    Architecture made = EngineArchive.architecture(archive);
-                    pack(writer, programs, Kind.ARCHIVE, String.valueOf(archive.getFileName()), archive);
-                    yield made;
+                    Architecture archiveArchitecture = EngineArchive.detectArchitecture(archive);
+                    addPart(writer, programs, Kind.ARCHIVE, String.valueOf(archive.getFileName()), archive);
+                    yield archiveArchitecture;
                 }
-                case Engine.Packages(Path folder) -> packages(writer, programs, folder, work);
+                case Engine.Packages(Path directory) -> addPackages(writer, programs, directory, staging);
                 case Engine.Fetched _ -> {
-                    new LocalPackages(programs).fetch(work.path());
-                    yield packages(writer, programs, work.path(), work);
+                    new LocalPackages(programs).download(staging.path());
+                    yield addPackages(writer, programs, staging.path(), staging);
                 }
             };
             for (String image : images) {
-                Path saved = work.path().resolve("image.tar");
-                new LocalImages(programs).save(image, architecture, saved);
-                pack(writer, programs, Kind.IMAGE, image, saved);
-                Files.delete(saved);
+                Path imageFile = staging.path().resolve("image.tar");
+                new LocalImages(programs).save(image, architecture, imageFile);
+                addPart(writer, programs, Kind.IMAGE, image, imageFile);
+                Files.delete(imageFile);
             }
             return writer.finish(architecture);
-        } catch (IOException failed) {
-            throw new UserError("Failed to create bundle " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UserError("Failed to create bundle " + file + ": " + e.getMessage(), e);
         }
     }
 
-    private static Architecture packages(BundleWriter writer, LocalPrograms programs, Path folder, StagingDirectory work)
+    private static Architecture addPackages(BundleWriter writer, LocalPrograms programs, Path directory, StagingDirectory staging)
             throws IOException {
-        PackageDirectory packages = PackageDirectory.of(folder);
-        Path tar = work.path().resolve("packages.tar");
-        packages.pack(tar);
-        pack(writer, programs, Kind.PACKAGES, packages.engine(), tar);
+        PackageDirectory packages = PackageDirectory.scan(directory);
+        Path tar = staging.path().resolve("packages.tar");
+        packages.writeTar(tar);
+        addPart(writer, programs, Kind.PACKAGES, packages.engine(), tar);
         Files.delete(tar);
         return packages.architecture();
     }
 
-    private static void pack(BundleWriter writer, LocalPrograms programs, Kind kind, String name, Path content)
+    private static void addPart(BundleWriter writer, LocalPrograms programs, Kind kind, String name, Path content)
             throws IOException {
-        programs.told().accept("packing " + name + ", " + BundlePart.megabytes(Files.size(content)));
+        programs.progress().accept("packing " + name + ", " + BundlePart.formatMegabytes(Files.size(content)));
         writer.add(
                 kind,
                 name,
                 content,
-                kind == Kind.IMAGE ? ImageArchive.of(content).images() : List.of());
+                kind == Kind.IMAGE ? ImageArchive.read(content).images() : List.of());
     }
 
-    private Path parent() {
+    private Path parentDirectory() {
         return file.toAbsolutePath().resolveSibling("");
     }
 }

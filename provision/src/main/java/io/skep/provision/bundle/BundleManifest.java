@@ -44,12 +44,12 @@ public record BundleManifest(Architecture architecture, List<BundlePart> parts) 
         return parts.stream().filter(part -> part.kind() == BundlePart.Kind.IMAGE).toList();
     }
 
-    byte[] written() {
-        ObjectNode document = JSON.createObjectNode().put("format", FORMAT).put("architecture", architecture.word());
-        ArrayNode list = document.putArray("parts");
+    byte[] toJson() {
+        ObjectNode document = JSON.createObjectNode().put("format", FORMAT).put("architecture", architecture.dockerName());
+        ArrayNode partNodes = document.putArray("parts");
         for (BundlePart part : parts) {
-            ArrayNode images = list.addObject()
-                    .put("kind", part.kind().word())
+            ArrayNode images = partNodes.addObject()
+                    .put("kind", part.kind().key())
                     .put("name", part.name())
                     .put("path", part.path())
                     .put("size", part.size())
@@ -68,9 +68,9 @@ public record BundleManifest(Architecture architecture, List<BundlePart> parts) 
      * Parses a manifest. Checksums and image IDs are validated strictly, because they are later embedded in shell
      * commands.
      */
-    static BundleManifest read(byte[] written) throws IOException {
+    static BundleManifest parse(byte[] json) throws IOException {
         try {
-            JsonNode document = JSON.readTree(written);
+            JsonNode document = JSON.readTree(json);
             if (document.path("format").asInt(0) != FORMAT) {
                 throw new IOException("this version of skep does not support its format");
             }
@@ -79,15 +79,15 @@ public record BundleManifest(Architecture architecture, List<BundlePart> parts) 
                     .orElseThrow(() -> new IOException("this version of skep does not support its CPU architecture"));
             List<BundlePart> parts = new ArrayList<>();
             for (JsonNode part : document.path("parts")) {
-                parts.add(part(part));
+                parts.add(parsePart(part));
             }
             return new BundleManifest(architecture, parts);
-        } catch (JacksonException broken) {
-            throw new IOException("its " + PATH + " cannot be parsed: " + broken.getOriginalMessage(), broken);
+        } catch (JacksonException e) {
+            throw new IOException("its " + PATH + " cannot be parsed: " + e.getOriginalMessage(), e);
         }
     }
 
-    private static BundlePart part(JsonNode part) throws IOException {
+    private static BundlePart parsePart(JsonNode part) throws IOException {
         String kind = part.path("kind").asString("");
         List<Image> images = new ArrayList<>();
         for (JsonNode image : part.path("images")) {
@@ -96,21 +96,21 @@ public record BundleManifest(Architecture architecture, List<BundlePart> parts) 
                     .valueStream()
                     .map(tag -> tag.asString(""))
                     .toList();
-            images.add(new Image(tags, "sha256:" + digest(id.replaceFirst("^sha256:", ""))));
+            images.add(new Image(tags, "sha256:" + requireDigest(id.replaceFirst("^sha256:", ""))));
         }
         return new BundlePart(
                 Arrays.stream(BundlePart.Kind.values())
-                        .filter(each -> each.word().equals(kind))
+                        .filter(candidate -> candidate.key().equals(kind))
                         .findFirst()
                         .orElseThrow(() -> new IOException("it has a part of unknown kind \"" + kind + "\"")),
                 part.path("name").asString(""),
                 part.path("path").asString(""),
                 part.path("size").asLong(0),
-                digest(part.path("sha256").asString("")),
+                requireDigest(part.path("sha256").asString("")),
                 images);
     }
 
-    private static String digest(String text) throws IOException {
+    private static String requireDigest(String text) throws IOException {
         if (!DIGEST.matcher(text).matches()) {
             throw new IOException("its " + PATH + " contains the invalid SHA-256 \"" + text + "\"");
         }

@@ -25,7 +25,7 @@ public record BundlePart(Kind kind, String name, String path, long size, String 
         IMAGE;
 
         /** Returns the name used in manifests and plans. */
-        public String word() {
+        public String key() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
@@ -35,7 +35,7 @@ public record BundlePart(Kind kind, String name, String path, long size, String 
     }
 
     /** Formats a size in megabytes, rounded up. */
-    public static String megabytes(long bytes) {
+    public static String formatMegabytes(long bytes) {
         return (bytes + 999_999) / 1_000_000 + " MB";
     }
 }

@@ -23,44 +23,44 @@ import java.util.zip.ZipOutputStream;
 final class BundleWriter implements AutoCloseable {
 
     /** An arbitrary fixed timestamp that keeps the output reproducible. */
-    private static final LocalDateTime ALWAYS = LocalDateTime.of(2000, 1, 1, 0, 0);
+    private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     private final Path file;
-    private final Path unfinished;
+    private final Path temporaryFile;
     private final OutputStream out;
     private final ZipOutputStream zip;
     private final List<BundlePart> parts = new ArrayList<>();
 
     BundleWriter(Path file) throws IOException {
         this.file = file;
-        this.unfinished = file.resolveSibling(file.getFileName() + ".part");
-        this.out = new BufferedOutputStream(Files.newOutputStream(unfinished), 1 << 16);
+        this.temporaryFile = file.resolveSibling(file.getFileName() + ".part");
+        this.out = new BufferedOutputStream(Files.newOutputStream(temporaryFile), 1 << 16);
         this.zip = new ZipOutputStream(out);
     }
 
     /** Adds a file. Only images are compressed, because engine archives and packages are compressed already. */
     void add(BundlePart.Kind kind, String name, Path content, List<Image> images) throws IOException {
-        String path = "%s/%d-%s".formatted(kind.word(), parts.size() + 1, name.replaceAll("[^\\w.-]", "_"));
+        String path = "%s/%d-%s".formatted(kind.key(), parts.size() + 1, name.replaceAll("[^\\w.-]", "_"));
         zip.setLevel(kind == BundlePart.Kind.IMAGE ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
-        begin(path);
-        FileDigest sum = FileDigest.copied(content, zip);
+        startEntry(path);
+        FileDigest digest = FileDigest.copyAndDigest(content, zip);
         zip.closeEntry();
-        parts.add(new BundlePart(kind, name, path, sum.size(), sum.sha256(), images));
+        parts.add(new BundlePart(kind, name, path, digest.size(), digest.sha256(), images));
     }
 
     /** Writes the manifest and atomically moves the bundle to its final path. */
     BundleManifest finish(Architecture architecture) throws IOException {
         BundleManifest manifest = new BundleManifest(architecture, parts);
-        begin(BundleManifest.PATH);
-        zip.write(manifest.written());
+        startEntry(BundleManifest.PATH);
+        zip.write(manifest.toJson());
         zip.close();
-        Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temporaryFile, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         return manifest;
     }
 
-    private void begin(String path) throws IOException {
+    private void startEntry(String path) throws IOException {
         ZipEntry entry = new ZipEntry(path);
-        entry.setTimeLocal(ALWAYS);
+        entry.setTimeLocal(ENTRY_TIME);
         zip.putNextEntry(entry);
     }
 
@@ -71,7 +71,7 @@ final class BundleWriter implements AutoCloseable {
             out.close();
         } finally {
             // Closing also fails on a full disk, which is when the space most needs to be freed.
-            Files.deleteIfExists(unfinished);
+            Files.deleteIfExists(temporaryFile);
         }
     }
 }

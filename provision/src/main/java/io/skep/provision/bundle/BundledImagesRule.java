@@ -26,47 +26,47 @@ public final class BundledImagesRule implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        return missing(planned);
+    public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
+        return findMissingImages(planContext);
     }
 
-    static List<Diagnostic> missing(PlanContext planned) {
-        Set<Address> engines = planned.wanted("engine");
+    static List<Diagnostic> findMissingImages(PlanContext planContext) {
+        Set<Address> engines = planContext.desiredAddresses("engine");
         if (engines.isEmpty()) {
             return List.of(); // without engines, there is no bundle to check
         }
         Set<String> bundled = new TreeSet<>();
         for (Address engine : engines) {
-            Entries spec = planned.spec(engine).orElse(Entries.NONE);
-            List<String> loaded = Values.textsOf(spec, "preload");
-            boolean read = !loaded.isEmpty()
+            Entries spec = planContext.spec(engine).orElse(Entries.NONE);
+            List<String> preloaded = Values.textsOf(spec, "preload");
+            boolean imagesKnown = !preloaded.isEmpty()
                     || Values.textOf(Values.entriesOf(spec, "bundle"), "sha256").isPresent();
-            if (!read
-                    || !loaded.stream()
-                            .allMatch(each -> LocalFile.partNamed(each).isPresent())) {
+            if (!imagesKnown
+                    || !preloaded.stream()
+                            .allMatch(reference -> LocalFile.partName(reference).isPresent())) {
                 return List.of(); // this engine's images are unknown
             }
-            loaded.forEach(each -> LocalFile.partNamed(each).map(ImageTag::of).ifPresent(bundled::add));
+            preloaded.forEach(reference -> LocalFile.partName(reference).map(ImageTag::normalize).ifPresent(bundled::add));
         }
-        List<Diagnostic> said = new ArrayList<>();
+        List<Diagnostic> warnings = new ArrayList<>();
         for (String kind : RequiredImages.KINDS.stream().sorted().toList()) {
-            for (Address address : planned.wanted(kind)) {
-                if (!(planned.change(address) instanceof Change.NoOp)
-                        && planned.spec(address).orElse(Entries.NONE).get(RequiredImages.IMAGE)
+            for (Address address : planContext.desiredAddresses(kind)) {
+                if (!(planContext.change(address) instanceof Change.NoOp)
+                        && planContext.spec(address).orElse(Entries.NONE).get(RequiredImages.IMAGE)
                                 instanceof Value.Text(String image)
-                        && !bundled.contains(ImageTag.of(image))) {
-                    said.add(warning(planned, address, ImageTag.of(image)));
+                        && !bundled.contains(ImageTag.normalize(image))) {
+                    warnings.add(warning(planContext, address, ImageTag.normalize(image)));
                 }
             }
         }
-        return said;
+        return warnings;
     }
 
-    private static Diagnostic warning(PlanContext planned, Address address, String image) {
-        String place = planned.place(address).map(text -> " (" + text + ")").orElse("");
+    private static Diagnostic warning(PlanContext planContext, Address address, String image) {
+        String location = planContext.location(address).map(text -> " (" + text + ")").orElse("");
         return Diagnostic.error(
                         "Image not in the bundle",
-                        address + place + " uses image " + image + ", which is not in any engine's bundle. It will run only on nodes that can pull the image from a registry.")
+                        address + location + " uses image " + image + ", which is not in any engine's bundle. It will run only on nodes that can pull the image from a registry.")
                 .withHint("Run `skep bundle` on a machine with network access to recreate the bundle.")
                 .asWarning();
     }

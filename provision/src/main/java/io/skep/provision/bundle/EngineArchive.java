@@ -20,28 +20,28 @@ final class EngineArchive {
      *
      * @throws IOException with a user-facing message if the file is not a valid engine archive
      */
-    static Architecture architecture(Path file) throws IOException {
+    static Architecture detectArchitecture(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IOException(file + " does not exist");
         }
-        byte[] program = {};
+        byte[] header = {};
         try (TarArchiveInputStream tar = new TarArchiveInputStream(
                 new GZIPInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16), 1 << 16))) {
             // Read the whole archive to detect a truncated download now, while it can still be downloaded again.
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (entry.getName().matches("[^/]+/dockerd")) {
-                    program = tar.readNBytes(Architecture.HEAD);
+                    header = tar.readNBytes(Architecture.ELF_HEADER_BYTES);
                 }
             }
-        } catch (ZipException uncompressed) {
-            throw new IOException(file + " is not a gzip archive", uncompressed);
-        } catch (EOFException cut) {
-            throw new IOException(file + " is truncated; download it again", cut);
+        } catch (ZipException e) {
+            throw new IOException(file + " is not a gzip archive", e);
+        } catch (EOFException e) {
+            throw new IOException(file + " is truncated; download it again", e);
         }
-        if (program.length == 0) {
+        if (header.length == 0) {
             throw new IOException(file + " is not a Docker static binary archive: it does not contain docker/dockerd");
         }
-        return Architecture.ofProgram(program)
+        return Architecture.ofElfHeader(header)
                 .orElseThrow(() ->
                         new IOException(file + ": dockerd is not a Linux binary for a supported CPU architecture"));
     }

@@ -19,18 +19,18 @@ public record FileDigest(long size, String sha256) {
 
     /** Computes the digest of a file. */
     public static FileDigest of(Path file) throws IOException {
-        return copied(file, OutputStream.nullOutputStream());
+        return copyAndDigest(file, OutputStream.nullOutputStream());
     }
 
     /** Copies a file to a stream and returns its digest. */
-    static FileDigest copied(Path file, OutputStream to) throws IOException {
+    static FileDigest copyAndDigest(Path file, OutputStream out) throws IOException {
         try (InputStream content = Files.newInputStream(file);
                 DigestInputStream digest = new DigestInputStream(content, MessageDigest.getInstance("SHA-256"))) {
-            long size = digest.transferTo(to);
+            long size = digest.transferTo(out);
             return new FileDigest(
                     size, HexFormat.of().formatHex(digest.getMessageDigest().digest()));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java runtime must support SHA-256", impossible);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime must support SHA-256", e);
         }
     }
 }

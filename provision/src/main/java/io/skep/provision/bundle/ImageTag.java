@@ -9,8 +9,8 @@ final class ImageTag {
      * Normalizes a reference and drops its digest. Both {@code redis} and {@code docker.io/library/redis} become {@code
      * redis:latest}.
      */
-    static String of(String written) {
-        String name = written.replaceFirst("@.*", "")
+    static String normalize(String reference) {
+        String name = reference.replaceFirst("@.*", "")
                 .replaceFirst("^(index\\.)?docker\\.io/", "")
                 .replaceFirst("^library/", "");
         return name.indexOf(':', name.lastIndexOf('/') + 1) < 0 ? name + ":latest" : name;

@@ -12,40 +12,40 @@ import java.util.Optional;
  * as {@code site.skepbundle!/redis:7}. Not thread-safe.
  *
  * @param path the path to read from, valid until this file is closed
- * @param shown the name to use in messages
+ * @param displayName the name to use in messages
  */
-public record LocalFile(Path path, String shown, Optional<Inside> inside) implements AutoCloseable {
+public record LocalFile(Path path, String displayName, Optional<BundleEntry> bundleEntry) implements AutoCloseable {
 
-    private static final String BETWEEN = "!/";
+    private static final String SEPARATOR = "!/";
 
     /** A bundle and one of its parts. */
-    public record Inside(Bundle bundle, BundlePart part) {}
+    public record BundleEntry(Bundle bundle, BundlePart part) {}
 
     /** Returns the reference by which a spec identifies a part of a bundle. */
-    public static String named(String bundle, String part) {
-        return bundle + BETWEEN + part;
+    public static String partReference(String bundle, String part) {
+        return bundle + SEPARATOR + part;
     }
 
     /** Returns the name of the referenced bundle part, or empty for a standalone file. */
-    public static Optional<String> partNamed(String written) {
-        int between = written.indexOf(BETWEEN);
-        return between < 0 ? Optional.empty() : Optional.of(written.substring(between + BETWEEN.length()));
+    public static Optional<String> partName(String reference) {
+        int separatorIndex = reference.indexOf(SEPARATOR);
+        return separatorIndex < 0 ? Optional.empty() : Optional.of(reference.substring(separatorIndex + SEPARATOR.length()));
     }
 
     /** Returns whether the referenced file, or the bundle that contains it, exists. */
-    public static boolean exists(Path folder, String written) {
-        return Files.isRegularFile(folder.resolve(container(written)));
+    public static boolean exists(Path directory, String reference) {
+        return Files.isRegularFile(directory.resolve(filePath(reference)));
     }
 
     /**
      * Opens the referenced file.
      *
-     * @param folder the base directory for relative paths
+     * @param directory the base directory for relative paths
      * @throws IOException with a user-facing message if the file cannot be opened
      */
-    public static LocalFile open(Path folder, String written) throws IOException {
-        Path file = folder.resolve(container(written));
-        Optional<String> name = partNamed(written);
+    public static LocalFile open(Path directory, String reference) throws IOException {
+        Path file = directory.resolve(filePath(reference));
+        Optional<String> name = partName(reference);
         if (name.isEmpty()) {
             if (!Files.exists(file)) {
                 throw new NoSuchFileException("the file does not exist");
@@ -53,25 +53,25 @@ public record LocalFile(Path path, String shown, Optional<Inside> inside) implem
             return new LocalFile(file, file.toString(), Optional.empty());
         }
         Bundle bundle = Bundle.open(file);
-        Optional<BundlePart> part = bundle.contents().parts().stream()
-                .filter(each -> each.name().equals(name.get()))
+        Optional<BundlePart> part = bundle.manifest().parts().stream()
+                .filter(candidate -> candidate.name().equals(name.get()))
                 .findFirst();
         if (part.isEmpty()) {
             bundle.close();
             throw new IOException("it is no longer in bundle " + file);
         }
         return new LocalFile(
-                bundle.path(part.get()), name.get() + " in " + file, Optional.of(new Inside(bundle, part.get())));
+                bundle.path(part.get()), name.get() + " in " + file, Optional.of(new BundleEntry(bundle, part.get())));
     }
 
-    private static String container(String written) {
-        int between = written.indexOf(BETWEEN);
-        return between < 0 ? written : written.substring(0, between);
+    private static String filePath(String reference) {
+        int separatorIndex = reference.indexOf(SEPARATOR);
+        return separatorIndex < 0 ? reference : reference.substring(0, separatorIndex);
     }
 
     /** Returns the file name or part name, without a directory. */
     public String name() {
-        return inside.map(found -> found.part().name()).orElseGet(() -> String.valueOf(path.getFileName()));
+        return bundleEntry.map(entry -> entry.part().name()).orElseGet(() -> String.valueOf(path.getFileName()));
     }
 
     /**
@@ -79,20 +79,20 @@ public record LocalFile(Path path, String shown, Optional<Inside> inside) implem
      * avoids reading a large archive.
      */
     public ImageArchive images() throws IOException {
-        return inside.isPresent() ? new ImageArchive(inside.get().part().images()) : ImageArchive.of(path);
+        return bundleEntry.isPresent() ? new ImageArchive(bundleEntry.get().part().images()) : ImageArchive.read(path);
     }
 
     /** Verifies the enclosing bundle, if there is one. No part of a bundle is used if any part is corrupt. */
-    public void check() throws IOException {
-        if (inside.isPresent()) {
-            inside.get().bundle().check();
+    public void verify() throws IOException {
+        if (bundleEntry.isPresent()) {
+            bundleEntry.get().bundle().verify();
         }
     }
 
     @Override
     public void close() throws IOException {
-        if (inside.isPresent()) {
-            inside.get().bundle().close();
+        if (bundleEntry.isPresent()) {
+            bundleEntry.get().bundle().close();
         }
     }
 }

@@ -10,21 +10,21 @@ import java.util.List;
  */
 record LocalPackages(LocalPrograms programs) {
 
-    private static final String PROGRAM = "docker-cli";
+    private static final String CLI_PACKAGE = "docker-cli";
 
     /**
      * Downloads the engine packages and all their dependencies. Packages that are installed locally are included,
      * because a host may be missing any of them.
      */
-    void fetch(Path folder) throws InterruptedException {
-        List<String> words = new ArrayList<>(List.of(
+    void download(Path directory) throws InterruptedException {
+        List<String> args = new ArrayList<>(List.of(
                 "apt-get",
                 "-q",
                 "-y",
                 "-o",
                 "Dir::State::status=/dev/null",
                 "-o",
-                "Dir::Cache::archives=" + folder + "/",
+                "Dir::Cache::archives=" + directory + "/",
                 "-o",
                 "Dir::Cache::pkgcache=",
                 "-o",
@@ -39,10 +39,10 @@ record LocalPackages(LocalPrograms programs) {
                 "iptables",
                 "ca-certificates"));
         // Since Debian 13, the CLI is a separate package.
-        if (!programs.printed(List.of("apt-cache", "madison", PROGRAM)).isEmpty()) {
-            words.add(PROGRAM);
+        if (!programs.runOrThrow(List.of("apt-cache", "madison", CLI_PACKAGE)).isEmpty()) {
+            args.add(CLI_PACKAGE);
         }
-        programs.told().accept("downloading docker.io and its dependencies");
-        programs.printed(words);
+        programs.progress().accept("downloading docker.io and its dependencies");
+        programs.runOrThrow(args);
     }
 }

@@ -11,28 +11,28 @@ import java.util.function.Consumer;
 /**
  * Runs the local programs that download the parts of a bundle.
  *
- * @param program runs a command
- * @param told receives progress messages
+ * @param runner runs a command
+ * @param progress receives progress messages
  */
-public record LocalPrograms(Program program, Consumer<String> told) {
+public record LocalPrograms(CommandRunner runner, Consumer<String> progress) {
 
     /** The timeout is long because large images are slow to pull and save. */
-    private static final Duration LIMIT = Duration.ofHours(2);
+    private static final Duration TIMEOUT = Duration.ofHours(2);
 
     /** Runs a command to completion. */
     @FunctionalInterface
-    public interface Program {
+    public interface CommandRunner {
         /**
          * Returns the command's result.
          *
          * @throws IOException if the command cannot be started
          */
-        CommandResult run(List<String> words) throws IOException, InterruptedException;
+        CommandResult run(List<String> args) throws IOException, InterruptedException;
     }
 
     /** Returns an instance that starts real processes. */
-    public static LocalPrograms real(Consumer<String> told) {
-        return new LocalPrograms(words -> LocalProcess.quiet(words, LIMIT).run(), told);
+    public static LocalPrograms system(Consumer<String> progress) {
+        return new LocalPrograms(args -> LocalProcess.quiet(args, TIMEOUT).run(), progress);
     }
 
     /**
@@ -40,22 +40,22 @@ public record LocalPrograms(Program program, Consumer<String> told) {
      *
      * @throws UserError if the command fails
      */
-    String printed(List<String> words) throws InterruptedException {
-        CommandResult output = output(words);
-        if (!output.ok()) {
-            throw new UserError("\"" + String.join(" ", words) + "\" exited with status " + output.exit() + ": " + output.err().strip());
+    String runOrThrow(List<String> args) throws InterruptedException {
+        CommandResult result = run(args);
+        if (!result.isSuccess()) {
+            throw new UserError("\"" + String.join(" ", args) + "\" exited with status " + result.exitCode() + ": " + result.stderr().strip());
         }
-        return output.out().strip();
+        return result.stdout().strip();
     }
 
     /** Runs a command and returns its result, even if the exit status is not zero. */
-    CommandResult output(List<String> words) throws InterruptedException {
+    CommandResult run(List<String> args) throws InterruptedException {
         try {
-            return program.run(words);
-        } catch (IOException missing) {
+            return runner.run(args);
+        } catch (IOException e) {
             throw new UserError(
-                    "Creating a bundle requires " + words.getFirst() + ", which could not be started: " + missing.getMessage(),
-                    missing);
+                    "Creating a bundle requires " + args.getFirst() + ", which could not be started: " + e.getMessage(),
+                    e);
         }
     }
 }

@@ -24,7 +24,7 @@ record PackageDirectory(List<Path> files, String engine, Architecture architectu
      * Matches the file name of an engine package. The format is "name_version_architecture" (see deb(5)), with a colon
      * encoded as %3a.
      */
-    private static final Pattern ENGINE = Pattern.compile("((?:docker\\.io|docker-ce)_[^_]+)_([^_]+)\\.deb");
+    private static final Pattern ENGINE_FILE_NAME = Pattern.compile("((?:docker\\.io|docker-ce)_[^_]+)_([^_]+)\\.deb");
 
     PackageDirectory {
         files = List.copyOf(files);
@@ -35,24 +35,24 @@ record PackageDirectory(List<Path> files, String engine, Architecture architectu
      *
      * @throws IOException unless the directory contains exactly one engine package
      */
-    static PackageDirectory of(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            throw new IOException("directory " + folder + " does not exist");
+    static PackageDirectory scan(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            throw new IOException("directory " + directory + " does not exist");
         }
         List<Path> files;
-        try (Stream<Path> all = Files.list(folder)) {
-            files = all.filter(file -> file.toString().endsWith(".deb"))
+        try (Stream<Path> entries = Files.list(directory)) {
+            files = entries.filter(file -> file.toString().endsWith(".deb"))
                     .sorted()
                     .toList();
         }
         List<Matcher> engines = files.stream()
-                .map(file -> ENGINE.matcher(String.valueOf(file.getFileName())))
+                .map(file -> ENGINE_FILE_NAME.matcher(String.valueOf(file.getFileName())))
                 .filter(Matcher::matches)
                 .toList();
         if (engines.isEmpty()) {
-            throw new IOException(folder + " contains no docker.io_*.deb or docker-ce_*.deb package");
+            throw new IOException(directory + " contains no docker.io_*.deb or docker-ce_*.deb package");
         } else if (engines.size() > 1) {
-            throw new IOException(folder + " contains more than one engine package: " + engines.stream().map(each -> each.group()).collect(Collectors.joining(" and ")) + "; keep only the one to install");
+            throw new IOException(directory + " contains more than one engine package: " + engines.stream().map(match -> match.group()).collect(Collectors.joining(" and ")) + "; keep only the one to install");
         }
         Matcher engine = engines.getFirst();
         return new PackageDirectory(
@@ -64,27 +64,27 @@ record PackageDirectory(List<Path> files, String engine, Architecture architectu
     }
 
     /** Parses a Debian architecture name. Some of them differ from Docker's names. */
-    private static Optional<Architecture> parseArchitecture(String word) {
+    private static Optional<Architecture> parseArchitecture(String debianName) {
         return Architecture.of(
-                switch (word) {
+                switch (debianName) {
                     case "armhf", "armel" -> "arm";
                     case "ppc64el" -> "ppc64le";
-                    default -> word;
+                    default -> debianName;
                 });
     }
 
     /** Writes the packages to a tar file. The same packages always produce the same bytes. */
-    void pack(Path file) throws IOException {
+    void writeTar(Path file) throws IOException {
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(file))) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
-            for (Path each : files) {
-                TarArchiveEntry entry = new TarArchiveEntry(String.valueOf(each.getFileName()));
-                entry.setSize(Files.size(each));
+            for (Path packageFile : files) {
+                TarArchiveEntry entry = new TarArchiveEntry(String.valueOf(packageFile.getFileName()));
+                entry.setSize(Files.size(packageFile));
                 entry.setModTime(0);
                 entry.setUserName("root");
                 entry.setGroupName("root");
                 tar.putArchiveEntry(entry);
-                Files.copy(each, tar);
+                Files.copy(packageFile, tar);
                 tar.closeArchiveEntry();
             }
         }

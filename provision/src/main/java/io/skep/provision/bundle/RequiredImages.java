@@ -38,10 +38,10 @@ public record RequiredImages(SortedSet<String> names, List<Address> unknown) {
         TreeSet<String> names = new TreeSet<>();
         List<Address> unknown = new ArrayList<>();
         for (Resource resource : resources.values()) {
-            boolean runs = KINDS.contains(resource.address().kind());
-            if (runs && resource.spec().get(IMAGE) instanceof Value.Text(String image)) {
-                names.add(tag(resource.address() + " (" + resource.place() + ")", image));
-            } else if (runs) {
+            boolean runsImage = KINDS.contains(resource.address().kind());
+            if (runsImage && resource.spec().get(IMAGE) instanceof Value.Text(String image)) {
+                names.add(requireTag(resource.address() + " (" + resource.location() + ")", image));
+            } else if (runsImage) {
                 unknown.add(resource.address());
             }
         }
@@ -49,18 +49,18 @@ public record RequiredImages(SortedSet<String> names, List<Address> unknown) {
     }
 
     /** Returns a copy that also includes the images given with {@code -image}. */
-    public RequiredImages and(List<String> more) {
+    public RequiredImages withAdditional(List<String> images) {
         TreeSet<String> all = new TreeSet<>(names);
-        more.forEach(image -> all.add(tag("-image", image)));
+        images.forEach(image -> all.add(requireTag("-image", image)));
         return new RequiredImages(all, unknown);
     }
 
-    private static String tag(String who, String image) {
+    private static String requireTag(String referrer, String image) {
         if (image.contains("@")) {
             throw new UserError(
                     "%s references image %s by digest. An engine does not know the digest of an image loaded from a bundle. Use only the tag."
-                            .formatted(who, image));
+                            .formatted(referrer, image));
         }
-        return ImageTag.of(image);
+        return ImageTag.normalize(image);
     }
 }

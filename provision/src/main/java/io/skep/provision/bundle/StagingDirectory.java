@@ -12,13 +12,13 @@ import java.nio.file.Path;
 record StagingDirectory(Path path) implements AutoCloseable {
 
     /** Creates an empty directory, deleting any existing one first. */
-    static StagingDirectory anew(Path path) throws IOException {
-        LocalDirectory.remove(path);
+    static StagingDirectory recreate(Path path) throws IOException {
+        LocalDirectory.deleteRecursively(path);
         return new StagingDirectory(Files.createDirectory(path));
     }
 
     @Override
     public void close() throws IOException {
-        LocalDirectory.remove(path);
+        LocalDirectory.deleteRecursively(path);
     }
 }

@@ -19,70 +19,70 @@ import org.jspecify.annotations.Nullable;
  * excluded too; their steps report the failure.
  *
  * @param installing the hosts that get an engine or a different engine version
- * @param fresh the installing hosts that have no engine yet and must download packages
+ * @param firstInstall the installing hosts that have no engine yet and must download packages
  * @param joining the hosts that become swarm nodes
  * @param members the hosts that are swarm nodes and remain so
  */
 record AffectedHosts(
         SortedSet<Address> installing,
-        SortedSet<Address> fresh,
+        SortedSet<Address> firstInstall,
         SortedSet<Address> joining,
         SortedSet<Address> members) {
 
-    static AffectedHosts of(Plan plan, ReadContext window) {
+    static AffectedHosts of(Plan plan, ReadContext context) {
         TreeMap<Address, Change> changes = new TreeMap<>();
         plan.changes().forEach(change -> changes.put(change.address(), change));
         AffectedHosts hosts = new AffectedHosts(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
-        plan.wanted().keySet().stream()
-                .filter(address -> address.kind().equals("host") && answers(address, changes, window))
-                .forEach(host -> hosts.sort(host, changes, window));
+        plan.desired().keySet().stream()
+                .filter(address -> address.kind().equals("host") && isReachable(address, changes, context))
+                .forEach(host -> hosts.classify(host, changes, context));
         return hosts;
     }
 
-    private static boolean answers(Address host, TreeMap<Address, Change> changes, ReadContext window) {
-        return window.seen(host) instanceof Observed.Present
+    private static boolean isReachable(Address host, TreeMap<Address, Change> changes, ReadContext context) {
+        return context.observed(host) instanceof Observed.Present
                 && !(changes.get(host) instanceof Change.Replace)
-                && !(window.seen(host.as("engine")) instanceof Observed.Unreachable);
+                && !(context.observed(host.as("engine")) instanceof Observed.Unreachable);
     }
 
-    private void sort(Address host, TreeMap<Address, Change> changes, ReadContext window) {
+    private void classify(Address host, TreeMap<Address, Change> changes, ReadContext context) {
         Address engine = host.as("engine");
-        boolean absent = window.seen(engine) instanceof Observed.Absent;
-        if (fetches(changes.get(engine), absent)) {
+        boolean absent = context.observed(engine) instanceof Observed.Absent;
+        if (installsEngine(changes.get(engine), absent)) {
             installing.add(host);
             if (absent) {
-                fresh.add(host);
+                firstInstall.add(host);
             }
         }
         Change node = changes.get(host.as("node"));
         if (node instanceof Change.Create || node instanceof Change.Replace) {
             joining.add(host);
         } else if ((node instanceof Change.NoOp || node instanceof Change.Update)
-                && window.seen(host.as("node")) instanceof Observed.Present) {
+                && context.observed(host.as("node")) instanceof Observed.Present) {
             members.add(host);
         }
     }
 
-    private static boolean fetches(@Nullable Change engine, boolean absent) {
-        boolean upgraded = engine instanceof Change.Update update && EngineType.installs(update);
+    private static boolean installsEngine(@Nullable Change engine, boolean absent) {
+        boolean upgraded = engine instanceof Change.Update update && EngineType.installsSoftware(update);
         return upgraded || ((engine instanceof Change.Create || engine instanceof Change.Replace) && absent);
     }
 
     /** Returns the hosts that the preflight checks report on. */
-    SortedSet<Address> subjects() {
-        TreeSet<Address> subjects = new TreeSet<>(installing);
-        subjects.addAll(joining);
-        return subjects;
+    SortedSet<Address> hostsToCheck() {
+        TreeSet<Address> result = new TreeSet<>(installing);
+        result.addAll(joining);
+        return result;
     }
 
     /**
      * Returns the existing swarm members to inspect for comparison with the joining hosts. For a large swarm the result
      * is a subset, with managers first.
      */
-    SortedSet<Address> company(HostRequirements demands) {
+    SortedSet<Address> peers(HostRequirements requirements) {
         return members.stream()
-                .sorted(Comparator.comparing(host -> !demands.manager(host)))
-                .limit(joining.isEmpty() ? 0 : JoinProbe.MOST)
+                .sorted(Comparator.comparing(host -> !requirements.isManager(host)))
+                .limit(joining.isEmpty() ? 0 : JoinProbe.MAX_HOSTS)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

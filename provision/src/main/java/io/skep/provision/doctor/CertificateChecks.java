@@ -22,25 +22,25 @@ public final class CertificateChecks {
      * @param host the host's display name
      * @return a finding, or empty if the certificate is valid, the engine does not exist yet or TLS is not configured
      */
-    public static Optional<Finding> of(ReadContext window, Resource engine, String host) throws InterruptedException {
+    public static Optional<Finding> check(ReadContext context, Resource engine, String host) throws InterruptedException {
         if (!(engine.spec().get("tls") instanceof Entries)) {
             return Optional.empty();
         }
         RefreshTarget target = new RefreshTarget(engine.address(), Optional.of(engine.spec()), Optional.empty(), Entries.NONE);
-        return new EngineType().look(window, target) instanceof Observed.Present(Entries values, Entries _)
+        return new EngineType().read(context, target) instanceof Observed.Present(Entries values, Entries _)
                 ? Values.textOf(Values.entriesOf(values, "tls"), "certificate")
-                        .filter(standing -> !standing.equals(ServerCertificate.VALID))
-                        .map(standing -> finding(host, standing))
+                        .filter(status -> !status.equals(ServerCertificate.VALID))
+                        .map(status -> finding(host, status))
                 : Optional.empty();
     }
 
-    private static Finding finding(String host, String standing) {
-        boolean soon = standing.startsWith("ends on ");
+    private static Finding finding(String host, String status) {
+        boolean expiresSoon = status.startsWith("ends on ");
         return new Finding(
-                !soon,
+                !expiresSoon,
                 "certificate",
                 host,
-                "the engine's certificate " + (soon || standing.startsWith("expired") || standing.startsWith("trusts") ? standing : "is " + standing),
+                "the engine's certificate " + (expiresSoon || status.startsWith("expired") || status.startsWith("trusts") ? status : "is " + status),
                 "Run `skep plan` and `skep apply` to fix it");
     }
 }

@@ -30,57 +30,57 @@ import java.util.function.Supplier;
  * The data collected from one host for a plan's preflight checks.
  *
  * @param name the host's display name
- * @param unfit the reasons why an engine cannot be installed; empty if it can be, or if none will be installed
+ * @param installProblems the reasons why an engine cannot be installed; empty if it can be, or if none will be installed
  */
-record CheckedHost(String name, ReadOnlyConnection looking, HostInspection sight, List<Finding> unfit) {
+record CheckedHost(String name, ReadOnlyConnection connection, HostInspection inspection, List<Finding> installProblems) {
 
-    private static final int SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     /**
      * Inspects hosts concurrently. Hosts that are unreachable or time out are omitted, because the steps on those hosts
      * wait for them and report the failure.
      *
-     * @param fresh the hosts that get an engine for the first time
+     * @param firstInstall the hosts that get an engine for the first time
      */
-    static SortedMap<Address, CheckedHost> all(
-            ReadContext window, SortedSet<Address> hosts, SortedSet<Address> fresh, HostRequirements demands, Supplier<Instant> now)
+    static SortedMap<Address, CheckedHost> inspectAll(
+            ReadContext context, SortedSet<Address> hosts, SortedSet<Address> firstInstall, HostRequirements requirements, Supplier<Instant> clock)
             throws InterruptedException {
-        List<Address> asked = List.copyOf(hosts);
-        List<Callable<CheckedHost>> looks = new ArrayList<>();
-        asked.forEach(host -> looks.add(() -> one(window, host, fresh.contains(host), demands, now)));
-        TreeMap<Address, CheckedHost> all = new TreeMap<>();
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        List<Address> addresses = List.copyOf(hosts);
+        List<Callable<CheckedHost>> tasks = new ArrayList<>();
+        addresses.forEach(host -> tasks.add(() -> inspect(context, host, firstInstall.contains(host), requirements, clock)));
+        TreeMap<Address, CheckedHost> results = new TreeMap<>();
+        ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            List<Future<CheckedHost>> answers = threads.invokeAll(looks, SECONDS, TimeUnit.SECONDS);
-            for (int each = 0; each < asked.size(); each++) {
-                note(all, asked.get(each), answers.get(each));
+            List<Future<CheckedHost>> futures = executor.invokeAll(tasks, TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            for (int index = 0; index < addresses.size(); index++) {
+                collectResult(results, addresses.get(index), futures.get(index));
             }
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
-        return all;
+        return results;
     }
 
-    private static void note(TreeMap<Address, CheckedHost> all, Address host, Future<CheckedHost> answer)
+    private static void collectResult(TreeMap<Address, CheckedHost> results, Address host, Future<CheckedHost> future)
             throws InterruptedException {
         try {
-            all.put(host, answer.get());
-        } catch (CancellationException late) {
+            results.put(host, future.get());
+        } catch (CancellationException e) {
             return;
-        } catch (ExecutionException failed) {
-            if (!(failed.getCause() instanceof RemoteException)) {
-                throw new IllegalStateException("failed to inspect " + host, failed.getCause());
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof RemoteException)) {
+                throw new IllegalStateException("failed to inspect " + host, e.getCause());
             }
         }
     }
 
-    private static CheckedHost one(ReadContext window, Address host, boolean fresh, HostRequirements demands, Supplier<Instant> now)
+    private static CheckedHost inspect(ReadContext context, Address host, boolean firstInstall, HostRequirements requirements, Supplier<Instant> clock)
             throws RemoteException, InterruptedException {
-        String name = Values.textOf(window.outputs(host), "name").orElse(host.label());
-        ReadOnlyConnection looking = window.look(host);
-        HostInspection sight = HostInspector.at(looking, demands.dataRoot(host), now);
-        Entries engine = demands.spec(host.as("engine")).orElse(Entries.NONE);
-        return new CheckedHost(name, looking, sight, fresh ? findInstallProblems(name, looking, engine) : List.of());
+        String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
+        ReadOnlyConnection connection = context.connectReadOnly(host);
+        HostInspection inspection = HostInspector.inspect(connection, requirements.dataRoot(host), clock);
+        Entries engine = requirements.spec(host.as("engine")).orElse(Entries.NONE);
+        return new CheckedHost(name, connection, inspection, firstInstall ? findInstallProblems(name, connection, engine) : List.of());
     }
 
     private static List<Finding> findInstallProblems(String name, ReadOnlyConnection host, Entries engine)
@@ -92,16 +92,16 @@ record CheckedHost(String name, ReadOnlyConnection looking, HostInspection sight
                     true,
                     "system",
                     name,
-                    EngineSources.unfit(facts, engine),
+                    EngineSources.unsupportedReason(facts, engine),
                     "Install Docker Engine on the host manually, and skep will configure it"));
         }
-        CommandResult lost = host.look(installer.get().lost());
-        return lost.ok() && !lost.out().isBlank()
+        CommandResult unresolved = host.look(installer.get().checkDns());
+        return unresolved.isSuccess() && !unresolved.stdout().isBlank()
                 ? List.of(new Finding(
                         true,
                         "dns",
                         name,
-                        "cannot resolve any package server: " + String.join(", ", lost.out().strip().split("\\s+", -1)),
+                        "cannot resolve any package server: " + String.join(", ", unresolved.stdout().strip().split("\\s+", -1)),
                         "Fix /etc/resolv.conf, or configure a proxy in /etc/apt/apt.conf.d"))
                 : List.of();
     }

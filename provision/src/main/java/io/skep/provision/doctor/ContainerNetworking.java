@@ -19,7 +19,7 @@ public final class ContainerNetworking {
      * The check script. It skips a rootless engine, which has its own network namespace. It supports both iptables
      * backends and nftables.
      */
-    public static final Command COMMAND = Command.reading("sh", "-c", """
+    public static final Command COMMAND = Command.readOnly("sh", "-c", """
         [ ! -e /etc/docker/skep-rootless ] || exit 0
         [ ! -d /run/systemd/system ] || systemctl is-active --quiet docker || exit 0
         bridges=$(timeout 20 docker -H unix:///var/run/docker.sock network inspect bridge docker_gwbridge \\
@@ -39,27 +39,27 @@ public final class ContainerNetworking {
         for chain in PREROUTING FORWARD; do
           echo "$rules" | grep -q -- "^-A $chain .*-j DOCKER" || echo "Docker's iptables rules are missing from $chain"
         done
-        """).within(Duration.ofSeconds(40));
+        """).withTimeout(Duration.ofSeconds(40));
 
     private ContainerNetworking() {}
 
     /** Returns an error if container networking is broken on the host, or empty if it works or no engine is running. */
     public static Optional<Finding> check(String name, ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        CommandResult output = host.look(COMMAND);
-        if (!output.ok()) {
+        CommandResult result = host.look(COMMAND);
+        if (!result.isSuccess()) {
             throw new RemoteException(
                     name + ": container networking could not be checked: "
-                            + output.err().strip(),
+                            + result.stderr().strip(),
                     false);
         }
-        return output.out().isBlank()
+        return result.stdout().isBlank()
                 ? Optional.empty()
                 : Optional.of(new Finding(
                         true,
                         "networking",
                         name,
                         "container networking is broken: "
-                                + String.join("; ", output.out().strip().lines().toList()),
+                                + String.join("; ", result.stdout().strip().lines().toList()),
                         REMEDY.replace("HOST", name)));
     }
 }

@@ -14,62 +14,62 @@ final class DiskChecks {
     static final String STORAGE = "storage";
 
     /** A manager preallocates 64 MB for its write-ahead log, and images need space too. */
-    private static final long LEAST_KILOBYTES = 300L * 1024;
+    private static final long MIN_FREE_KILOBYTES = 300L * 1024;
 
-    private static final long FEW_KILOBYTES = 2L * 1024 * 1024;
+    private static final long LOW_FREE_KILOBYTES = 2L * 1024 * 1024;
 
     /** An image of a full operating system contains tens of thousands of files. */
-    private static final long FEW_INODES = 100_000;
+    private static final long LOW_FREE_INODES = 100_000;
 
-    private static final Set<String> REMOTE = Set.of("nfs", "nfs4", "cifs", "smb3");
+    private static final Set<String> NETWORK_FILE_SYSTEMS = Set.of("nfs", "nfs4", "cifs", "smb3");
 
     private DiskChecks() {}
 
     /** Returns the problems that prevent an engine from working. */
-    static List<Finding> grave(String host, HostInspection sight) {
-        List<Finding> found = new ArrayList<>();
-        if (sight.freeKilobytes() >= 0 && sight.freeKilobytes() < LEAST_KILOBYTES) {
-            found.add(new Finding(
+    static List<Finding> errors(String host, HostInspection inspection) {
+        List<Finding> findings = new ArrayList<>();
+        if (inspection.freeKilobytes() >= 0 && inspection.freeKilobytes() < MIN_FREE_KILOBYTES) {
+            findings.add(new Finding(
                     true,
                     "disk",
                     host,
-                    "only " + sight.freeKilobytes() / 1024 + " MB of disk space is free in the engine's data root",
+                    "only " + inspection.freeKilobytes() / 1024 + " MB of disk space is free in the engine's data root",
                     "Free up space (for example with `docker system prune`), or move data_root"));
         }
-        String type = sight.disk().type();
-        if (REMOTE.contains(type)) {
-            found.add(unfit(host, type, "Set data_root to a directory on a local disk"));
+        String type = inspection.disk().type();
+        if (NETWORK_FILE_SYSTEMS.contains(type)) {
+            findings.add(unsupportedFileSystem(host, type, "Set data_root to a directory on a local disk"));
         } else if (type.equals("xfs ftype=0")) {
-            found.add(unfit(host, type, "Reformat it with `mkfs.xfs -n ftype=1`, or set data_root to another file system"));
+            findings.add(unsupportedFileSystem(host, type, "Reformat it with `mkfs.xfs -n ftype=1`, or set data_root to another file system"));
         }
-        return found;
+        return findings;
     }
 
     /** Returns warnings about disk space or inodes that are running low. */
-    static List<Finding> lesser(String host, HostInspection sight) {
-        List<Finding> found = new ArrayList<>();
-        if (sight.freeKilobytes() >= LEAST_KILOBYTES && sight.freeKilobytes() < FEW_KILOBYTES) {
-            found.add(new Finding(
+    static List<Finding> warnings(String host, HostInspection inspection) {
+        List<Finding> findings = new ArrayList<>();
+        if (inspection.freeKilobytes() >= MIN_FREE_KILOBYTES && inspection.freeKilobytes() < LOW_FREE_KILOBYTES) {
+            findings.add(new Finding(
                     false,
                     "disk",
                     host,
-                    sight.freeKilobytes() / 1024 + " MB of disk space is free in the engine's data root",
+                    inspection.freeKilobytes() / 1024 + " MB of disk space is free in the engine's data root",
                     "Images and logs will soon fill the disk. Free up space, or move data_root"));
         }
-        EngineDisk disk = sight.disk();
-        if (disk.inodes() > 0 && disk.freeInodes() >= 0 && disk.freeInodes() < FEW_INODES) {
-            found.add(new Finding(
+        EngineDisk disk = inspection.disk();
+        if (disk.totalInodes() > 0 && disk.freeInodes() >= 0 && disk.freeInodes() < LOW_FREE_INODES) {
+            findings.add(new Finding(
                     false,
                     "disk",
                     host,
                     "only " + disk.freeInodes() + " inodes are free in the engine's data root",
                     "Every file in an image uses an inode. Use a file system that allocates inodes dynamically, such as XFS"));
         }
-        return found;
+        return findings;
     }
 
-    private static Finding unfit(String host, String type, String remedy) {
-        String what = "the engine's data root would be on " + type + ", which overlay2 does not support";
-        return new Finding(true, STORAGE, host, what, remedy);
+    private static Finding unsupportedFileSystem(String host, String type, String remedy) {
+        String problem = "the engine's data root would be on " + type + ", which overlay2 does not support";
+        return new Finding(true, STORAGE, host, problem, remedy);
     }
 }

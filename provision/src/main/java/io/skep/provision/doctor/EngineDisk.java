@@ -6,9 +6,9 @@ package io.skep.provision.doctor;
  * @param type the kernel's name for the type, such as {@code ext4}, {@code xfs} or {@code nfs4}, or {@code xfs
  *     ftype=0}; empty if it is unknown or an engine already runs on it
  * @param freeInodes the number of free inodes; negative if unknown
- * @param inodes the total number of inodes; 0 if the file system allocates them dynamically
+ * @param totalInodes the total number of inodes; 0 if the file system allocates them dynamically
  */
-public record EngineDisk(String type, long freeInodes, long inodes) {
+public record EngineDisk(String type, long freeInodes, long totalInodes) {
 
     /** A file system about which the host reported nothing. */
     static final EngineDisk UNKNOWN = new EngineDisk("", -1, 0);

@@ -9,18 +9,18 @@ import io.skep.provision.engine.step.EngineProblem;
  * @param check the name of the check, one of {@code disk storage clock pools engine swarm mtu dns kernel port reach
  *     system networking node service hostname}
  * @param host the display name of the affected host; empty if the finding is not about a single host
- * @param what a description of the problem
+ * @param message a description of the problem
  * @param remedy how to fix the problem
  */
-public record Finding(boolean fatal, String check, String host, String what, String remedy) {
+public record Finding(boolean fatal, String check, String host, String message, String remedy) {
 
     /** Converts a problem with an engine's version or settings to a finding. */
     public static Finding of(EngineProblem problem) {
-        return new Finding(problem.fatal(), "engine", problem.host(), problem.what(), problem.remedy());
+        return new Finding(problem.fatal(), "engine", problem.host(), problem.description(), problem.remedy());
     }
 
     /** Returns this finding downgraded to a warning. */
-    Finding lesser() {
-        return new Finding(false, check, host, what, remedy);
+    Finding asWarning() {
+        return new Finding(false, check, host, message, remedy);
     }
 }

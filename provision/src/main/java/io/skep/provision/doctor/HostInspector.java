@@ -21,7 +21,7 @@ public final class HostInspector {
     private static final Pattern CLOCK = Pattern.compile("(?m)^clock (\\d{10,16})$");
 
     /** The swarm error comes last because it can span several lines. */
-    private static final String INFO = """
+    private static final String INFO_FORMAT = """
             root {{.DockerRootDir}}
             engine {{.ServerVersion}}
             node {{.Swarm.NodeAddr}}
@@ -59,12 +59,12 @@ public final class HostInspector {
             timeout 5 getent ahosts registry-1.docker.io > /dev/null || echo "names no"
             ip -4 route show | sed 's/^/route /'
             ip -o -4 addr show | sed 's/.* inet \\([^ ]*\\).*/address \\1/'
-            """.formatted(Rootless.ASKABLE, INFO);
+            """.formatted(Rootless.SAFE_TO_QUERY, INFO_FORMAT);
 
-    private static final Duration LIMIT = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     /** The inspection command. A data root may be appended as an argument. */
-    static final Command COMMAND = Command.reading("sh", "-c", SCRIPT).within(LIMIT);
+    static final Command COMMAND = Command.readOnly("sh", "-c", SCRIPT).withTimeout(TIMEOUT);
 
     private HostInspector() {}
 
@@ -72,10 +72,10 @@ public final class HostInspector {
      * Returns the inspection command for a data root, which does not have to exist yet. An empty string means that no
      * data root is configured.
      */
-    static Command command(String root) {
-        return root.isEmpty()
+    static Command command(String dataRoot) {
+        return dataRoot.isEmpty()
                 ? COMMAND
-                : Command.reading("sh", "-c", SCRIPT, "sh", root).within(LIMIT);
+                : Command.readOnly("sh", "-c", SCRIPT, "sh", dataRoot).withTimeout(TIMEOUT);
     }
 
     /**
@@ -83,32 +83,32 @@ public final class HostInspector {
      *
      * @param now the local clock
      */
-    public static HostInspection at(ReadOnlyConnection host, Supplier<Instant> now) throws RemoteException, InterruptedException {
-        return at(host, "", now);
+    public static HostInspection inspect(ReadOnlyConnection host, Supplier<Instant> now) throws RemoteException, InterruptedException {
+        return inspect(host, "", now);
     }
 
     /** Inspects a host, measuring the disk at the given data root. See {@link HostRequirements#dataRoot}. */
-    public static HostInspection at(ReadOnlyConnection host, String root, Supplier<Instant> now)
+    public static HostInspection inspect(ReadOnlyConnection host, String dataRoot, Supplier<Instant> now)
             throws RemoteException, InterruptedException {
         Instant before = now.get();
-        CommandResult output = host.look(command(root));
+        CommandResult output = host.look(command(dataRoot));
         Instant after = now.get();
-        return HostInspection.parse(output.out(), skew(output.out(), before, after));
+        return HostInspection.parse(output.stdout(), clockSkew(output.stdout(), before, after));
     }
 
     /**
      * Returns the host's clock skew. The host read its clock between {@code before} and {@code after}, so any time in
      * that interval counts as zero skew.
      */
-    private static Duration skew(String printed, Instant before, Instant after) {
-        Matcher clock = CLOCK.matcher(printed);
-        Optional<Instant> there =
+    private static Duration clockSkew(String output, Instant before, Instant after) {
+        Matcher clock = CLOCK.matcher(output);
+        Optional<Instant> hostTime =
                 clock.find() ? Optional.of(Instant.ofEpochMilli(Long.parseLong(clock.group(1)))) : Optional.empty();
-        if (there.isEmpty()) {
+        if (hostTime.isEmpty()) {
             return Duration.ZERO;
-        } else if (there.get().isBefore(before)) {
-            return Duration.between(before, there.get());
+        } else if (hostTime.get().isBefore(before)) {
+            return Duration.between(before, hostTime.get());
         }
-        return there.get().isAfter(after) ? Duration.between(after, there.get()) : Duration.ZERO;
+        return hostTime.get().isAfter(after) ? Duration.between(after, hostTime.get()) : Duration.ZERO;
     }
 }

@@ -26,59 +26,59 @@ import java.util.function.Supplier;
  *
  * @param now this machine's clock
  * @param listener is notified of the hosts that are being checked
- * @param told receives progress and findings
+ * @param reporter receives progress and findings
  */
-public record HostPreflight(Supplier<Instant> now, EventListener listener, Told told) implements Preflight {
+public record HostPreflight(Supplier<Instant> now, EventListener listener, Reporter reporter) implements Preflight {
 
-    private static final int NAMED = 5;
+    private static final int MAX_LISTED_HOSTS = 5;
 
     /** Displays the progress and results of the checks to the user. */
-    public interface Told {
+    public interface Reporter {
 
         /** Reports a line of progress. */
-        void line(String text);
+        void progress(String text);
 
         /** Reports all findings, with errors last. Not called if there are none. */
-        void findings(List<Finding> findings);
+        void report(List<Finding> findings);
     }
 
     @Override
-    public void over(Plan plan, PreflightContext context) throws InterruptedException {
+    public void check(Plan plan, PreflightContext context) throws InterruptedException {
         AffectedHosts hosts = AffectedHosts.of(plan, context);
         EnginePreflight engines = new EnginePreflight(plan, context);
         Instant start = now.get();
-        SortedSet<Address> looked = new TreeSet<>(hosts.subjects());
-        looked.addAll(hosts.company(new HostRequirements(plan.wanted())));
-        SortedSet<Address> contacted = new TreeSet<>(looked);
+        SortedSet<Address> inspected = new TreeSet<>(hosts.hostsToCheck());
+        inspected.addAll(hosts.peers(new HostRequirements(plan.desired())));
+        SortedSet<Address> contacted = new TreeSet<>(inspected);
         contacted.addAll(engines.hosts());
-        contacted.forEach(host -> listener.on(new Event.LookStarted(host)));
+        contacted.forEach(host -> listener.onEvent(new Event.RefreshStarted(host)));
         try {
             List<Finding> findings =
-                    new ArrayList<>(hosts.subjects().isEmpty() ? List.of() : findings(plan, context, hosts, looked));
+                    new ArrayList<>(hosts.hostsToCheck().isEmpty() ? List.of() : checkHosts(plan, context, hosts, inspected));
             // Skip the downloads if the plan will be rejected anyway.
             boolean checksEngines = findings.stream().noneMatch(Finding::fatal);
             if (checksEngines) {
-                engines.problems().forEach(problem -> findings.add(Finding.of(problem)));
+                engines.findProblems().forEach(problem -> findings.add(Finding.of(problem)));
             }
-            judge(findings, checksEngines ? engines.hosts() : new TreeSet<>());
+            reportAndEnforce(findings, checksEngines ? engines.hosts() : new TreeSet<>());
         } finally {
-            Duration took = Duration.between(start, now.get());
-            contacted.forEach(host -> listener.on(new Event.LookEnded(host, took)));
+            Duration elapsed = Duration.between(start, now.get());
+            contacted.forEach(host -> listener.onEvent(new Event.RefreshFinished(host, elapsed)));
         }
     }
 
-    private List<Finding> findings(Plan plan, ReadContext window, AffectedHosts hosts, SortedSet<Address> looked)
+    private List<Finding> checkHosts(Plan plan, ReadContext context, AffectedHosts hosts, SortedSet<Address> inspected)
             throws InterruptedException {
-        told.line("Running preflight checks on " + named(hosts.subjects()));
-        HostRequirements demands = new HostRequirements(plan.wanted());
-        SortedMap<Address, CheckedHost> all = CheckedHost.all(window, looked, hosts.fresh(), demands, now);
-        PreflightChecks rules = new PreflightChecks(demands, hosts, all);
-        List<Finding> findings = new ArrayList<>(rules.ofEach());
-        findings.addAll(rules.ofAll());
-        JoinProbe probe = JoinProbe.of(demands, window, hosts, all);
-        if (probe.needed()) {
-            told.line(probe.announced());
-            findings.addAll(probe.findings());
+        reporter.progress("Running preflight checks on " + formatHosts(hosts.hostsToCheck()));
+        HostRequirements requirements = new HostRequirements(plan.desired());
+        SortedMap<Address, CheckedHost> checkedHosts = CheckedHost.inspectAll(context, inspected, hosts.firstInstall(), requirements, now);
+        PreflightChecks checks = new PreflightChecks(requirements, hosts, checkedHosts);
+        List<Finding> findings = new ArrayList<>(checks.checkEachHost());
+        findings.addAll(checks.checkAcrossHosts());
+        JoinProbe probe = JoinProbe.of(requirements, context, hosts, checkedHosts);
+        if (probe.isNeeded()) {
+            reporter.progress(probe.progressMessage());
+            findings.addAll(probe.run());
         }
         return findings;
     }
@@ -88,30 +88,30 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Told 
      *
      * @param prepared the hosts on which the engine checks may have prepared an installation
      */
-    private void judge(List<Finding> findings, SortedSet<Address> prepared) {
-        List<Finding> grave = findings.stream().filter(Finding::fatal).toList();
+    private void reportAndEnforce(List<Finding> findings, SortedSet<Address> prepared) {
+        List<Finding> errors = findings.stream().filter(Finding::fatal).toList();
         List<Finding> sorted =
-                new ArrayList<>(findings.stream().filter(each -> !each.fatal()).toList());
-        sorted.addAll(grave);
+                new ArrayList<>(findings.stream().filter(finding -> !finding.fatal()).toList());
+        sorted.addAll(errors);
         if (!sorted.isEmpty()) {
-            told.findings(sorted);
+            reporter.report(sorted);
         }
-        if (!grave.isEmpty()) {
-            throw new PreflightFailure("Preflight checks failed with " + (grave.size() == 1 ? "the error" : "the " + grave.size() + " errors") + " above. " + effects(prepared) + " Fix the hosts and run `skep apply` again. Run `skep doctor` to check all hosts." + " To continue anyway, add -skip-preflight.");
+        if (!errors.isEmpty()) {
+            throw new PreflightFailure("Preflight checks failed with " + (errors.size() == 1 ? "the error" : "the " + errors.size() + " errors") + " above. " + describeSideEffects(prepared) + " Fix the hosts and run `skep apply` again. Run `skep doctor` to check all hosts." + " To continue anyway, add -skip-preflight.");
         }
     }
 
-    private static String effects(SortedSet<Address> prepared) {
+    private static String describeSideEffects(SortedSet<Address> prepared) {
         return prepared.isEmpty()
                 ? "Nothing was changed."
                 : "No step of the plan was run, but the checks may have added a package repository, refreshed package lists and left downloads on "
-                        + named(prepared) + ".";
+                        + formatHosts(prepared) + ".";
     }
 
-    private static String named(SortedSet<Address> hosts) {
+    private static String formatHosts(SortedSet<Address> hosts) {
         List<String> names = hosts.stream().map(Address::label).toList();
-        return names.size() <= NAMED
+        return names.size() <= MAX_LISTED_HOSTS
                 ? String.join(", ", names)
-                : String.join(", ", names.subList(0, NAMED)) + " and " + (names.size() - NAMED) + " more";
+                : String.join(", ", names.subList(0, MAX_LISTED_HOSTS)) + " and " + (names.size() - MAX_LISTED_HOSTS) + " more";
     }
 }

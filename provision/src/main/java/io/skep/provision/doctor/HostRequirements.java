@@ -16,47 +16,47 @@ import java.util.SortedMap;
  */
 public record HostRequirements(SortedMap<Address, Resource> resources) {
 
-    private static final int DATA_PATH = 4789;
-    private static final int MANAGERS = 2377;
+    private static final int DEFAULT_DATA_PATH_PORT = 4789;
+    private static final int MANAGEMENT_PORT = 2377;
 
     /** Returns the ports that must be open between nodes. */
     public List<SwarmPort> ports() {
-        int data = swarm().flatMap(spec -> Values.longOf(spec, "data_path_port"))
-                .orElse((long) DATA_PATH)
+        int dataPathPort = swarmSpec().flatMap(spec -> Values.longOf(spec, "data_path_port"))
+                .orElse((long) DEFAULT_DATA_PATH_PORT)
                 .intValue();
         return List.of(
-                new SwarmPort("tcp", MANAGERS, true),
+                new SwarmPort("tcp", MANAGEMENT_PORT, true),
                 new SwarmPort("tcp", 7946, false),
                 new SwarmPort("udp", 7946, false),
-                new SwarmPort("udp", data, false));
+                new SwarmPort("udp", dataPathPort, false));
     }
 
     /**
      * Returns the ports that can be probed reliably. A port is omitted if some node serves it on an address other than
      * its advertised one.
      */
-    List<SwarmPort> certainPorts() {
-        boolean listens = anyNodeSays("listen_addr");
-        boolean carries = anyNodeSays("data_path_addr");
+    List<SwarmPort> probeablePorts() {
+        boolean hasListenAddress = isSetOnAnyNode("listen_addr");
+        boolean hasDataPathAddress = isSetOnAnyNode("data_path_addr");
         return ports().stream()
-                .filter(port -> !(listens && port.managers()) && !(carries && carriesOverlays(port)))
+                .filter(port -> !(hasListenAddress && port.managersOnly()) && !(hasDataPathAddress && isDataPathPort(port)))
                 .toList();
     }
 
-    private static boolean carriesOverlays(SwarmPort port) {
+    private static boolean isDataPathPort(SwarmPort port) {
         return port.protocol().equals("udp") && port.number() != 7946;
     }
 
-    private boolean anyNodeSays(String key) {
+    private boolean isSetOnAnyNode(String key) {
         return resources.values().stream()
-                .anyMatch(each -> each.address().kind().equals("node")
-                        && Values.textOf(each.spec(), key).isPresent());
+                .anyMatch(resource -> resource.address().kind().equals("node")
+                        && Values.textOf(resource.spec(), key).isPresent());
     }
 
     /** Returns the host checks for the topology's address pools and overlay subnets. */
-    public HostChecks rules() {
+    public HostChecks checks() {
         List<String> pools =
-                swarm().map(spec -> Values.textsOf(spec, "default_addr_pool")).orElse(List.of());
+                swarmSpec().map(spec -> Values.textsOf(spec, "default_addr_pool")).orElse(List.of());
         List<String> subnets = new ArrayList<>();
         resources.forEach((address, resource) -> {
             boolean overlay = Values.textOf(resource.spec(), "driver")
@@ -70,9 +70,9 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
     }
 
     /** Returns whether a host is, or will be, a manager. A host that will not be a node counts as a manager. */
-    public boolean manager(Address host) {
+    public boolean isManager(Address host) {
         return spec(host.as("node"))
-                .flatMap(each -> Values.textOf(each, "role"))
+                .flatMap(node -> Values.textOf(node, "role"))
                 .filter("worker"::equals)
                 .isEmpty();
     }
@@ -89,7 +89,7 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
         return Optional.ofNullable(resources.get(address)).map(Resource::spec);
     }
 
-    private Optional<Entries> swarm() {
+    private Optional<Entries> swarmSpec() {
         return spec(Address.of("swarm", "cluster"));
     }
 }

@@ -20,78 +20,78 @@ import java.util.regex.Pattern;
  * at which the others will reach it is uncertain: the address is unknown, is given as an interface name, or is behind
  * NAT.
  *
- * @param ends the joining hosts and the existing swarm members to probe
+ * @param endpoints the joining hosts and the existing swarm members to probe
  * @param joining the names of the joining hosts
- * @param all the total number of joining hosts and members, of which {@code endpoints} may be a subset
+ * @param totalHosts the total number of joining hosts and members, of which {@code endpoints} may be a subset
  */
-record JoinProbe(List<ProbeEndpoint> ends, Set<String> joining, List<SwarmPort> ports, int all) {
+record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmPort> ports, int totalHosts) {
 
     /**
      * The maximum number of hosts to probe. Every host probes every other, so more would be slow and add little
      * information.
      */
-    static final int MOST = 32;
+    static final int MAX_HOSTS = 32;
 
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
 
-    static JoinProbe of(HostRequirements demands, ReadContext window, AffectedHosts hosts, SortedMap<Address, CheckedHost> looked) {
-        List<ProbeEndpoint> ends = new ArrayList<>();
+    static JoinProbe of(HostRequirements requirements, ReadContext context, AffectedHosts hosts, SortedMap<Address, CheckedHost> checkedHosts) {
+        List<ProbeEndpoint> endpoints = new ArrayList<>();
         Set<String> joining = new HashSet<>();
-        looked.forEach((host, look) -> {
+        checkedHosts.forEach((host, checked) -> {
             boolean joins = hosts.joining().contains(host);
             if (joins || hosts.members().contains(host)) {
-                end(demands, window, host, look, joins).ifPresent(ends::add);
+                endpointFor(requirements, context, host, checked, joins).ifPresent(endpoints::add);
             }
             if (joins) {
-                joining.add(look.name());
+                joining.add(checked.name());
             }
         });
-        ends.sort(
-                Comparator.comparing((ProbeEndpoint end) -> !end.manager()).thenComparing(end -> !joining.contains(end.name())));
+        endpoints.sort(
+                Comparator.comparing((ProbeEndpoint endpoint) -> !endpoint.manager()).thenComparing(endpoint -> !joining.contains(endpoint.name())));
         return new JoinProbe(
-                ends.subList(0, Math.min(MOST, ends.size())),
+                endpoints.subList(0, Math.min(MAX_HOSTS, endpoints.size())),
                 joining,
-                demands.certainPorts(),
+                requirements.probeablePorts(),
                 hosts.joining().size() + hosts.members().size());
     }
 
-    private static Optional<ProbeEndpoint> end(HostRequirements demands, ReadContext window, Address host, CheckedHost look, boolean joins) {
-        ProbeEndpoint usual = ProbeEndpoint.of(look.name(), look.looking(), look.sight(), window.outputs(host), demands.manager(host));
-        Entries node = demands.spec(host.as("node")).orElse(Entries.NONE);
-        boolean told = joins && !(node.get("advertise_addr") instanceof Value.Nothing);
+    private static Optional<ProbeEndpoint> endpointFor(HostRequirements requirements, ReadContext context, Address host, CheckedHost checked, boolean joins) {
+        ProbeEndpoint defaultEndpoint = ProbeEndpoint.of(checked.name(), checked.connection(), checked.inspection(), context.outputs(host), requirements.isManager(host));
+        Entries node = requirements.spec(host.as("node")).orElse(Entries.NONE);
+        boolean hasAdvertiseAddress = joins && !(node.get("advertise_addr") instanceof Value.Nothing);
         // Ignore the current advertise address of a rejoining node: it may be rejoining because that address is wrong.
-        String untold = joins ? ProbeEndpoint.reached(window.outputs(host)) : usual.address();
-        String address = told ? Values.textOf(node, "advertise_addr").orElse("") : untold;
-        boolean own = usual.own().isEmpty() || usual.own().contains(address);
-        return own && IPV4.matcher(address).matches()
-                ? Optional.of(new ProbeEndpoint(usual.name(), usual.looking(), address, usual.own(), usual.manager()))
+        String defaultAddress = joins ? ProbeEndpoint.internalAddress(context.outputs(host)) : defaultEndpoint.address();
+        String address = hasAdvertiseAddress ? Values.textOf(node, "advertise_addr").orElse("") : defaultAddress;
+        boolean isLocalAddress = defaultEndpoint.localAddresses().isEmpty() || defaultEndpoint.localAddresses().contains(address);
+        return isLocalAddress && IPV4.matcher(address).matches()
+                ? Optional.of(new ProbeEndpoint(defaultEndpoint.name(), defaultEndpoint.connection(), address, defaultEndpoint.localAddresses(), defaultEndpoint.manager()))
                 : Optional.empty();
     }
 
     /** Returns whether there is a joining host and at least one other host to probe. */
-    boolean needed() {
-        return ends.size() > 1 && ends.stream().anyMatch(end -> joining.contains(end.name()));
+    boolean isNeeded() {
+        return endpoints.size() > 1 && endpoints.stream().anyMatch(endpoint -> joining.contains(endpoint.name()));
     }
 
     /** Returns the progress message that announces the probe. */
-    String announced() {
-        String tried = String.join(", ", ports.stream().map(SwarmPort::toString).toList());
-        return all > ends.size()
-                ? "Testing ports between " + ends.size() + " of " + all + " hosts (`skep doctor` tests all of them): " + tried
-                : "Testing ports between " + ends.size() + " hosts: " + tried;
+    String progressMessage() {
+        String portList = String.join(", ", ports.stream().map(SwarmPort::toString).toList());
+        return totalHosts > endpoints.size()
+                ? "Testing ports between " + endpoints.size() + " of " + totalHosts + " hosts (`skep doctor` tests all of them): " + portList
+                : "Testing ports between " + endpoints.size() + " hosts: " + portList;
     }
 
     /** Runs the probe. A blocked port is an error. Inconclusive results are reported once for each target host. */
-    List<Finding> findings() throws InterruptedException {
-        List<Finding> found = new ArrayList<>();
-        Set<String> unknown = new HashSet<>();
-        for (Wire wire :
-                PortProbe.between(ends, ports, UUID.randomUUID().toString().substring(0, 8))) {
-            boolean concerns = joining.contains(wire.from()) || joining.contains(wire.to());
-            if (concerns && (wire.state() != Wire.State.UNKNOWN || unknown.add(wire.to()))) {
-                wire.finding().ifPresent(found::add);
+    List<Finding> run() throws InterruptedException {
+        List<Finding> findings = new ArrayList<>();
+        Set<String> reportedInconclusive = new HashSet<>();
+        for (PortProbeResult result :
+                PortProbe.probeAll(endpoints, ports, UUID.randomUUID().toString().substring(0, 8))) {
+            boolean involvesJoiningHost = joining.contains(result.from()) || joining.contains(result.to());
+            if (involvesJoiningHost && (result.state() != PortProbeResult.State.UNKNOWN || reportedInconclusive.add(result.to()))) {
+                result.finding().ifPresent(findings::add);
             }
         }
-        return found;
+        return findings;
     }
 }

@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
  */
 public final class PortProbe {
 
-    private final List<ProbeEndpoint> ends;
+    private final List<ProbeEndpoint> endpoints;
     private final List<SwarmPort> ports;
     private final String token;
-    private final Map<String, Set<String>> came = new ConcurrentHashMap<>();
-    private final Map<String, Set<String>> opened = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> receiverOutput = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> senderOutput = new ConcurrentHashMap<>();
 
-    private PortProbe(List<ProbeEndpoint> ends, List<SwarmPort> ports, String token) {
-        this.ends = List.copyOf(ends);
+    private PortProbe(List<ProbeEndpoint> endpoints, List<SwarmPort> ports, String token) {
+        this.endpoints = List.copyOf(endpoints);
         this.ports = List.copyOf(ports);
         this.token = token;
     }
@@ -33,93 +33,93 @@ public final class PortProbe {
      *
      * @param token a value unique to this run that identifies its packets
      */
-    public static List<Wire> between(List<ProbeEndpoint> ends, List<SwarmPort> ports, String token) throws InterruptedException {
-        List<Wire> wires = new PortProbe(ends, ports, token).probe();
-        if (wires.stream().noneMatch(PortProbe::blocked)) {
-            return wires;
+    public static List<PortProbeResult> probeAll(List<ProbeEndpoint> endpoints, List<SwarmPort> ports, String token) throws InterruptedException {
+        List<PortProbeResult> results = new PortProbe(endpoints, ports, token).probe();
+        if (results.stream().noneMatch(PortProbe::isBlocked)) {
+            return results;
         }
         // A heavily loaded host can miss packets, so report a port as blocked only if a second probe agrees.
-        List<Wire> again = new PortProbe(ends, ports, token).probe();
-        List<Wire> certain = new ArrayList<>();
-        for (int index = 0; index < wires.size(); index++) {
-            certain.add(blocked(wires.get(index)) ? again.get(index) : wires.get(index));
+        List<PortProbeResult> retried = new PortProbe(endpoints, ports, token).probe();
+        List<PortProbeResult> conclusive = new ArrayList<>();
+        for (int index = 0; index < results.size(); index++) {
+            conclusive.add(isBlocked(results.get(index)) ? retried.get(index) : results.get(index));
         }
-        return certain;
+        return conclusive;
     }
 
-    private static boolean blocked(Wire wire) {
-        return wire.state() == Wire.State.BLOCKED;
+    private static boolean isBlocked(PortProbeResult result) {
+        return result.state() == PortProbeResult.State.BLOCKED;
     }
 
-    private List<Wire> probe() throws InterruptedException {
-        List<Thread> all = new ArrayList<>();
-        for (ProbeEndpoint end : ends) {
-            List<String> numbers = ports.stream()
+    private List<PortProbeResult> probe() throws InterruptedException {
+        List<Thread> threads = new ArrayList<>();
+        for (ProbeEndpoint endpoint : endpoints) {
+            List<String> portNumbers = ports.stream()
                     .map(port -> Integer.toString(port.number()))
                     .distinct()
                     .toList();
-            int udp = (int)
+            int udpPortCount = (int)
                     ports.stream().filter(port -> port.protocol().equals("udp")).count();
-            all.add(start(end, PortScripts.watch(token, udp * (ends.size() - 1), numbers), came));
-            List<String> targets = ends.stream()
-                    .filter(other -> !other.equals(end))
+            threads.add(start(endpoint, PortScripts.receiver(token, udpPortCount * (endpoints.size() - 1), portNumbers), receiverOutput));
+            List<String> targets = endpoints.stream()
+                    .filter(other -> !other.equals(endpoint))
                     .flatMap(other -> ports.stream()
-                            .filter(port -> other.manager() || !port.managers())
+                            .filter(port -> other.manager() || !port.managersOnly())
                             .map(port -> target(other, port)))
                     .toList();
             if (!targets.isEmpty()) {
-                all.add(start(end, PortScripts.knock(token, end.name(), targets), opened));
+                threads.add(start(endpoint, PortScripts.sender(token, endpoint.name(), targets), senderOutput));
             }
         }
-        for (Thread each : all) {
-            each.join();
+        for (Thread thread : threads) {
+            thread.join();
         }
-        List<Wire> wires = new ArrayList<>();
-        for (ProbeEndpoint from : ends) {
-            for (ProbeEndpoint to : ends) {
+        List<PortProbeResult> results = new ArrayList<>();
+        for (ProbeEndpoint from : endpoints) {
+            for (ProbeEndpoint to : endpoints) {
                 for (SwarmPort port : ports) {
-                    if (!from.equals(to) && (to.manager() || !port.managers())) {
-                        wires.add(new Wire(from.name(), to.name(), port, state(from, to, port)));
+                    if (!from.equals(to) && (to.manager() || !port.managersOnly())) {
+                        results.add(new PortProbeResult(from.name(), to.name(), port, state(from, to, port)));
                     }
                 }
             }
         }
-        return wires;
+        return results;
     }
 
-    private Thread start(ProbeEndpoint end, Command command, Map<String, Set<String>> lines) {
-        ReadOnlyConnection host = end.looking();
-        return Thread.ofVirtual().name("probe " + end.name()).start(() -> {
+    private Thread start(ProbeEndpoint endpoint, Command command, Map<String, Set<String>> lines) {
+        ReadOnlyConnection host = endpoint.connection();
+        return Thread.ofVirtual().name("probe " + endpoint.name()).start(() -> {
             try {
-                lines.put(end.name(), host.look(command).out().lines().collect(Collectors.toSet()));
-            } catch (RemoteException unreached) {
+                lines.put(endpoint.name(), host.look(command).stdout().lines().collect(Collectors.toSet()));
+            } catch (RemoteException e) {
                 // Without output, the results for this host are reported as unknown.
-                lines.put(end.name(), Set.of());
-            } catch (InterruptedException stopped) {
+                lines.put(endpoint.name(), Set.of());
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
     }
 
-    private Wire.State state(ProbeEndpoint from, ProbeEndpoint to, SwarmPort port) {
-        Set<String> seen = came.getOrDefault(to.name(), Set.of());
-        boolean connected = opened.getOrDefault(from.name(), Set.of()).contains("open " + target(to, port));
+    private PortProbeResult.State state(ProbeEndpoint from, ProbeEndpoint to, SwarmPort port) {
+        Set<String> received = receiverOutput.getOrDefault(to.name(), Set.of());
+        boolean connected = senderOutput.getOrDefault(from.name(), Set.of()).contains("open " + target(to, port));
         boolean arrived = port.protocol().equals("tcp")
-                ? from.own().stream().anyMatch(own -> seen.contains("tcp " + port.number() + " " + own))
-                : seen.contains("udp " + port.number() + " " + from.name());
+                ? from.localAddresses().stream().anyMatch(sourceAddress -> received.contains("tcp " + port.number() + " " + sourceAddress))
+                : received.contains("udp " + port.number() + " " + from.name());
         if (arrived || connected) {
-            return Wire.State.OPEN;
+            return PortProbeResult.State.OPEN;
         }
-        boolean knocked = opened.getOrDefault(from.name(), Set.of()).contains("knocking");
-        boolean certain = port.protocol().equals("udp") || seen.stream().noneMatch(line -> stranger(line, port));
-        return knocked && certain && seen.contains("watching") ? Wire.State.BLOCKED : Wire.State.UNKNOWN;
+        boolean senderStarted = senderOutput.getOrDefault(from.name(), Set.of()).contains("knocking");
+        boolean conclusive = port.protocol().equals("udp") || received.stream().noneMatch(line -> isUnknownSource(line, port));
+        return senderStarted && conclusive && received.contains("watching") ? PortProbeResult.State.BLOCKED : PortProbeResult.State.UNKNOWN;
     }
 
     /** Returns whether a connection came from an unknown address, which may belong to one of the hosts behind NAT. */
-    private boolean stranger(String line, SwarmPort port) {
-        String head = "tcp " + port.number() + " ";
-        return line.startsWith(head)
-                && ends.stream().noneMatch(end -> end.own().contains(line.substring(head.length())));
+    private boolean isUnknownSource(String line, SwarmPort port) {
+        String prefix = "tcp " + port.number() + " ";
+        return line.startsWith(prefix)
+                && endpoints.stream().noneMatch(endpoint -> endpoint.localAddresses().contains(line.substring(prefix.length())));
     }
 
     private static String target(ProbeEndpoint to, SwarmPort port) {

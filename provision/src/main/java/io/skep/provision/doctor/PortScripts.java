@@ -11,9 +11,9 @@ import java.util.List;
  */
 final class PortScripts {
 
-    static final int WATCHING = 12;
+    static final int RECEIVE_SECONDS = 12;
 
-    private static final String WATCH = """
+    private static final String RECEIVER_SCRIPT = """
             use Socket;
             my ($seconds, $token, $expected, @ports) = @ARGV;
             my %want = map { $_ => 1 } @ports;
@@ -51,7 +51,7 @@ final class PortScripts {
 
     private static final String AS_ROOT = "if [ \"$(id -u)\" = 0 ]; then exec \"$@\"; else exec sudo -n \"$@\"; fi";
 
-    private static final String KNOCK = """
+    private static final String SENDER_SCRIPT = """
             token=$1; me=$2; shift 2
             echo knocking
             sleep 2
@@ -70,9 +70,9 @@ final class PortScripts {
             """;
 
     /** The prefixes of the receiver and sender command lines. */
-    static final String WATCHES = Command.quoted(List.of("sh", "-c", AS_ROOT));
+    static final String RECEIVER_PREFIX = Command.quoteAll(List.of("sh", "-c", AS_ROOT));
 
-    static final String KNOCKS = Command.quoted(List.of("bash", "-c", KNOCK));
+    static final String SENDER_PREFIX = Command.quoteAll(List.of("bash", "-c", SENDER_SCRIPT));
 
     private PortScripts() {}
 
@@ -83,23 +83,23 @@ final class PortScripts {
      * @param expected the number of distinct UDP lines if nothing is blocked; the receiver exits shortly after the last
      *     one
      */
-    static Command watch(String token, int expected, List<String> ports) {
-        List<String> words = new ArrayList<>(
-                List.of("sh", "-c", AS_ROOT, "sh", "timeout", Integer.toString(WATCHING + 5), "perl", "-e", WATCH));
-        words.add(Integer.toString(WATCHING));
-        words.add(token);
-        words.add(Integer.toString(expected));
-        words.addAll(ports);
-        return Command.reading(words.toArray(String[]::new));
+    static Command receiver(String token, int expected, List<String> ports) {
+        List<String> args = new ArrayList<>(
+                List.of("sh", "-c", AS_ROOT, "sh", "timeout", Integer.toString(RECEIVE_SECONDS + 5), "perl", "-e", RECEIVER_SCRIPT));
+        args.add(Integer.toString(RECEIVE_SECONDS));
+        args.add(token);
+        args.add(Integer.toString(expected));
+        args.addAll(ports);
+        return Command.readOnly(args.toArray(String[]::new));
     }
 
     /**
      * Returns the sender command. It prints {@code knocking}, then a line such as {@code open tcp/10.0.0.5/2377} for
      * each successful connection.
      */
-    static Command knock(String token, String me, List<String> targets) {
-        List<String> words = new ArrayList<>(List.of("bash", "-c", KNOCK, "bash", token, me));
-        words.addAll(targets);
-        return Command.reading(words.toArray(String[]::new));
+    static Command sender(String token, String senderName, List<String> targets) {
+        List<String> args = new ArrayList<>(List.of("bash", "-c", SENDER_SCRIPT, "bash", token, senderName));
+        args.addAll(targets);
+        return Command.readOnly(args.toArray(String[]::new));
     }
 }

@@ -13,85 +13,85 @@ import java.util.TreeMap;
  * Evaluates the inspected hosts before a plan is applied. Only problems that are certain to break this plan are errors;
  * the rest are warnings. Problems that apply fixes by itself are not reported. Has no side effects.
  */
-record PreflightChecks(HostRequirements demands, AffectedHosts hosts, SortedMap<Address, CheckedHost> looked) {
+record PreflightChecks(HostRequirements requirements, AffectedHosts hosts, SortedMap<Address, CheckedHost> checkedHosts) {
 
     /** Returns the findings for each host that gets an engine or joins the swarm. */
-    List<Finding> ofEach() {
-        List<Finding> found = new ArrayList<>();
-        for (Address host : hosts.subjects()) {
-            CheckedHost look = looked.get(host);
-            if (look != null) {
-                found.addAll(ofOne(host, look));
+    List<Finding> checkEachHost() {
+        List<Finding> findings = new ArrayList<>();
+        for (Address host : hosts.hostsToCheck()) {
+            CheckedHost checked = checkedHosts.get(host);
+            if (checked != null) {
+                findings.addAll(checkHost(host, checked));
             }
         }
-        return found;
+        return findings;
     }
 
-    private List<Finding> ofOne(Address host, CheckedHost look) {
-        List<Finding> found = new ArrayList<>(look.unfit());
-        demands.rules().of(look.name(), look.sight()).stream()
-                .filter(each -> concerns(host, each))
+    private List<Finding> checkHost(Address host, CheckedHost checked) {
+        List<Finding> findings = new ArrayList<>(checked.installProblems());
+        requirements.checks().of(checked.name(), checked.inspection()).stream()
+                .filter(each -> isRelevant(host, each))
                 // Only a warning: the local clock may be the wrong one.
-                .map(each -> each.check().equals("clock") ? each.lesser() : each)
-                .forEach(found::add);
-        return found;
+                .map(each -> each.check().equals("clock") ? each.asWarning() : each)
+                .forEach(findings::add);
+        return findings;
     }
 
-    private boolean concerns(Address host, Finding finding) {
+    private boolean isRelevant(Address host, Finding finding) {
         return switch (finding.check()) {
             // Apply unlocks the node, or makes it leave and rejoin.
             case "swarm" -> false;
             case "pools", "kernel" -> hosts.joining().contains(host);
-            case DiskChecks.STORAGE -> overlaid(host);
+            case DiskChecks.STORAGE -> usesOverlayDriver(host);
             default -> true;
         };
     }
 
     /** Returns whether the host's engine uses an overlay storage driver, which is the default. */
-    private boolean overlaid(Address host) {
-        return demands.spec(host.as("engine"))
+    private boolean usesOverlayDriver(Address host) {
+        return requirements.spec(host.as("engine"))
                 .flatMap(spec -> Values.textOf(spec, "storage_driver"))
                 .filter(driver -> !driver.startsWith("overlay"))
                 .isEmpty();
     }
 
     /** Returns the findings from comparing the hosts that will form one swarm. */
-    List<Finding> ofAll() {
+    List<Finding> checkAcrossHosts() {
         if (hosts.joining().isEmpty()) {
             return List.of();
         }
-        List<Finding> found = new ArrayList<>();
-        reference().ifPresent(other -> found.addAll(ofClocks(other)));
-        TreeMap<String, HostInspection> sights = new TreeMap<>();
-        for (Map.Entry<Address, CheckedHost> each : looked.entrySet()) {
-            sights.put(each.getValue().name(), each.getValue().sight());
+        List<Finding> findings = new ArrayList<>();
+        referenceHost().ifPresent(other -> findings.addAll(checkClocks(other)));
+        TreeMap<String, HostInspection> inspections = new TreeMap<>();
+        for (Map.Entry<Address, CheckedHost> each : checkedHosts.entrySet()) {
+            inspections.put(each.getValue().name(), each.getValue().inspection());
         }
-        demands.rules().ofAll(sights).stream()
+        requirements.checks().compareHosts(inspections).stream()
                 .filter(each -> each.check().equals("mtu"))
-                .forEach(found::add);
-        return found;
+                .forEach(findings::add);
+        return findings;
     }
 
-    private List<Finding> ofClocks(Address reference) {
-        List<Finding> found = new ArrayList<>();
-        CheckedHost other = looked.get(reference);
+    private List<Finding> checkClocks(Address reference) {
+        List<Finding> findings = new ArrayList<>();
+        CheckedHost other = checkedHosts.get(reference);
         for (Address host : hosts.joining()) {
-            CheckedHost look = looked.get(host);
-            if (look != null && other != null && !host.equals(reference)) {
-                HostChecks.apart(look.name(), look.sight(), other.name(), other.sight())
-                        .ifPresent(found::add);
+            CheckedHost checked = checkedHosts.get(host);
+            if (checked != null && other != null && !host.equals(reference)) {
+                HostChecks.compareClocks(checked.name(), checked.inspection(), other.name(), other.inspection())
+                        .ifPresent(findings::add);
             }
         }
-        return found;
+        return findings;
     }
 
     /** Returns the manager whose clock is the reference, preferring an existing member to a joining host. */
-    private Optional<Address> reference() {
-        return looked.entrySet().stream()
+    private Optional<Address> referenceHost() {
+        return checkedHosts.entrySet().stream()
                 .map(Map.Entry::getKey)
-                .filter(host -> demands.manager(host)
+                .filter(host -> requirements.isManager(host)
                         && (hosts.members().contains(host) || hosts.joining().contains(host)))
-                .min((one, other) -> Boolean.compare(
-                        !hosts.members().contains(one), !hosts.members().contains(other)));
+                .min((first, other) -> Boolean.compare(
+                        !hosts.members().contains(first), !hosts.members().contains(other)));
     }
 }

@@ -9,10 +9,10 @@ import java.util.List;
  * A host that takes part in a port probe, as both sender and receiver.
  *
  * @param address the address at which other nodes reach the host
- * @param own all of the host's addresses, by which receivers recognize its packets
+ * @param localAddresses all of the host's addresses, by which receivers recognize its packets
  * @param manager whether the host is, or will be, a manager
  */
-public record ProbeEndpoint(String name, ReadOnlyConnection looking, String address, List<String> own, boolean manager) {
+public record ProbeEndpoint(String name, ReadOnlyConnection connection, String address, List<String> localAddresses, boolean manager) {
 
     /**
      * Creates an endpoint for an inspected host. It uses the node's advertise address if there is one, and otherwise
@@ -20,14 +20,14 @@ public record ProbeEndpoint(String name, ReadOnlyConnection looking, String addr
      *
      * @param outputs the outputs of the host resource
      */
-    public static ProbeEndpoint of(String name, ReadOnlyConnection looking, HostInspection sight, Entries outputs, boolean manager) {
+    public static ProbeEndpoint of(String name, ReadOnlyConnection connection, HostInspection inspection, Entries outputs, boolean manager) {
 
         return new ProbeEndpoint(
-                name, looking, sight.node().isEmpty() ? reached(outputs) : sight.node(), sight.addresses(), manager);
+                name, connection, inspection.advertiseAddress().isEmpty() ? internalAddress(outputs) : inspection.advertiseAddress(), inspection.addresses(), manager);
     }
 
     /** Returns the private address from a host's outputs, falling back to its main address. */
-    static String reached(Entries outputs) {
+    static String internalAddress(Entries outputs) {
         return Values.textOf(outputs, "private_address")
                 .or(() -> Values.textOf(outputs, "address"))
                 .orElse("");

@@ -24,21 +24,21 @@ public final class SimulatedInspection {
     /**
      * Returns the response to a diagnostic command, or empty for any other command. All ports are reported as open.
      *
-     * @param full whether the disk is full
-     * @param engine the version of the running engine, or an empty string if none is running
-     * @param swarm supplies the engine's swarm state on demand
+     * @param diskFull whether the disk is full
+     * @param engineVersion the version of the running engine, or an empty string if none is running
+     * @param swarmState supplies the engine's swarm state on demand
      */
-    public static Optional<CommandResult> answer(Command command, boolean full, String engine, Supplier<String> swarm) {
+    public static Optional<CommandResult> respond(Command command, boolean diskFull, String engineVersion, Supplier<String> swarmState) {
         String line = command.line();
         if (line.startsWith(HostInspector.COMMAND.line())) {
-            String asked = engine.isEmpty() ? "" : "engine " + engine + "\nswarm " + swarm.get() + "\n";
-            String host = full ? HEALTHY.replace("disk 20971520", "disk 1024") : HEALTHY;
-            return Optional.of(new CommandResult(0, asked + host, ""));
+            String engineLines = engineVersion.isEmpty() ? "" : "engine " + engineVersion + "\nswarm " + swarmState.get() + "\n";
+            String hostLines = diskFull ? HEALTHY.replace("disk 20971520", "disk 1024") : HEALTHY;
+            return Optional.of(new CommandResult(0, engineLines + hostLines, ""));
         } else if (line.equals(ContainerNetworking.COMMAND.line())) {
             return Optional.of(new CommandResult(0, "", ""));
-        } else if (line.startsWith(PortScripts.WATCHES)) {
+        } else if (line.startsWith(PortScripts.RECEIVER_PREFIX)) {
             return Optional.of(new CommandResult(0, "watching\n", ""));
-        } else if (line.startsWith(PortScripts.KNOCKS)) {
+        } else if (line.startsWith(PortScripts.SENDER_PREFIX)) {
             return Optional.of(new CommandResult(
                     0,
                     TARGET.matcher(line)
@@ -51,21 +51,21 @@ public final class SimulatedInspection {
     }
 
     /** Adds the host's clock reading to a response if the command is the inspection command. */
-    public static CommandResult timed(Command command, CommandResult answer, Instant clock) {
+    public static CommandResult withClock(Command command, CommandResult response, Instant clock) {
         return command.line().startsWith(HostInspector.COMMAND.line())
-                ? new CommandResult(answer.exit(), "clock " + clock.toEpochMilli() + "\n" + answer.out(), answer.err())
-                : answer;
+                ? new CommandResult(response.exitCode(), "clock " + clock.toEpochMilli() + "\n" + response.stdout(), response.stderr())
+                : response;
     }
 
     /**
      * Removes the successful connections to the given addresses from a sender's output, as if a firewall blocked them.
      */
-    public static CommandResult blocked(CommandResult answer, Set<String> addresses) {
-        String left = answer.out()
+    public static CommandResult withBlockedAddresses(CommandResult response, Set<String> addresses) {
+        String remaining = response.stdout()
                 .lines()
                 .filter(line -> !line.startsWith("open ") || !addresses.contains(line.split("/", -1)[1]))
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
-        return new CommandResult(answer.exit(), left, answer.err());
+        return new CommandResult(response.exitCode(), remaining, response.stderr());
     }
 }

@@ -25,65 +25,65 @@ import java.util.Optional;
  * Checks that the bundle an engine needs exists, is intact and suits the host. The check runs during planning, before
  * anything is changed.
  */
-record BundleCheck(ReadContext window, Entries exact, Path file) {
+record BundleCheck(ReadContext context, Entries pinnedSpec, Path file) {
 
     /**
      * Returns the attributes that the bundle pins in the desired state. If the host still needs anything from the
      * bundle, the result also reports why the bundle is unusable, if it is.
      */
-    static PinnedSpec pinned(ReadContext window, Resource wanted, RefreshTarget target, Observed seen) throws InterruptedException {
-        Optional<String> file = BundledEngine.file(wanted.spec());
+    static PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) throws InterruptedException {
+        Optional<String> file = BundledEngine.bundlePath(desired.spec());
         if (file.isEmpty()) {
-            return PinnedSpec.NOTHING;
+            return PinnedSpec.NONE;
         }
-        Entries exact = BundledEngine.exactly(window.folder(), wanted.spec(), target.recorded());
-        Entries said = Entries.NONE
-                .with(BundledEngine.WORD, exact.get(BundledEngine.WORD))
-                .with(EngineSpec.PRELOAD, exact.get(EngineSpec.PRELOAD));
-        if (BundledEngine.known(exact) && there(exact, seen)) {
-            return new PinnedSpec(said, List.of());
+        Entries pinnedSpec = BundledEngine.expand(context.directory(), desired.spec(), target.stored());
+        Entries pinnedAttributes = Entries.NONE
+                .with(BundledEngine.BUNDLE_KEY, pinnedSpec.get(BundledEngine.BUNDLE_KEY))
+                .with(EngineSpec.PRELOAD, pinnedSpec.get(EngineSpec.PRELOAD));
+        if (BundledEngine.isExpanded(pinnedSpec) && isAlreadyInstalled(pinnedSpec, observed)) {
+            return new PinnedSpec(pinnedAttributes, List.of());
         }
-        String told = wanted.address() + (wanted.place().isEmpty() ? "" : " (" + wanted.place() + ")");
+        String subject = desired.address() + (desired.location().isEmpty() ? "" : " (" + desired.location() + ")");
         return new PinnedSpec(
-                said,
-                new BundleCheck(window, exact, window.folder().resolve(file.get()))
-                                .problem(wanted.address().as("host"))
-                                .map(problem -> Diagnostic.error("Unusable bundle", told + ": " + problem + ".")
+                pinnedAttributes,
+                new BundleCheck(context, pinnedSpec, context.directory().resolve(file.get()))
+                                .findProblem(desired.address().as("host"))
+                                .map(problem -> Diagnostic.error("Unusable bundle", subject + ": " + problem + ".")
                                         .withHint("Run `skep bundle` on a machine with network access to create a bundle."))
                                 .stream()
                                 .toList());
     }
 
-    private static boolean there(Entries exact, Observed seen) {
-        return seen instanceof Observed.Present(Entries values, Entries _)
-                && values.get(BundledEngine.WORD).equals(exact.get(BundledEngine.WORD))
-                && Values.textsOf(values, EngineSpec.PRELOAD).containsAll(Values.textsOf(exact, EngineSpec.PRELOAD));
+    private static boolean isAlreadyInstalled(Entries pinnedSpec, Observed observed) {
+        return observed instanceof Observed.Present(Entries values, Entries _)
+                && values.get(BundledEngine.BUNDLE_KEY).equals(pinnedSpec.get(BundledEngine.BUNDLE_KEY))
+                && Values.textsOf(values, EngineSpec.PRELOAD).containsAll(Values.textsOf(pinnedSpec, EngineSpec.PRELOAD));
     }
 
-    private Optional<String> problem(Address host) throws InterruptedException {
+    private Optional<String> findProblem(Address host) throws InterruptedException {
         try (Bundle bundle = Bundle.open(file)) {
-            bundle.check();
-            if (BundledEngine.installs(exact) && bundle.contents().engine().isEmpty()) {
+            bundle.verify();
+            if (BundledEngine.installsEngine(pinnedSpec) && bundle.manifest().engine().isEmpty()) {
                 return Optional.of(file + " contains only images and no Docker Engine to install");
             }
-            return window.seen(host) instanceof Observed.Present
-                    ? unfit(bundle.contents().architecture(), HostFacts.of(window.look(host)))
+            return context.observed(host) instanceof Observed.Present
+                    ? findIncompatibility(bundle.manifest().architecture(), HostFacts.of(context.connectReadOnly(host)))
                     : Optional.empty();
-        } catch (IOException broken) {
-            return Optional.of(String.valueOf(broken.getMessage()));
-        } catch (RemoteException silent) {
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        } catch (RemoteException e) {
             // The refresh of the host already reports that it is unreachable.
             return Optional.empty();
         }
     }
 
-    private Optional<String> unfit(Architecture architecture, HostFacts facts) {
-        Optional<Architecture> its = Architecture.ofKernel(facts.architecture());
-        if (!facts.architecture().isEmpty() && !its.equals(Optional.of(architecture))) {
-            return Optional.of(file + " was built for " + architecture.word() + ", but the host's architecture is " + facts.architecture());
+    private Optional<String> findIncompatibility(Architecture architecture, HostFacts facts) {
+        Optional<Architecture> hostArchitecture = Architecture.ofKernel(facts.architecture());
+        if (!facts.architecture().isEmpty() && !hostArchitecture.equals(Optional.of(architecture))) {
+            return Optional.of(file + " was built for " + architecture.dockerName() + ", but the host's architecture is " + facts.architecture());
         }
-        return BundledEngine.installs(exact) && EngineSources.find(facts, exact).isEmpty()
-                ? Optional.of(EngineSources.unfit(facts, exact))
+        return BundledEngine.installsEngine(pinnedSpec) && EngineSources.find(facts, pinnedSpec).isEmpty()
+                ? Optional.of(EngineSources.unsupportedReason(facts, pinnedSpec))
                 : Optional.empty();
     }
 }

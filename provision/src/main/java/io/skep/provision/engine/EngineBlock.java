@@ -22,15 +22,15 @@ import java.util.List;
  */
 public final class EngineBlock implements BlockType {
 
-    private static final Type TEXTS = new Type.ListOf(new Type.Text(), true);
-    private static final Type SORTED_TEXTS = new Type.ListOf(new Type.Text(), false);
-    private static final Type TEXT_MAP = new Type.MapOf(new Type.Text(), false);
+    private static final Type STRING_LIST = new Type.ListOf(new Type.Text(), true);
+    private static final Type UNORDERED_STRING_LIST = new Type.ListOf(new Type.Text(), false);
+    private static final Type STRING_MAP = new Type.MapOf(new Type.Text(), false);
 
     private static final Schema PROXY = Schema.of(
             optional("http", new Type.Text(), "The engine's HTTP_PROXY."),
             optional("https", new Type.Text(), "The engine's HTTPS_PROXY."),
             optional(
-                    "no_proxy", SORTED_TEXTS, "The engine's NO_PROXY. Default: the host itself and private networks."));
+                    "no_proxy", UNORDERED_STRING_LIST, "The engine's NO_PROXY. Default: the host itself and private networks."));
 
     private static final Schema TLS = Schema.of(
             optional(
@@ -39,7 +39,7 @@ public final class EngineBlock implements BlockType {
                     "The address on which the engine accepts TLS clients, with a port if it is not 2376."),
             optional(
                     EngineSpec.SANS,
-                    SORTED_TEXTS,
+                    UNORDERED_STRING_LIST,
                     "Subject alternative names, in addition to the host's own names and addresses."),
             optional(
                     EngineSpec.KEY_TYPE,
@@ -60,7 +60,7 @@ public final class EngineBlock implements BlockType {
                             "A version, a prefix (\"20.10\" matches 20.10.x) or a range (\"~> 28.5\"). The packages are held at that version."),
                     optional(
                             EngineSource.ATTRIBUTE,
-                            new Type.OneOf(EngineSource.words()),
+                            new Type.OneOf(EngineSource.keywords()),
                             "Where the engine is installed from. Default: \"distribution\"."),
                     optional(
                             EngineSpec.ON_FAILURE,
@@ -79,17 +79,17 @@ public final class EngineBlock implements BlockType {
                             new Type.OneOf(List.of("needed", "always", "never")),
                             "Whether to reboot after those upgrades. Default: \"needed\"."),
                     optional("storage_driver", new Type.Text(), "The storage driver, such as \"overlay2\"."),
-                    optional("storage_opts", TEXTS, "Options of the storage driver, each \"name=value\"."),
+                    optional("storage_opts", STRING_LIST, "Options of the storage driver, each \"name=value\"."),
                     optional("data_root", new Type.Text(), "The directory for images, containers and volumes."),
                     optional("labels", new Type.MapOf(new Type.Text(), true), "Labels of the engine."),
-                    optional("registry_mirrors", TEXTS, "Mirrors of Docker Hub, in the order in which they are tried."),
+                    optional("registry_mirrors", STRING_LIST, "Mirrors of Docker Hub, in the order in which they are tried."),
                     optional(
                             "insecure_registries",
-                            SORTED_TEXTS,
+                            UNORDERED_STRING_LIST,
                             "Registries that may use HTTP or an untrusted certificate."),
                     optional("log_driver", new Type.Text(), "The default log driver for containers."),
-                    optional("log_opts", TEXT_MAP, "Options of the log driver."),
-                    optional("environment", TEXT_MAP, "Environment variables of the engine."),
+                    optional("log_opts", STRING_MAP, "Options of the log driver."),
+                    optional("environment", STRING_MAP, "Environment variables of the engine."),
                     optional(
                             "options",
                             new Type.MapOf(new Type.Anything(), false),
@@ -98,19 +98,19 @@ public final class EngineBlock implements BlockType {
                             Hardening.ATTRIBUTE,
                             new Type.OneOf(List.of(Hardening.CIS)),
                             "\"cis\" applies the CIS Docker Benchmark settings that are compatible with a swarm. Explicit options take precedence."),
-                    optional("preload", SORTED_TEXTS, "Image archives to load, relative to the topology's directory."),
+                    optional("preload", UNORDERED_STRING_LIST, "Image archives to load, relative to the topology's directory."),
                     optional(
                             EngineSpec.USERS,
-                            SORTED_TEXTS,
+                            UNORDERED_STRING_LIST,
                             "Users to add to the docker group. This gives them root access to the host."),
                     optional(
                             EngineSpec.ROOTLESS,
                             new Type.Text(),
                             "Run the engine in rootless mode as this user. Not possible in a swarm."))
             .withBlock(EngineSource.REPOSITORY, false, false, EngineSource.REPOSITORY_SCHEMA)
-            .withBlock(EngineSource.ARCHIVE.word(), false, false, EngineSource.FILE_SCHEMA)
-            .withBlock(EngineSource.BUNDLE.word(), false, false, EngineSource.BUNDLE_SCHEMA)
-            .withBlock(EngineSource.SCRIPT.word(), false, false, EngineSource.FILE_SCHEMA)
+            .withBlock(EngineSource.ARCHIVE.keyword(), false, false, EngineSource.FILE_SCHEMA)
+            .withBlock(EngineSource.BUNDLE.keyword(), false, false, EngineSource.BUNDLE_SCHEMA)
+            .withBlock(EngineSource.SCRIPT.keyword(), false, false, EngineSource.FILE_SCHEMA)
             .withBlock("proxy", false, false, PROXY)
             .withBlock(EngineSpec.TLS, false, false, TLS);
 
@@ -121,12 +121,12 @@ public final class EngineBlock implements BlockType {
             Attribute.defaulted(EngineSpec.RUNNING, new Type.Bool(), EngineSpec.TRUE, "Whether the engine is running.");
 
     /** The schema of the block inside a host. */
-    public static final Schema INSIDE_HOST = with(PROFILE);
+    public static final Schema HOST_BLOCK_SCHEMA = settingsWith(PROFILE);
 
     /** The schema of the resource. */
-    static final Schema RESOURCE = with(RUNNING);
+    static final Schema RESOURCE_SCHEMA = settingsWith(RUNNING);
 
-    private static Schema with(Attribute attribute) {
+    private static Schema settingsWith(Attribute attribute) {
         List<Attribute> attributes = new ArrayList<>(SETTINGS.attributes());
         attributes.add(attribute);
         return new Schema(attributes, SETTINGS.blocks());
@@ -138,7 +138,7 @@ public final class EngineBlock implements BlockType {
     }
 
     @Override
-    public boolean named() {
+    public boolean hasLabel() {
         return true;
     }
 
@@ -153,12 +153,12 @@ public final class EngineBlock implements BlockType {
     }
 
     @Override
-    public List<Resource> resources(EvaluatedBlock item) {
-        EngineSpecReader.problems(item.body())
-                .forEach(problem -> item.problems()
-                        .error("Invalid engine settings", item.address() + ": " + problem + ".", item.place()));
-        SourceRange version = item.written().getOrDefault(EngineSpec.VERSION, item.place());
-        KnownBadVersions.warning(item.address(), item.body(), version).ifPresent(item.problems()::add);
+    public List<Resource> resources(EvaluatedBlock block) {
+        EngineSpecReader.validate(block.body())
+                .forEach(problem -> block.diagnostics()
+                        .error("Invalid engine settings", block.address() + ": " + problem + ".", block.range()));
+        SourceRange version = block.sourceRanges().getOrDefault(EngineSpec.VERSION, block.range());
+        KnownBadVersions.warning(block.address(), block.body(), version).ifPresent(block.diagnostics()::add);
         return List.of();
     }
 }

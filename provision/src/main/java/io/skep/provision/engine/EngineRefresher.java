@@ -39,59 +39,59 @@ import java.util.stream.Stream;
  * Refreshes one engine from the files on its host and from the running daemon. Only the settings that appear in the
  * configuration or in the state are observed.
  */
-record EngineRefresher(ReadContext window, RefreshTarget target) {
+record EngineRefresher(ReadContext context, RefreshTarget target) {
 
-    Observed look() throws InterruptedException {
+    Observed refresh() throws InterruptedException {
         Address address = target.address().as("host");
-        return switch (window.seen(address)) {
+        return switch (context.observed(address)) {
             case Observed.Absent _ -> new Observed.Absent();
-            case Observed.Unreachable(String why) -> new Observed.Unreachable(why);
-            case Observed.Foreign(String why) -> new Observed.Unreachable(address + " is not managed by this topology: " + why);
+            case Observed.Unreachable(String reason) -> new Observed.Unreachable(reason);
+            case Observed.Foreign(String reason) -> new Observed.Unreachable(address + " is not managed by this topology: " + reason);
             case Observed.Present _ -> {
-                String name = Values.textOf(window.outputs(address), "name").orElse(address.label());
+                String name = Values.textOf(context.outputs(address), "name").orElse(address.label());
                 try {
-                    yield look(window.look(address), name);
-                } catch (RemoteException | UserError failed) {
-                    yield new Observed.Unreachable(why(name, failed));
+                    yield refresh(context.connectReadOnly(address), name);
+                } catch (RemoteException | UserError failure) {
+                    yield new Observed.Unreachable(failureMessage(name, failure));
                 }
             }
         };
     }
 
-    private Observed look(ReadOnlyConnection host, String name) throws RemoteException, InterruptedException {
-        EngineStatus status = EngineStatusReader.of(host);
+    private Observed refresh(ReadOnlyConnection host, String name) throws RemoteException, InterruptedException {
+        EngineStatus status = EngineStatusReader.read(host);
         if (!status.installed()) {
             return new Observed.Absent();
         }
-        EngineFiles files = EngineFiles.of(host, name);
-        Entries values = withTls(settings(files), host, files)
-                .with(EngineSpec.RUNNING, Values.bool(status.works()))
+        EngineFiles files = EngineFiles.read(host, name);
+        Entries values = withTls(observedSettings(files), host, files)
+                .with(EngineSpec.RUNNING, Values.bool(status.isOperational()))
                 .with(
                         EngineSpec.RESTART_DUE,
-                        target.recorded().isEmpty() && status.outdated() ? EngineSpec.TRUE : Value.NOTHING)
+                        target.stored().isEmpty() && status.needsRestart() ? EngineSpec.TRUE : Value.NOTHING)
                 .with(EngineSpec.VERSION, version(status))
                 .with(EngineSource.ATTRIBUTE, source(host))
                 .with(EngineSpec.PATCH_LEVEL, patchLevel(host))
                 // A destroy uses the value in the state, so a different configured value must show as a change.
                 .with(
                         EngineSpec.ON_DESTROY,
-                        target.recorded().orElse(Entries.NONE).get(EngineSpec.ON_DESTROY))
+                        target.stored().orElse(Entries.NONE).get(EngineSpec.ON_DESTROY))
                 // These control how the engine is changed and cannot be observed on the host.
-                .with(EngineSpec.ON_FAILURE, asked(EngineSpec.ON_FAILURE))
-                .with(EngineSpec.REBOOT, asked(EngineSpec.REBOOT))
-                .with(EngineSource.REPOSITORY, asked(EngineSource.REPOSITORY))
-                .with(EngineSource.SCRIPT.word(), asked(EngineSource.SCRIPT.word()))
-                .with(EngineSource.ARCHIVE.word(), packed(EngineSource.ARCHIVE, host))
-                .with(EngineSource.BUNDLE.word(), packed(EngineSource.BUNDLE, host))
-                .with(EngineSpec.PRELOAD, preload(host, status))
+                .with(EngineSpec.ON_FAILURE, requested(EngineSpec.ON_FAILURE))
+                .with(EngineSpec.REBOOT, requested(EngineSpec.REBOOT))
+                .with(EngineSource.REPOSITORY, requested(EngineSource.REPOSITORY))
+                .with(EngineSource.SCRIPT.keyword(), requested(EngineSource.SCRIPT.keyword()))
+                .with(EngineSource.ARCHIVE.keyword(), packagedSource(EngineSource.ARCHIVE, host))
+                .with(EngineSource.BUNDLE.keyword(), packagedSource(EngineSource.BUNDLE, host))
+                .with(EngineSpec.PRELOAD, loadedArchives(host, status))
                 .with(
                         EngineSpec.ROOTLESS,
                         Rootless.user(host).<Value>map(Values::text).orElse(Value.NOTHING))
-                .with(EngineSpec.USERS, DockerGroup.seen(host, target));
+                .with(EngineSpec.USERS, DockerGroup.observe(host, target));
         return new Observed.Present(
-                status.answers().map(running -> used(values, running)).orElse(values),
-                EngineOutputs.seen(
-                        EngineOutputs.settled(outputs(status, files, host), target.outputs()),
+                status.daemon().map(running -> withRunningValues(values, running)).orElse(values),
+                EngineOutputs.withPreviousVersion(
+                        EngineOutputs.clearRollbackReason(outputs(status, files, host), target.outputs()),
                         target.outputs(),
                         status));
     }
@@ -99,8 +99,8 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
     private Entries outputs(EngineStatus status, EngineFiles files, ReadOnlyConnection host)
             throws RemoteException, InterruptedException {
         Entries outputs = EngineOutputs.of(status, HostFacts.of(host));
-        return mine().get(EngineSpec.TLS) instanceof Entries
-                ? EngineOutputs.certified(outputs, files.tls().certificate())
+        return managedAttributes().get(EngineSpec.TLS) instanceof Entries
+                ? EngineOutputs.withCertificateExpiry(outputs, files.tls().certificate())
                 : outputs;
     }
 
@@ -110,42 +110,42 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
      */
     private Entries withTls(Entries values, ReadOnlyConnection host, EngineFiles files)
             throws RemoteException, InterruptedException {
-        Optional<EngineTls> tls = EngineTls.of(mine(), host);
-        boolean there =
+        Optional<EngineTls> tls = EngineTls.of(managedAttributes(), host);
+        boolean hasTlsFiles =
                 !files.tls().socket().isEmpty() || !files.tls().certificate().isEmpty();
-        return tls.isEmpty() || !there
+        return tls.isEmpty() || !hasTlsFiles
                 ? values
                 : values.with(
                         EngineSpec.TLS,
                         tls.get()
-                                .seen(window, target, files.tls(), DaemonSettings.asksForCertificates(files.daemon())));
+                                .observe(context, target, files.tls(), DaemonSettings.requiresClientCertificates(files.daemon())));
     }
 
     /** Returns the values that the host's files hold for the managed attributes. */
-    private Entries settings(EngineFiles files) {
-        Entries mine = mine();
-        return DaemonSettings.seen(files.daemon(), mine)
-                .overlaidWith(ServiceDropIn.seen(
+    private Entries observedSettings(EngineFiles files) {
+        Entries managed = managedAttributes();
+        return DaemonSettings.observe(files.daemon(), managed)
+                .overlaidWith(ServiceDropIn.parse(
                         files.dropIn(),
-                        Values.entriesOf(mine, "environment").entries().keySet()));
+                        Values.entriesOf(managed, "environment").entries().keySet()));
     }
 
     /**
      * Overrides the storage settings with the values that the running engine reports, which may differ from its file.
      */
-    private Entries used(Entries values, EngineStatus.Running running) {
-        Set<String> names = mine().entries().keySet();
-        Entries used = values;
+    private Entries withRunningValues(Entries values, EngineStatus.Running running) {
+        Set<String> names = managedAttributes().entries().keySet();
+        Entries result = values;
         if (names.contains("storage_driver")) {
-            used = used.with("storage_driver", Values.text(running.driver()));
+            result = result.with("storage_driver", Values.text(running.storageDriver()));
         }
-        return names.contains("data_root") ? used.with("data_root", Values.text(running.root())) : used;
+        return names.contains("data_root") ? result.with("data_root", Values.text(running.dataRoot())) : result;
     }
 
     /** Returns the union of the spec in the state and the configured spec. */
-    private Entries mine() {
-        return EngineSpec.united(
-                target.recorded().orElse(Entries.NONE), target.wanted().orElse(Entries.NONE));
+    private Entries managedAttributes() {
+        return EngineSpec.union(
+                target.stored().orElse(Entries.NONE), target.desired().orElse(Entries.NONE));
     }
 
     /**
@@ -153,36 +153,36 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
      * version. The value is absent if any version is acceptable.
      */
     private Value version(EngineStatus status) {
-        String version = status.answers().map(EngineStatus.Running::version).orElse(status.binary());
-        Optional<String> wanted = asked().flatMap(spec -> Values.textOf(spec, EngineSpec.VERSION));
-        Optional<String> recorded = target.recorded().flatMap(spec -> Values.textOf(spec, EngineSpec.VERSION));
-        Optional<String> fitting = Stream.of(wanted, recorded)
+        String version = status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
+        Optional<String> desired = requested().flatMap(spec -> Values.textOf(spec, EngineSpec.VERSION));
+        Optional<String> stored = target.stored().flatMap(spec -> Values.textOf(spec, EngineSpec.VERSION));
+        Optional<String> matching = Stream.of(desired, stored)
                 .flatMap(Optional::stream)
-                .filter(text -> EngineVersion.fits(text, version))
+                .filter(text -> EngineVersion.matches(text, version))
                 .findFirst();
-        return wanted.<Value>map(_ -> Values.text(fitting.orElse(version))).orElse(Value.NOTHING);
+        return desired.<Value>map(_ -> Values.text(matching.orElse(version))).orElse(Value.NOTHING);
     }
 
     /**
      * Returns the archives whose images are all present. An archive whose file no longer exists counts as loaded if the
      * state lists it.
      */
-    private Value preload(ReadOnlyConnection host, EngineStatus status) throws RemoteException, InterruptedException {
-        List<String> asked =
-                asked().map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD)).orElse(List.of());
-        List<String> recorded = target.recorded()
+    private Value loadedArchives(ReadOnlyConnection host, EngineStatus status) throws RemoteException, InterruptedException {
+        List<String> requestedArchives =
+                requested().map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD)).orElse(List.of());
+        List<String> stored = target.stored()
                 .map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD))
                 .orElse(List.of());
-        if (asked.isEmpty()) {
+        if (requestedArchives.isEmpty()) {
             return Value.NOTHING;
         }
-        if (status.answers().isEmpty()) {
-            return Values.texts(recorded);
+        if (status.daemon().isEmpty()) {
+            return Values.texts(stored);
         }
-        PresentImages images = PresentImages.of(host, status);
+        PresentImages images = PresentImages.read(host, status);
         List<String> present = new ArrayList<>();
-        for (String archive : asked) {
-            if (LocalFile.exists(window.folder(), archive) ? loaded(images, archive) : recorded.contains(archive)) {
+        for (String archive : requestedArchives) {
+            if (LocalFile.exists(context.directory(), archive) ? isLoaded(images, archive) : stored.contains(archive)) {
                 present.add(archive);
             }
         }
@@ -194,12 +194,12 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
      * any other source is a difference.
      */
     private Value source(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        Optional<EngineSource> wanted = asked().flatMap(EngineSource::of);
-        if (wanted.isEmpty() || wanted.get() == EngineSource.NONE) {
-            return asked(EngineSource.ATTRIBUTE);
+        Optional<EngineSource> desired = requested().flatMap(EngineSource::of);
+        if (desired.isEmpty() || desired.get() == EngineSource.NONE) {
+            return requested(EngineSource.ATTRIBUTE);
         }
-        return Values.text(EngineSources.origin(host, HostFacts.of(host), asked().orElse(Entries.NONE))
-                .map(EngineSource::word)
+        return Values.text(EngineSources.detectOrigin(host, HostFacts.of(host), requested().orElse(Entries.NONE))
+                .map(EngineSource::keyword)
                 .orElse("elsewhere"));
     }
 
@@ -207,48 +207,48 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
      * Returns the configured {@code archive} or {@code bundle} block. If that block should supply the engine but a
      * different engine is installed, the checksum is replaced so that the plan shows a difference.
      */
-    private Value packed(EngineSource source, ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        Value asked = asked(source.word());
+    private Value packagedSource(EngineSource source, ReadOnlyConnection host) throws RemoteException, InterruptedException {
+        Value requestedBlock = requested(source.keyword());
         boolean installs =
-                asked().flatMap(EngineSource::of).filter(source::equals).isPresent();
-        if (!(asked instanceof Entries packed) || !installs) {
-            return asked;
+                requested().flatMap(EngineSource::of).filter(source::equals).isPresent();
+        if (!(requestedBlock instanceof Entries block) || !installs) {
+            return requestedBlock;
         }
-        Optional<EngineInstaller> installer = EngineSources.find(HostFacts.of(host), asked().orElse(Entries.NONE));
-        return installer.isPresent() && host.look(installer.get().current()).ok()
-                ? packed
-                : packed.with(EngineSource.SHA256, Values.text("another"));
+        Optional<EngineInstaller> installer = EngineSources.find(HostFacts.of(host), requested().orElse(Entries.NONE));
+        return installer.isPresent() && host.look(installer.get().checkUpToDate()).isSuccess()
+                ? block
+                : block.with(EngineSource.SHA256, Values.text("another"));
     }
 
     private Value patchLevel(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        return asked(EngineSpec.PATCH_LEVEL) instanceof Value.Nothing
+        return requested(EngineSpec.PATCH_LEVEL) instanceof Value.Nothing
                 ? Value.NOTHING
-                : Values.text(SystemPatches.level(host));
+                : Values.text(SystemPatches.readLevel(host));
     }
 
-    private Value asked(String name) {
-        return asked().map(spec -> spec.get(name)).orElse(Value.NOTHING);
+    private Value requested(String name) {
+        return requested().map(spec -> spec.get(name)).orElse(Value.NOTHING);
     }
 
     /** Returns the configured spec, or the spec in the state if the engine is being removed. */
-    private Optional<Entries> asked() {
-        return target.wanted().or(target::recorded);
+    private Optional<Entries> requested() {
+        return target.desired().or(target::stored);
     }
 
     /**
      * Returns whether all images of the archive are present. An invalid archive counts as not loaded, so that the step
      * that loads it reports the error.
      */
-    private boolean loaded(PresentImages images, String archive) {
-        try (LocalFile file = LocalFile.open(window.folder(), archive)) {
-            return images.all(file.images());
-        } catch (IOException broken) {
+    private boolean isLoaded(PresentImages images, String archive) {
+        try (LocalFile file = LocalFile.open(context.directory(), archive)) {
+            return images.containsAll(file.images());
+        } catch (IOException e) {
             return false;
         }
     }
 
-    private static String why(String name, Exception failed) {
-        String message = String.valueOf(failed.getMessage());
+    private static String failureMessage(String name, Exception failure) {
+        String message = String.valueOf(failure.getMessage());
         return message.contains(name) ? message : name + ": " + message;
     }
 }

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Builds an engine's spec from its block and its profile, and validates it beyond the schema. Pure. */
 public final class EngineSpecReader {
-    private static final Set<String> NAMES = names();
+    private static final Set<String> FIELD_NAMES = fieldNames();
 
     private EngineSpecReader() {}
 
@@ -34,11 +34,11 @@ public final class EngineSpecReader {
      * Returns the block's attributes merged over those of its profile. Maps are merged by key. An attribute that
      * neither sets is absent.
      */
-    public static Entries of(Entries body) {
+    public static Entries read(Entries body) {
         Entries profile = Values.entriesOf(body, EngineSpec.PROFILE);
         TreeMap<String, Value> spec = new TreeMap<>();
-        for (String name : NAMES) {
-            Value merged = EngineSpec.merged(profile.get(name), body.get(name));
+        for (String name : FIELD_NAMES) {
+            Value merged = EngineSpec.merge(profile.get(name), body.get(name));
             if (!(merged instanceof Nothing)) {
                 spec.put(name, merged);
             }
@@ -50,28 +50,28 @@ public final class EngineSpecReader {
             spec.put(EngineSpec.TLS, tls.with(EngineSpec.CERTIFICATE, Values.text(ServerCertificate.VALID)));
         }
         if (spec.get("proxy") instanceof Entries proxy) {
-            spec.put("proxy", ServiceDropIn.withNear(proxy));
+            spec.put("proxy", ServiceDropIn.withDefaultNoProxy(proxy));
         }
         spec.put(EngineSpec.RUNNING, EngineSpec.TRUE);
-        return Hardening.under(new Entries(spec));
+        return Hardening.applyTo(new Entries(spec));
     }
 
     /** Returns the errors in a block that the schema cannot detect. */
-    public static List<String> problems(Entries body) {
+    public static List<String> validate(Entries body) {
         List<String> problems = new ArrayList<>();
         Value profile = Values.revealed(body.get(EngineSpec.PROFILE));
         if (!(profile instanceof Nothing) && !(profile instanceof Entries)) {
             problems.add("\"profile\" must be an engine profile, such as engine.small");
         }
         // Like any reference to a block, a profile reference also holds the block's name and resource address.
-        if (profile instanceof Entries referred) {
-            Values.textOf(referred, "resource")
+        if (profile instanceof Entries reference) {
+            Values.textOf(reference, "resource")
                     .filter(resource -> !resource.startsWith(EngineType.KIND + "."))
                     .ifPresent(resource -> problems.add("\"profile\" refers to " + resource + ", which is not an engine profile"));
         }
-        Entries spec = of(body);
+        Entries spec = read(body);
         if (!(spec.get(Hardening.ATTRIBUTE) instanceof Nothing)) {
-            problems.add(Hardening.UNFIT);
+            problems.add(Hardening.CANNOT_MERGE_ERROR);
         }
         for (String option : Values.entriesOf(spec, "options").entries().keySet()) {
             if (option.equals("hosts")) {
@@ -80,9 +80,9 @@ public final class EngineSpecReader {
                 problems.add("options must not contain \"" + option + "\". Use the attribute \"" + DaemonSettings.attributeOf(option).orElse("") + "\" instead");
             }
         }
-        problems.addAll(SourceValidator.of(spec));
-        problems.addAll(TlsValidator.of(spec));
-        problems.addAll(Rootless.problems(spec));
+        problems.addAll(SourceValidator.validate(spec));
+        problems.addAll(TlsValidator.validate(spec));
+        problems.addAll(Rootless.validate(spec));
         Values.textsOf(spec, EngineSpec.USERS).stream()
                 .filter(name -> !name.matches("[^-\\s:,/][^\\s:,/]*"))
                 .forEach(name -> problems.add("users contains \"" + name + "\", which is not a valid user name"));
@@ -90,15 +90,15 @@ public final class EngineSpecReader {
         variables.stream()
                 .filter(name -> !name.matches("[A-Za-z_][A-Za-z0-9_]*"))
                 .forEach(name -> problems.add("environment contains \"" + name + "\", which is not a valid variable name"));
-        Set<String> proxied = new TreeSet<>(ServiceDropIn.PROXIES.values());
-        proxied.retainAll(variables);
+        Set<String> proxyVariables = new TreeSet<>(ServiceDropIn.PROXY_VARIABLES.values());
+        proxyVariables.retainAll(variables);
         if (!Values.entriesOf(spec, "proxy").entries().isEmpty()) {
-            proxied.forEach(name -> problems.add("\"" + name + "\" in environment conflicts with the proxy block. Remove one of them"));
+            proxyVariables.forEach(name -> problems.add("\"" + name + "\" in environment conflicts with the proxy block. Remove one of them"));
         }
         return problems;
     }
 
-    private static Set<String> names() {
+    private static Set<String> fieldNames() {
         TreeSet<String> names = new TreeSet<>();
         Stream.concat(
                         EngineBlock.SETTINGS.attributes().stream().map(Attribute::name),

@@ -36,37 +36,37 @@ public final class EngineSteps {
      * The driver of pre-existing hosts, which remain when they are removed from the topology. Hosts of all other
      * drivers are destroyed with everything on them.
      */
-    private static final String STAYING = "generic";
+    private static final String GENERIC_DRIVER = "generic";
 
     /** The parts of an engine that can change, in the order of their steps. */
     private enum Part {
-        PROGRAMS,
+        BINARIES,
         SETTINGS,
         SYSTEM,
         IMAGES,
         USERS,
         /** Changes only the state, not the host. */
-        RECORD
+        STATE_ONLY
     }
 
     /** The parts of an engine to apply, and the additional parameters of their steps. */
-    private record Extent(Set<Part> parts, boolean first, boolean renews, String followedBy, String former) {
-        static final Extent NEW = new Extent(Set.of(Part.values()), true, false, "", "");
+    private record Scope(Set<Part> parts, boolean firstInstall, boolean renewCertificate, String nodeAddress, String rollbackVersion) {
+        static final Scope NEW = new Scope(Set.of(Part.values()), true, false, "", "");
     }
 
     private EngineSteps() {}
 
-    static List<Step> of(Change change, PlanContext planned) {
+    static List<Step> of(Change change, PlanContext context) {
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> List.of();
             case Change.Create(Address address, Entries after, boolean _) ->
-                making(address, after, seen(planned, address), Extent.NEW);
-            case Change.Update update -> updating(update, followed(planned, update.address()), former(planned, update));
-            case Change.Delete(Address address, Entries before, String _) -> removing(address, before, planned);
+                provisionSteps(address, after, observedValues(context, address), Scope.NEW);
+            case Change.Update update -> updateSteps(update, followingNode(context, update.address()), rollbackVersion(context, update));
+            case Change.Delete(Address address, Entries before, String _) -> removalSteps(address, before, context);
             case Change.Replace replace -> {
-                List<Step> both = new ArrayList<>(removing(replace.address(), replace.before(), planned));
-                both.addAll(making(replace.address(), replace.after(), Entries.NONE, Extent.NEW));
-                yield both;
+                List<Step> steps = new ArrayList<>(removalSteps(replace.address(), replace.before(), context));
+                steps.addAll(provisionSteps(replace.address(), replace.after(), Entries.NONE, Scope.NEW));
+                yield steps;
             }
         };
     }
@@ -80,29 +80,29 @@ public final class EngineSteps {
      * Returns only the steps that the differences require. An update without differences resumes an interrupted change
      * and gets all steps.
      */
-    private static List<Step> updating(Change.Update update, String followedBy, String former) {
+    private static List<Step> updateSteps(Change.Update update, String nodeAddress, String previousVersion) {
         List<Difference> differences = update.differences();
         Set<Part> parts = differences.isEmpty()
                 ? EnumSet.allOf(Part.class)
                 : differences.stream()
-                        .map(difference -> part(attribute(difference)))
+                        .map(difference -> partOf(attribute(difference)))
                         .collect(Collectors.toCollection(() -> EnumSet.noneOf(Part.class)));
-        if (!former.isEmpty() && EngineSpec.rollsBack(update.after())) {
-            parts.add(Part.PROGRAMS); // may need a rollback
+        if (!previousVersion.isEmpty() && EngineSpec.rollsBack(update.after())) {
+            parts.add(Part.BINARIES); // may need a rollback
         }
-        boolean renews = differences.stream().anyMatch(each -> each.path().equals("tls.rotation"));
-        List<Step> steps = making(
+        boolean renewCertificate = differences.stream().anyMatch(difference -> difference.path().equals("tls.rotation"));
+        List<Step> steps = provisionSteps(
                 update.address(),
                 update.after(),
                 update.before(),
-                new Extent(parts, false, renews, followedBy, former));
-        boolean drained = !followedBy.isEmpty()
+                new Scope(parts, false, renewCertificate, nodeAddress, previousVersion));
+        boolean drained = !nodeAddress.isEmpty()
                 && Values.boolOf(update.before(), EngineSpec.RUNNING).orElse(false)
-                && differences.stream().anyMatch(EngineSteps::restarts);
+                && differences.stream().anyMatch(EngineSteps::requiresRestart);
         return steps.stream()
                 .map(step -> drained && step instanceof ConfigureEngine configure && showsAsDrift(configure)
                         ? new ConfigureDrainedEngine(
-                                configure.address(), configure.spec(), configure.dropped(), configure.renews())
+                                configure.address(), configure.spec(), configure.dropped(), configure.renewCertificate())
                         : step)
                 .toList();
     }
@@ -112,62 +112,62 @@ public final class EngineSteps {
      * setting, so those must fail their step. Log options are compared as a whole.
      */
     private static boolean showsAsDrift(ConfigureEngine step) {
-        return !step.renews()
+        return !step.renewCertificate()
                 && step.dropped().entries().keySet().stream()
                         .allMatch(name ->
                                 name.equals("log_opts") && step.spec().entries().containsKey(name));
     }
 
     /** Returns whether applying this difference restarts a running engine. */
-    public static boolean restarts(Difference difference) {
-        return switch (part(attribute(difference))) {
-            case PROGRAMS, SYSTEM -> true;
+    public static boolean requiresRestart(Difference difference) {
+        return switch (partOf(attribute(difference))) {
+            case BINARIES, SYSTEM -> true;
             case SETTINGS ->
-                !DaemonSettings.reloadable(Set.of(DaemonSettings.keyOf(attribute(difference))
+                !DaemonSettings.isReloadable(Set.of(DaemonSettings.keyOf(attribute(difference))
                         .orElseGet(() -> difference.path().replaceFirst("^options\\[\"(.*)\"]$", "$1"))));
-            case IMAGES, USERS, RECORD -> false;
+            case IMAGES, USERS, STATE_ONLY -> false;
         };
     }
 
-    private static Part part(String attribute) {
-        if (EngineSpec.PROGRAMS.contains(attribute)) {
-            return Part.PROGRAMS;
+    private static Part partOf(String attribute) {
+        if (EngineSpec.INSTALL_ATTRIBUTES.contains(attribute)) {
+            return Part.BINARIES;
         } else if (attribute.equals(EngineSpec.PATCH_LEVEL)) {
             return Part.SYSTEM;
         } else if (attribute.equals(EngineSpec.ON_DESTROY)) {
-            return Part.RECORD;
+            return Part.STATE_ONLY;
         } else if (attribute.equals(EngineSpec.PRELOAD)) {
             return Part.IMAGES;
         }
         return attribute.equals(EngineSpec.USERS) ? Part.USERS : Part.SETTINGS;
     }
 
-    private static List<Step> making(Address address, Entries spec, Entries before, Extent extent) {
-        Set<Part> parts = extent.parts();
+    private static List<Step> provisionSteps(Address address, Entries spec, Entries before, Scope scope) {
+        Set<Part> parts = scope.parts();
         List<Step> steps = new ArrayList<>();
-        boolean otherUser = !spec.get(EngineSpec.ROOTLESS).equals(before.get(EngineSpec.ROOTLESS));
-        if (otherUser || (Rootless.asked(spec) && parts.contains(Part.PROGRAMS))) {
+        boolean userChanges = !spec.get(EngineSpec.ROOTLESS).equals(before.get(EngineSpec.ROOTLESS));
+        if (userChanges || (Rootless.isRequested(spec) && parts.contains(Part.BINARIES))) {
             steps.add(new ChangeEngineUser(address, spec));
         }
-        if (parts.contains(Part.PROGRAMS)) {
+        if (parts.contains(Part.BINARIES)) {
             // After a change of user the engine cannot be tested until it is configured, so it cannot be rolled back
             // either.
-            steps.add(new InstallEngine(address, spec, extent.followedBy(), otherUser ? "" : extent.former()));
+            steps.add(new InstallEngine(address, spec, scope.nodeAddress(), userChanges ? "" : scope.rollbackVersion()));
         }
         if (parts.contains(Part.SETTINGS)) {
-            steps.add(new ConfigureEngine(address, spec, EngineSpec.dropped(before, spec), extent.renews()));
+            steps.add(new ConfigureEngine(address, spec, EngineSpec.removedSettings(before, spec), scope.renewCertificate()));
         }
         if (parts.contains(Part.SYSTEM) && spec.entries().containsKey(EngineSpec.PATCH_LEVEL)) {
-            steps.add(new PatchSystem(address, spec, extent.first()));
+            steps.add(new PatchSystem(address, spec, scope.firstInstall()));
         }
         if (parts.contains(Part.IMAGES)
                 && !Values.itemsOf(spec, EngineSpec.PRELOAD).isEmpty()) {
             steps.add(new PreloadImages(address, spec));
         }
         Entries users = Entries.NONE.with(EngineSpec.USERS, spec.get(EngineSpec.USERS));
-        Entries admitted = Entries.NONE.with(EngineSpec.USERS, before.get(EngineSpec.USERS));
-        if (parts.contains(Part.USERS) && !(users.equals(Entries.NONE) && admitted.equals(Entries.NONE))) {
-            steps.add(new UpdateDockerGroup(address, users, admitted));
+        Entries previousUsers = Entries.NONE.with(EngineSpec.USERS, before.get(EngineSpec.USERS));
+        if (parts.contains(Part.USERS) && !(users.equals(Entries.NONE) && previousUsers.equals(Entries.NONE))) {
+            steps.add(new UpdateDockerGroup(address, users, previousUsers));
         }
         return steps;
     }
@@ -176,13 +176,13 @@ public final class EngineSteps {
      * Returns the address of the swarm node whose steps run after the engine's, or an empty string if there is none.
      * Those steps reactivate the node and report any failure.
      */
-    private static String followed(PlanContext planned, Address address) {
+    private static String followingNode(PlanContext context, Address address) {
         Address node = address.as("node");
-        boolean stands = planned.change(node) instanceof Change.Update
-                || (planned.change(node) instanceof Change.Create create
+        boolean nodeExists = context.change(node) instanceof Change.Update
+                || (context.change(node) instanceof Change.Create create
                         && create.resumed()
-                        && planned.seen(node) instanceof Observed.Present);
-        return stands ? node.toString() : "";
+                        && context.observed(node) instanceof Observed.Present);
+        return nodeExists ? node.toString() : "";
     }
 
     /**
@@ -190,26 +190,26 @@ public final class EngineSteps {
      * already have installed the new one, and otherwise the running version. Returns an empty string if that version
      * satisfies the desired one.
      */
-    private static String former(PlanContext planned, Change.Update update) {
+    private static String rollbackVersion(PlanContext context, Change.Update update) {
         Address address = update.address();
-        Entries outputs = planned.seen(address) instanceof Observed.Present(Entries _, Entries seen) ? seen : Entries.NONE;
-        Optional<String> begun = planned.begun(address)
-                ? Values.textOf(outputs, EngineOutputs.FORMER).filter(text -> !text.isEmpty())
+        Entries outputs = context.observed(address) instanceof Observed.Present(Entries _, Entries observed) ? observed : Entries.NONE;
+        Optional<String> interruptedVersion = context.isPending(address)
+                ? Values.textOf(outputs, EngineOutputs.PREVIOUS_VERSION).filter(text -> !text.isEmpty())
                 : Optional.empty();
-        Optional<String> runs =
+        Optional<String> runningVersion =
                 Values.boolOf(update.before(), EngineSpec.RUNNING).orElse(false)
                         ? Values.textOf(outputs, "version")
                         : Optional.empty();
         return Values.textOf(update.after(), EngineSpec.VERSION)
-                .flatMap(wanted -> begun.or(() -> runs).filter(former -> !EngineVersion.fits(wanted, former)))
+                .flatMap(desired -> interruptedVersion.or(() -> runningVersion).filter(candidate -> !EngineVersion.matches(desired, candidate)))
                 .orElse("");
     }
 
-    private static List<Step> removing(Address address, Entries before, PlanContext planned) {
+    private static List<Step> removalSteps(Address address, Entries before, PlanContext context) {
         Address host = address.as("host");
-        boolean reached =
-                planned.seen(host) instanceof Observed.Present && !(planned.seen(address) instanceof Observed.Unreachable);
-        if (!reached || !stays(planned, host)) {
+        boolean reachable =
+                context.observed(host) instanceof Observed.Present && !(context.observed(address) instanceof Observed.Unreachable);
+        if (!reachable || !hostRemains(context, host)) {
             return List.of();
         }
         Step unconfigure = new UnconfigureEngine(address, before);
@@ -217,19 +217,19 @@ public final class EngineSteps {
         return uninstalls ? List.of(unconfigure, new UninstallEngine(address, before)) : List.of(unconfigure);
     }
 
-    private static boolean stays(PlanContext planned, Address host) {
-        return switch (planned.change(host)) {
-            case Change.Delete(Address _, Entries before, String _) -> staying(before);
-            case Change.Replace replace -> staying(replace.before());
+    private static boolean hostRemains(PlanContext context, Address host) {
+        return switch (context.change(host)) {
+            case Change.Delete(Address _, Entries before, String _) -> isGenericHost(before);
+            case Change.Replace replace -> isGenericHost(replace.before());
             case Change.NoOp _, Change.Create _, Change.Update _, Change.Forget _ -> true;
         };
     }
 
-    private static boolean staying(Entries host) {
-        return Values.textOf(host, "driver").filter(STAYING::equals).isPresent();
+    private static boolean isGenericHost(Entries host) {
+        return Values.textOf(host, "driver").filter(GENERIC_DRIVER::equals).isPresent();
     }
 
-    private static Entries seen(PlanContext planned, Address address) {
-        return planned.seen(address) instanceof Observed.Present(Entries values, Entries _) ? values : Entries.NONE;
+    private static Entries observedValues(PlanContext context, Address address) {
+        return context.observed(address) instanceof Observed.Present(Entries values, Entries _) ? values : Entries.NONE;
     }
 }

@@ -53,26 +53,26 @@ public final class EngineType implements ResourceType {
      * Creates the resource for the {@code engine} block inside a host.
      *
      * @param hostAddress the address of the enclosing host
-     * @param engineBody the block's body, which conforms to {@link EngineBlock#INSIDE_HOST}
+     * @param engineBody the block's body, which conforms to {@link EngineBlock#HOST_BLOCK_SCHEMA}
      * @param needs the dependencies of the host block; the host itself is added to them
-     * @param place the source range of the block
-     * @param version the source range of the version in the block itself
-     * @param problems receives the errors that the schema cannot detect
+     * @param range the source range of the block
+     * @param versionRange the source range of the version in the block itself
+     * @param diagnostics receives the errors that the schema cannot detect
      */
     public static Resource resource(
             Address hostAddress,
             Entries engineBody,
             SortedSet<Address> needs,
-            SourceRange place,
-            SourceRange version,
-            Diagnostics problems) {
-        for (String problem : EngineSpecReader.problems(engineBody)) {
-            problems.error("Invalid engine settings", hostAddress + ": " + problem + ".", place);
+            SourceRange range,
+            SourceRange versionRange,
+            Diagnostics diagnostics) {
+        for (String problem : EngineSpecReader.validate(engineBody)) {
+            diagnostics.error("Invalid engine settings", hostAddress + ": " + problem + ".", range);
         }
-        KnownBadVersions.warning(hostAddress, engineBody, version).ifPresent(problems::add);
-        TreeSet<Address> all = new TreeSet<>(needs);
-        all.add(hostAddress);
-        return new Resource(hostAddress.as(KIND), EngineSpecReader.of(engineBody), all, place.toString());
+        KnownBadVersions.warning(hostAddress, engineBody, versionRange).ifPresent(diagnostics::add);
+        TreeSet<Address> dependencies = new TreeSet<>(needs);
+        dependencies.add(hostAddress);
+        return new Resource(hostAddress.as(KIND), EngineSpecReader.read(engineBody), dependencies, range.toString());
     }
 
     /**
@@ -80,48 +80,48 @@ public final class EngineType implements ResourceType {
      *
      * @param rotation a value whose change reissues every engine's certificate; empty if none is set
      */
-    public static Resource signed(Resource engine, Optional<String> rotation) {
+    public static Resource withCertificateAuthority(Resource engine, Optional<String> rotation) {
         if (!(engine.spec().get(EngineSpec.TLS) instanceof Entries tls)) {
             return engine;
         }
-        TreeSet<Address> needs = new TreeSet<>(engine.needs());
+        TreeSet<Address> needs = new TreeSet<>(engine.dependencies());
         needs.add(CertificateAuthority.ADDRESS);
-        Entries known = rotation.isEmpty() ? tls : tls.with(EngineSpec.ROTATION, Values.text(rotation.get()));
-        return new Resource(engine.address(), engine.spec().with(EngineSpec.TLS, known), needs, engine.place());
+        Entries rotatedTls = rotation.isEmpty() ? tls : tls.with(EngineSpec.ROTATION, Values.text(rotation.get()));
+        return new Resource(engine.address(), engine.spec().with(EngineSpec.TLS, rotatedTls), needs, engine.location());
     }
 
     /**
      * Returns the engine with a certificate that also authenticates its host to other engines, as a legacy swarm
      * manager requires. Returns it unchanged if its block configures this explicitly or it has no certificate.
      */
-    public static Resource peering(Resource engine) {
+    public static Resource withPeerAuthentication(Resource engine) {
         if (!(engine.spec().get(EngineSpec.TLS) instanceof Entries tls)
                 || tls.entries().containsKey(EngineSpec.PEER)) {
             return engine;
         }
-        return engine.with(engine.spec().with(EngineSpec.TLS, tls.with(EngineSpec.PEER, Values.bool(true))));
+        return engine.withSpec(engine.spec().with(EngineSpec.TLS, tls.with(EngineSpec.PEER, Values.bool(true))));
     }
 
     /**
      * Reports the engine settings that are incompatible with swarm membership.
      *
-     * @param place the source range of the engine's options, or of its block
+     * @param range the source range of the engine's options, or of its block
      */
-    public static void checkMember(Resource engine, SourceRange place, Diagnostics problems) {
+    public static void validateSwarmMember(Resource engine, SourceRange range, Diagnostics diagnostics) {
         Entries options = Values.entriesOf(engine.spec(), "options");
         if (Values.boolOf(options, "live-restore").orElse(false)) {
             Address host = engine.address().as("host");
-            problems.add(Diagnostic.error(
+            diagnostics.add(Diagnostic.error(
                             "live-restore is incompatible with swarm mode",
                             host + " is a swarm node, so its engine cannot use live-restore.",
-                            place)
+                            range)
                     .withHint("Remove live-restore from the engine's options, or remove the swarm block from the host."));
         }
-        if (Rootless.asked(engine.spec())) {
-            problems.add(Diagnostic.error(
+        if (Rootless.isRequested(engine.spec())) {
+            diagnostics.add(Diagnostic.error(
                             "A rootless engine cannot join a swarm",
                             engine.address().as("host") + " is a swarm node, and overlay networks require root.",
-                            place)
+                            range)
                     .withHint("Remove rootless from the engine block, or remove the swarm block from the host."));
         }
     }
@@ -133,18 +133,18 @@ public final class EngineType implements ResourceType {
 
     @Override
     public Schema schema() {
-        return EngineBlock.RESOURCE;
+        return EngineBlock.RESOURCE_SCHEMA;
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return EngineOutputs.NAMES;
     }
 
     /** An installed engine that does not respond is reported with {@code running = false}, never as absent. */
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
-        return new EngineRefresher(window, BundledEngine.exactly(window.folder(), target)).look();
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        return new EngineRefresher(context, BundledEngine.expand(context.directory(), target)).refresh();
     }
 
     /**
@@ -152,26 +152,26 @@ public final class EngineType implements ResourceType {
      * overwrite.
      */
     @Override
-    public PinnedSpec pinned(ReadContext window, Resource wanted, RefreshTarget target, Observed seen) throws InterruptedException {
-        PinnedSpec bundle = BundleCheck.pinned(window, wanted, target, seen);
-        if (!(seen instanceof Observed.Absent) || target.recorded().isPresent()) {
+    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) throws InterruptedException {
+        PinnedSpec bundle = BundleCheck.pin(context, desired, target, observed);
+        if (!(observed instanceof Observed.Absent) || target.stored().isPresent()) {
             return bundle;
         }
         return new PinnedSpec(
-                bundle.exactly(),
-                Stream.concat(bundle.said().stream(), OverwrittenSettings.ofLeftoverFile(window, wanted).stream())
+                bundle.overrides(),
+                Stream.concat(bundle.diagnostics().stream(), OverwrittenSettings.leftoverFileWarning(context, desired).stream())
                         .toList());
     }
 
     /** Imports the engine that is already installed on the host. The ID is ignored. */
     @Override
-    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
-        return Optional.of(look(window, target));
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+        return Optional.of(read(context, target));
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
-        return EngineSteps.of(change, planned);
+    public List<Step> planSteps(Change change, PlanContext planContext) {
+        return EngineSteps.of(change, planContext);
     }
 
     /**
@@ -179,9 +179,9 @@ public final class EngineType implements ResourceType {
      * certificates.
      */
     @Override
-    public List<Difference> following(Entries wanted, Change need) {
-        if (need.address().equals(CertificateAuthority.ADDRESS)) {
-            return wanted.get(EngineSpec.TLS) instanceof Entries && AuthorityType.changesTrust(need)
+    public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
+        if (dependencyChange.address().equals(CertificateAuthority.ADDRESS)) {
+            return desired.get(EngineSpec.TLS) instanceof Entries && AuthorityType.changesTrust(dependencyChange)
                     ? List.of(new Difference(
                             EngineSpec.TLS + "." + EngineSpec.CERTIFICATE,
                             Values.text("of the former authority"),
@@ -189,19 +189,19 @@ public final class EngineType implements ResourceType {
                             false))
                     : List.of();
         }
-        if (!need.address().kind().equals(ArchiveType.KIND)) {
+        if (!dependencyChange.address().kind().equals(ArchiveType.KIND)) {
             return List.of();
         }
-        return made(need)
+        return plannedSpec(dependencyChange)
                 .flatMap(archive -> Values.textOf(archive, "file"))
-                .filter(Values.textsOf(wanted, EngineSpec.PRELOAD)::contains)
+                .filter(Values.textsOf(desired, EngineSpec.PRELOAD)::contains)
                 .map(file ->
                         new Difference(EngineSpec.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), false))
                 .stream()
                 .toList();
     }
 
-    private static Optional<Entries> made(Change archive) {
+    private static Optional<Entries> plannedSpec(Change archive) {
         return switch (archive) {
             case Change.Create create -> Optional.of(create.after());
             case Change.Update update -> Optional.of(update.after());
@@ -211,7 +211,7 @@ public final class EngineType implements ResourceType {
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
+    public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
                 "InstallEngine",
                 InstallEngine.class,
@@ -236,7 +236,7 @@ public final class EngineType implements ResourceType {
     }
 
     /** Returns whether an update installs different software on the engine's host. */
-    public static boolean installs(Change.Update engine) {
-        return engine.differences().stream().map(EngineSteps::attribute).anyMatch(EngineSpec.PROGRAMS::contains);
+    public static boolean installsSoftware(Change.Update engine) {
+        return engine.differences().stream().map(EngineSteps::attribute).anyMatch(EngineSpec.INSTALL_ATTRIBUTES::contains);
     }
 }

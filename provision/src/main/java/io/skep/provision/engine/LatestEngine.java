@@ -21,20 +21,20 @@ public final class LatestEngine {
      * @param host the host's name, for messages
      * @param id the ID of the detached command, which must be unique for each call
      */
-    public static String of(String host, Connection connection, String id)
+    public static String findVersion(String host, Connection connection, String id)
             throws RemoteException, InterruptedException {
         HostFacts facts = HostFacts.of(connection);
-        EngineInstaller installer = EngineSources.fitting(host, facts, Entries.NONE);
-        CommandResult fetched = connection.runDetached(id, installer.prepare(facts, true), _ -> {});
+        EngineInstaller installer = EngineSources.require(host, facts, Entries.NONE);
+        CommandResult result = connection.runDetached(id, installer.prepare(facts, true), _ -> {});
         List<String> versions =
-                installer.versions(connection.look(installer.offer()).out());
+                installer.parseVersions(connection.look(installer.listVersions()).stdout());
         if (versions.isEmpty()) {
-            throw new UserError(host + ": Docker Engine is not available from " + installer.source() + (fetched.ok() ? "" : ". Updating the package index failed: " + lastLine(fetched)));
+            throw new UserError(host + ": Docker Engine is not available from " + installer.source() + (result.isSuccess() ? "" : ". Updating the package index failed: " + lastLine(result)));
         }
         return versions.getFirst();
     }
 
-    private static String lastLine(CommandResult fetched) {
-        return fetched.out().lines().reduce("", (_, line) -> line).strip();
+    private static String lastLine(CommandResult result) {
+        return result.stdout().lines().reduce("", (_, line) -> line).strip();
     }
 }

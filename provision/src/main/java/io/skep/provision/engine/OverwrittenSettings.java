@@ -28,7 +28,7 @@ public final class OverwrittenSettings {
     /** Both sides of a comparison are in plaintext during planning, so the digest's salt does not matter. */
     private static final Differ DIFFER = new Differ(new SecretDigest(EngineType.KIND));
 
-    private static final Set<String> NO_SETTINGS = Set.of(
+    private static final Set<String> NON_SETTING_ATTRIBUTES = Set.of(
             EngineSpec.RUNNING, EngineSpec.RESTART_DUE, EngineSpec.PRELOAD, EngineSpec.USERS, EngineSpec.PATCH_LEVEL);
 
     private OverwrittenSettings() {}
@@ -38,33 +38,33 @@ public final class OverwrittenSettings {
      * in the state.
      */
     public static List<Difference> differences(Entries desired, Entries observed) {
-        return DIFFER.differences(EngineBlock.RESOURCE, desired, observed, observed);
+        return DIFFER.differences(EngineBlock.RESOURCE_SCHEMA, desired, observed, observed);
     }
 
     /** Returns the warning, if any, for a host that has a {@code daemon.json} but no engine. */
-    static Optional<Diagnostic> ofLeftoverFile(ReadContext window, Resource engine) throws InterruptedException {
+    static Optional<Diagnostic> leftoverFileWarning(ReadContext context, Resource engine) throws InterruptedException {
         Address host = engine.address().as("host");
-        if (!(window.seen(host) instanceof Observed.Present)
-                || Hardening.asked(engine.spec()).entries().isEmpty()) {
+        if (!(context.observed(host) instanceof Observed.Present)
+                || Hardening.daemonSettings(engine.spec()).entries().isEmpty()) {
             return Optional.empty();
         }
         try {
-            return JsonValues.object(EngineFiles.text(window.look(host), EngineFiles.DAEMON))
+            return JsonValues.parseObject(EngineFiles.readText(context.connectReadOnly(host), EngineFiles.DAEMON_JSON))
                     .flatMap(file -> warning(
-                            engine.address(), differences(engine.spec(), DaemonSettings.seen(file, engine.spec()))));
-        } catch (RemoteException failed) {
+                            engine.address(), differences(engine.spec(), DaemonSettings.observe(file, engine.spec()))));
+        } catch (RemoteException e) {
             return Optional.of(Diagnostic.warning(
-                    "Existing engine settings could not be read", host.label() + ": " + failed.getMessage() + "."));
+                    "Existing engine settings could not be read", host.label() + ": " + e.getMessage() + "."));
         }
     }
 
     /** Returns a warning that lists the values that would be lost, or empty if the differences only add values. */
     public static Optional<Diagnostic> warning(Address engine, List<Difference> differences) {
         List<String> lines = differences.stream()
-                .filter(each ->
-                        !(each.before() instanceof Value.Nothing) && !NO_SETTINGS.contains(EngineSteps.attribute(each)))
-                .map(each ->
-                        "  " + each.path() + ": " + shown(each, each.before()) + " -> " + shown(each, each.after()))
+                .filter(difference ->
+                        !(difference.before() instanceof Value.Nothing) && !NON_SETTING_ATTRIBUTES.contains(EngineSteps.attribute(difference)))
+                .map(difference ->
+                        "  " + difference.path() + ": " + format(difference, difference.before()) + " -> " + format(difference, difference.after()))
                 .toList();
         return lines.isEmpty()
                 ? Optional.empty()
@@ -79,8 +79,8 @@ public final class OverwrittenSettings {
      * Formats a value, hiding it if it may hold a credential. Warnings are stored in saved plans, and nothing marks
      * values found on a host as sensitive.
      */
-    private static String shown(Difference difference, Value value) {
-        String text = ValuePrinter.line(value);
+    private static String format(Difference difference, Value value) {
+        String text = ValuePrinter.print(value);
         return !(value instanceof Value.Nothing) && DaemonKeys.mayHoldCredential(difference.path() + " " + text)
                 ? "(sensitive value)"
                 : text;

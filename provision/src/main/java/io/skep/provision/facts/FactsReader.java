@@ -28,16 +28,16 @@ final class FactsReader {
             if command -v cloud-init > /dev/null; then echo cloud_init=yes; fi
             """;
 
-    static final Command COMMAND = Command.reading("sh", "-c", SCRIPT);
+    static final Command COMMAND = Command.readOnly("sh", "-c", SCRIPT);
 
     private FactsReader() {}
 
-    static HostFacts parse(String printed) {
+    static HostFacts parse(String output) {
         Map<String, String> facts = new TreeMap<>();
-        printed.lines().forEach(line -> {
-            int equals = line.indexOf('=');
-            if (equals > 0) {
-                facts.put(line.substring(0, equals), line.substring(equals + 1).strip());
+        output.lines().forEach(line -> {
+            int separatorIndex = line.indexOf('=');
+            if (separatorIndex > 0) {
+                facts.put(line.substring(0, separatorIndex), line.substring(separatorIndex + 1).strip());
             }
         });
         return new HostFacts(
@@ -46,16 +46,16 @@ final class FactsReader {
                 facts.getOrDefault("codename", ""),
                 facts.getOrDefault("architecture", ""),
                 facts.getOrDefault("init", ""),
-                (int) number(facts.getOrDefault("cgroups", "")),
+                (int) parseNumber(facts.getOrDefault("cgroups", "")),
                 facts.getOrDefault("packages", ""),
                 facts.getOrDefault("kernel", ""),
-                number(facts.getOrDefault("memory", "")) * 1024,
-                (int) number(facts.getOrDefault("cpus", "")),
+                parseNumber(facts.getOrDefault("memory", "")) * 1024,
+                (int) parseNumber(facts.getOrDefault("cpus", "")),
                 facts.containsKey("ip_vs"),
                 facts.containsKey("cloud_init"));
     }
 
-    private static long number(String text) {
+    private static long parseNumber(String text) {
         return text.matches("\\d{1,15}") ? Long.parseLong(text) : 0;
     }
 }

@@ -19,7 +19,7 @@ import java.util.WeakHashMap;
  * @param init the init system: {@code systemd}, {@code openrc}, {@code sysvinit}, or else the name of process 1. It is
  *     detected by its directory in {@code /run}; for systemd, see sd_booted(3)
  * @param cgroups the cgroup version of process 1, either 1 or 2
- * @param packages the package manager: the first of {@code apt-get dnf yum zypper apk pacman} that is installed
+ * @param packageManager the package manager: the first of {@code apt-get dnf yum zypper apk pacman} that is installed
  * @param kernel the kernel release
  * @param memory the total memory in bytes
  * @param cpus the number of usable CPUs
@@ -33,7 +33,7 @@ public record HostFacts(
         String architecture,
         String init,
         int cgroups,
-        String packages,
+        String packageManager,
         String kernel,
         long memory,
         int cpus,
@@ -41,52 +41,52 @@ public record HostFacts(
         boolean cloudInit) {
 
     /** The command that collects the facts. */
-    public static final Command READING = FactsReader.COMMAND;
+    public static final Command COMMAND = FactsReader.COMMAND;
 
     /** Caches facts by connection. A run has one connection for each host, and a replaced host gets a new one. */
-    private static final Map<ReadOnlyConnection, HostFacts> KNOWN = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<ReadOnlyConnection, HostFacts> CACHE = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** Parses the output of {@link #READING}. */
-    public static HostFacts parse(String printed) {
-        return FactsReader.parse(printed);
+    /** Parses the output of {@link #COMMAND}. */
+    public static HostFacts parse(String output) {
+        return FactsReader.parse(output);
     }
 
     /** Returns a host's facts. They are read on first use and cached for the connection, which lasts for one run. */
     public static HostFacts of(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        HostFacts known = KNOWN.get(host);
-        if (known == null) {
-            known = read(host);
-            KNOWN.put(host, known);
+        HostFacts cached = CACHE.get(host);
+        if (cached == null) {
+            cached = read(host);
+            CACHE.put(host, cached);
         }
-        return known;
+        return cached;
     }
 
     /** Discards the cached facts. Call this after an operation that may change them, such as installing packages. */
-    public static void changed(ReadOnlyConnection host) {
-        KNOWN.remove(host);
+    public static void invalidate(ReadOnlyConnection host) {
+        CACHE.remove(host);
     }
 
     private static HostFacts read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         CommandResult output = host.look(FactsReader.COMMAND);
-        if (!output.ok()) {
+        if (!output.isSuccess()) {
             throw new RemoteException(
-                    "cannot detect the host's operating system: " + output.err().strip(), false);
+                    "cannot detect the host's operating system: " + output.stderr().strip(), false);
         }
-        return FactsReader.parse(output.out());
+        return FactsReader.parse(output.stdout());
     }
 
     /** Returns the operating system and version for messages, such as {@code debian 12}. */
-    public String shown() {
+    public String displayName() {
         return system.isEmpty() ? "an unknown system" : (system + " " + version).strip();
     }
 
     /** Returns whether the init system is systemd. */
-    public boolean systemd() {
+    public boolean usesSystemd() {
         return init.equals("systemd");
     }
 
     /** Returns whether services are started by OpenRC or SysV init scripts. */
-    public boolean scripted() {
+    public boolean usesInitScripts() {
         return init.equals("openrc") || init.equals("sysvinit");
     }
 }

@@ -36,11 +36,11 @@ public final class SimulatedComputer {
      * Creates a newly provisioned host.
      *
      * @param image the operating system image, such as {@code debian-12}
-     * @param swarm supplies the engine's swarm state on demand
+     * @param swarmState supplies the engine's swarm state on demand
      */
-    public SimulatedComputer(String image, Supplier<String> swarm) {
+    public SimulatedComputer(String image, Supplier<String> swarmState) {
         this.facts = factsOf(image);
-        this.engine = new SimulatedEngine(files, HostFacts.parse(facts), swarm);
+        this.engine = new SimulatedEngine(files, HostFacts.parse(facts), swarmState);
     }
 
     private static String factsOf(String image) {
@@ -60,8 +60,8 @@ public final class SimulatedComputer {
     }
 
     /** Returns whether the host's engine is running. */
-    public synchronized boolean engineRuns() {
-        return engine.runs();
+    public synchronized boolean isEngineRunning() {
+        return engine.isRunning();
     }
 
     /** Stops the engine, as if it had crashed. */
@@ -70,81 +70,81 @@ public final class SimulatedComputer {
     }
 
     /** Sets whether the disk is full. */
-    public synchronized void fillDisk(boolean full) {
+    public synchronized void setDiskFull(boolean full) {
         diskFull = full;
     }
 
     /** Returns whether the disk is full. */
-    public synchronized boolean diskFull() {
+    public synchronized boolean isDiskFull() {
         return diskFull;
     }
 
     /** Reboots the host. Files are preserved. */
     public synchronized void reboot() {
-        engine.rebooted();
+        engine.reboot();
     }
 
     /** Executes a command from the provision module, or returns empty for any other command. */
-    public synchronized Optional<CommandResult> answer(Command command) {
-        return command.line().equals(HostFacts.READING.line())
+    public synchronized Optional<CommandResult> respond(Command command) {
+        return command.line().equals(HostFacts.COMMAND.line())
                 ? Optional.of(new CommandResult(0, facts, ""))
-                : SimulatedInspection.answer(command, diskFull, engine.version(), engine::swarm)
-                        .or(() -> SimulatedAudit.answer(command, files, engine.version(), engine::swarm))
-                        .or(() -> engine.answer(command));
+                : SimulatedInspection.respond(command, diskFull, engine.version(), engine::swarmState)
+                        .or(() -> SimulatedAudit.respond(command, files, engine.version(), engine::swarmState))
+                        .or(() -> engine.respond(command));
     }
 
     /** Returns the result of the detached command with the given ID, or empty if it has not run. */
-    public synchronized Optional<CommandResult> left(String id) {
+    public synchronized Optional<CommandResult> detachedResult(String id) {
         return Optional.ofNullable(detached.get(id));
     }
 
     /** Stores the result of a finished detached command. */
-    public synchronized void leave(String id, CommandResult output) {
+    public synchronized void storeDetachedResult(String id, CommandResult output) {
         detached.put(id, output);
     }
 
     /** Returns the content of a file, or empty if it does not exist. */
-    public synchronized Optional<byte[]> file(String path) {
+    public synchronized Optional<byte[]> readFile(String path) {
         return Optional.ofNullable(files.get(path)).map(text -> text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** Writes a file. */
-    public synchronized void write(String path, byte[] content) {
+    public synchronized void writeFile(String path, byte[] content) {
         files.put(path, new String(content, StandardCharsets.ISO_8859_1));
     }
 
     /** Uploads an image archive. Only the IDs and tags of its images are stored. */
-    public void copy(Path file, String path) throws IOException {
-        List<ImageArchive.Image> images = ImageArchive.of(file).images();
+    public void uploadArchive(Path file, String path) throws IOException {
+        List<ImageArchive.Image> images = ImageArchive.read(file).images();
         String lines = images.stream()
                 .flatMap(image -> image.tags().stream().map(tag -> image.id() + " " + tag))
                 .collect(Collectors.joining("\n"));
-        write(path, lines.getBytes(StandardCharsets.ISO_8859_1));
+        writeFile(path, lines.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** Serializes the host's state to one line of JSON. */
-    public synchronized String text() {
+    public synchronized String toJson() {
         ObjectNode document = JSON.createObjectNode();
         files.forEach(document.putObject("files")::put);
-        ObjectNode runs = document.putObject("detached");
+        ObjectNode detachedNode = document.putObject("detached");
         detached.forEach(
-                (id, output) -> runs.putObject(id).put("exit", output.exit()).put("out", output.out()));
-        document.set("engine", engine.document());
+                (id, output) -> detachedNode.putObject(id).put("exit", output.exitCode()).put("out", output.stdout()));
+        document.set("engine", engine.toJson());
         return JSON.writeValueAsString(document);
     }
 
-    /** Restores the state that {@link #text} serialized. */
-    public synchronized void read(String text) {
+    /** Restores the state that {@link #toJson} serialized. */
+    public synchronized void restore(String text) {
         ObjectNode document = (ObjectNode) JSON.readTree(text);
-        files.putAll(SimulatedEngine.texts(document, "files"));
+        files.putAll(SimulatedEngine.readStringMap(document, "files"));
         document.path("detached")
                 .properties()
-                .forEach(each -> detached.put(
-                        each.getKey(),
+                .forEach(property -> detached.put(
+                        property.getKey(),
                         new CommandResult(
-                                each.getValue().path("exit").asInt(0),
-                                each.getValue().path("out").asString(""),
+                                property.getValue().path("exit").asInt(0),
+                                property.getValue().path("out").asString(""),
                                 "")));
-        engine.read((ObjectNode) document.path("engine"));
+        engine.restore((ObjectNode) document.path("engine"));
     }
 }

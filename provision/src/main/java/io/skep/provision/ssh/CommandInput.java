@@ -12,50 +12,50 @@ import net.schmizz.sshj.connection.channel.direct.Session;
  */
 final class CommandInput extends ChannelInput {
 
-    private static final Duration LAST_WORDS = Duration.ofSeconds(2);
+    private static final Duration STDERR_DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     private final String host;
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final PreambleFilter stderr;
-    private final StreamPump complaining;
-    private boolean silent = true;
+    private final StreamPump stderrPump;
+    private boolean noOutputYet = true;
 
     CommandInput(String host, Session.Command command) {
         super(new PreambleFilter(command.getInputStream()));
         this.stderr = new PreambleFilter(command.getErrorStream());
         this.host = host;
-        this.complaining = StreamPump.start(stderr, err);
+        this.stderrPump = StreamPump.start(stderr, err);
     }
 
     @Override
     public int read() throws IOException {
-        return checked(super.read());
+        return checkRead(super.read());
     }
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-        return checked(super.read(bytes, offset, length));
+        return checkRead(super.read(bytes, offset, length));
     }
 
-    private int checked(int read) throws IOException {
-        if (read >= 0) {
-            silent = false;
-        } else if (silent) {
-            explain();
+    private int checkRead(int result) throws IOException {
+        if (result >= 0) {
+            noOutputYet = false;
+        } else if (noOutputYet) {
+            throwIfErrorPrinted();
         }
-        return read;
+        return result;
     }
 
-    private void explain() throws IOException {
+    private void throwIfErrorPrinted() throws IOException {
         boolean complete = false;
         try {
-            complete = complaining.ended(LAST_WORDS);
-        } catch (InterruptedException stopped) {
+            complete = stderrPump.await(STDERR_DRAIN_TIMEOUT);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        String reason = stderr.started() || !complete
+        String reason = stderr.hasStarted() || !complete
                 ? err.toString(StandardCharsets.UTF_8).strip()
-                : stderr.text();
+                : stderr.preamble();
         if (!reason.isEmpty()) {
             throw new IOException("cannot open the engine's socket on " + host + ": " + reason);
         }

@@ -18,13 +18,13 @@ final class DetachedRun {
     /** Runs a script as root. Retries after a lost connection if {@code out} can be reset. */
     @FunctionalInterface
     interface Shell {
-        CommandResult run(String shown, String script, OutputStream out, Duration limit)
+        CommandResult run(String displayName, String script, OutputStream out, Duration timeout)
                 throws RemoteException, InterruptedException;
     }
 
-    private static final Duration SHORT = Duration.ofMinutes(1);
-    private static final Duration POLL = Duration.ofMillis(100);
-    private static final int POLLS_TO_BEGIN = 600;
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final int MAX_START_POLLS = 600;
 
     private final String host;
     private final Shell shell;
@@ -43,71 +43,71 @@ final class DetachedRun {
         this.output = new LineSplitter(lines);
     }
 
-    CommandResult toTheEnd() throws RemoteException, InterruptedException {
-        long end = System.nanoTime() + command.timeout().toNanos();
+    CommandResult runToCompletion() throws RemoteException, InterruptedException {
+        long deadline = System.nanoTime() + command.timeout().toNanos();
         start();
-        int waited = 0;
+        int polls = 0;
         while (true) {
-            String[] state = quick(scripts.state()).out().strip().split(" ", 2);
+            String[] state = runScript(scripts.state()).stdout().strip().split(" ", 2);
             switch (state[0]) {
                 case "done" -> {
-                    return result(state[1]);
+                    return collectResult(state[1]);
                 }
-                case "running" -> follow(state[1], end);
+                case "running" -> follow(state[1], deadline);
                 case "waiting" -> {
-                    if (++waited > POLLS_TO_BEGIN) {
+                    if (++polls > MAX_START_POLLS) {
                         throw new RemoteException("a command did not start on " + host + ": " + command, true);
                     }
-                    Thread.sleep(POLL);
+                    Thread.sleep(POLL_INTERVAL);
                 }
-                case "broken" -> throw broken();
+                case "broken" -> throw handleInterrupted();
                 default -> throw new RemoteException(host + " reported an unknown command state: " + state[0], false);
             }
         }
     }
 
     private void start() throws RemoteException, InterruptedException {
-        CommandResult started = quick(scripts.start(command));
-        if (!started.ok()) {
+        CommandResult result = runScript(scripts.start(command));
+        if (!result.isSuccess()) {
             throw new RemoteException(
-                    "cannot start a command on " + host + ": " + started.err().strip(), false);
+                    "cannot start a command on " + host + ": " + result.stderr().strip(), false);
         }
     }
 
-    private void follow(String process, long end) throws RemoteException, InterruptedException {
-        Duration left = Duration.ofNanos(end - System.nanoTime());
-        if (!left.isPositive()) {
+    private void follow(String pid, long deadline) throws RemoteException, InterruptedException {
+        Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
+        if (!remaining.isPositive()) {
             throw RemoteException.stillOpen("a command on " + host + " did not finish within " + command.timeout().toSeconds() + " s and is still running. Run `skep apply` to reattach to it");
         }
         try {
-            shell.run(command.line(), scripts.follow(output.count(), process), output, left);
-        } catch (RemoteException lost) {
+            shell.run(command.line(), scripts.follow(output.byteCount(), pid), output, remaining);
+        } catch (RemoteException e) {
             // The command keeps running. The next state query reconnects or reports why it cannot.
-            if (!lost.retryable() && System.nanoTime() < end) {
-                throw lost;
+            if (!e.retryable() && System.nanoTime() < deadline) {
+                throw e;
             }
         }
     }
 
-    private CommandResult result(String status) throws RemoteException, InterruptedException {
-        output.write(quick(scripts.rest(output.count())).out().getBytes(StandardCharsets.UTF_8));
+    private CommandResult collectResult(String status) throws RemoteException, InterruptedException {
+        output.write(runScript(scripts.remainingOutput(output.byteCount())).stdout().getBytes(StandardCharsets.UTF_8));
         output.close();
         if (!status.equals("0")) {
-            quick(scripts.told());
+            runScript(scripts.markReported());
         }
         return new CommandResult(Integer.parseInt(status), output.text(), "");
     }
 
-    private RemoteException broken() throws RemoteException, InterruptedException {
-        quick(scripts.setAside());
+    private RemoteException handleInterrupted() throws RemoteException, InterruptedException {
+        runScript(scripts.moveAside());
         return new RemoteException(
                 "a command on " + host + " was interrupted before it finished, possibly by a reboot: " + command,
                 true);
     }
 
-    private CommandResult quick(String script) throws RemoteException, InterruptedException {
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        CommandResult ended = shell.run(command.line(), script, printed, SHORT);
-        return new CommandResult(ended.exit(), printed.toString(StandardCharsets.UTF_8), ended.err());
+    private CommandResult runScript(String script) throws RemoteException, InterruptedException {
+        ByteArrayOutputStream stdout = new ByteArrayOutputStream();
+        CommandResult result = shell.run(command.line(), script, stdout, SCRIPT_TIMEOUT);
+        return new CommandResult(result.exitCode(), stdout.toString(StandardCharsets.UTF_8), result.stderr());
     }
 }

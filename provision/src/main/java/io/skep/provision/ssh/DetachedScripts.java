@@ -21,11 +21,11 @@ import java.util.regex.Pattern;
  */
 record DetachedScripts(String id) {
 
-    private static final String ALL = "/var/lib/skep/steps";
-    private static final Pattern SAFE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,120}");
+    private static final String BASE_DIRECTORY = "/var/lib/skep/steps";
+    private static final Pattern VALID_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,120}");
 
     DetachedScripts {
-        if (!SAFE.matcher(id).matches()) {
+        if (!VALID_ID.matcher(id).matches()) {
             throw new IllegalArgumentException("an ID may contain only letters, digits, dots and dashes: " + id);
         }
     }
@@ -35,88 +35,88 @@ record DetachedScripts(String id) {
      * than a day.
      */
     String start(Command command) {
-        String folder = folder();
+        String directory = directory();
         return String.join(
                 "\n",
                 "set -eu",
                 "umask 077",
-                "mkdir -p " + folder,
-                "find " + ALL + " -mindepth 2 -maxdepth 2 -name rc -mmin +1440 ! -path " + folder
+                "mkdir -p " + directory,
+                "find " + BASE_DIRECTORY + " -mindepth 2 -maxdepth 2 -name rc -mmin +1440 ! -path " + directory
                         + "/rc -exec sh -c 'rm -rf -- \"${1%/rc}\"' sh '{}' ';'",
-                "[ ! -e " + folder + "/told ] || mv " + folder + " " + folder + ".told.$$",
-                "mkdir -p " + folder,
-                "[ -e " + folder + "/rc ] || [ -L " + folder + "/begun ] || {",
-                "  printf '%s\\n' " + quoted(command.line()) + " > " + folder + "/command.$$",
-                "  mv " + folder + "/command.$$ " + folder + "/command",
-                "  printf '%s\\n' " + quoted(runner()) + " > " + folder + "/run.$$",
-                "  mv " + folder + "/run.$$ " + folder + "/run",
+                "[ ! -e " + directory + "/told ] || mv " + directory + " " + directory + ".told.$$",
+                "mkdir -p " + directory,
+                "[ -e " + directory + "/rc ] || [ -L " + directory + "/begun ] || {",
+                "  printf '%s\\n' " + quote(command.line()) + " > " + directory + "/command.$$",
+                "  mv " + directory + "/command.$$ " + directory + "/command",
+                "  printf '%s\\n' " + quote(runner()) + " > " + directory + "/run.$$",
+                "  mv " + directory + "/run.$$ " + directory + "/run",
                 "  if [ -d /run/systemd/system ]; then",
-                "    systemd-run --quiet --collect --unit=skep-" + id + " sh " + folder + "/run ||",
-                "      [ -L " + folder + "/begun ] || systemctl is-active --quiet skep-" + id,
+                "    systemd-run --quiet --collect --unit=skep-" + id + " sh " + directory + "/run ||",
+                "      [ -L " + directory + "/begun ] || systemctl is-active --quiet skep-" + id,
                 "  else",
-                "    setsid sh " + folder + "/run < /dev/null > /dev/null 2>&1 &",
+                "    setsid sh " + directory + "/run < /dev/null > /dev/null 2>&1 &",
                 "  fi",
                 "}");
     }
 
     /** Returns a script that prints {@code done STATUS}, {@code running PID}, {@code waiting} or {@code broken}. */
     String state() {
-        String folder = folder();
+        String directory = directory();
         return String.join(
                 "\n",
-                "finished() { [ -e " + folder + "/rc ] && echo \"done $(cat " + folder + "/rc)\"; }",
+                "finished() { [ -e " + directory + "/rc ] && echo \"done $(cat " + directory + "/rc)\"; }",
                 "finished && exit 0",
-                "pid=$(readlink " + folder + "/begun) || { echo waiting; exit 0; }",
-                "tr '\\0' ' ' 2> /dev/null < \"/proc/$pid/cmdline\" | grep -qF " + folder
+                "pid=$(readlink " + directory + "/begun) || { echo waiting; exit 0; }",
+                "tr '\\0' ' ' 2> /dev/null < \"/proc/$pid/cmdline\" | grep -qF " + directory
                         + "/run && { echo \"running $pid\"; exit 0; }",
                 // The command may have finished between the two checks.
                 "finished || echo broken");
     }
 
     /** Returns a script that streams the output from a zero-based byte offset until the process exits. */
-    String follow(long from, String process) {
-        return "while [ ! -e " + folder() + "/out ] && [ -e /proc/" + quoted(process) + " ]; do sleep 0.05; done\n"
-                + "exec tail -c +" + (from + 1) + " -s 0.2 --pid=" + quoted(process) + " -f " + folder() + "/out";
+    String follow(long offset, String pid) {
+        return "while [ ! -e " + directory() + "/out ] && [ -e /proc/" + quote(pid) + " ]; do sleep 0.05; done\n"
+                + "exec tail -c +" + (offset + 1) + " -s 0.2 --pid=" + quote(pid) + " -f " + directory() + "/out";
     }
 
     /** Returns a script that prints the output from a zero-based byte offset. */
-    String rest(long from) {
-        return "[ ! -e " + folder() + "/out ] || tail -c +" + (from + 1) + " " + folder() + "/out";
+    String remainingOutput(long offset) {
+        return "[ ! -e " + directory() + "/out ] || tail -c +" + (offset + 1) + " " + directory() + "/out";
     }
 
     /** Returns a script that marks the command's failure as reported to a caller. */
-    String told() {
-        return ": > " + folder() + "/told";
+    String markReported() {
+        return ": > " + directory() + "/told";
     }
 
     /**
      * Returns a script that moves aside the directory of a command that died without an exit status, so that its ID can
      * be reused.
      */
-    String setAside() {
-        String aside = folder() + ".broken.$$";
-        return "mv " + folder() + " " + aside + " && echo broken > " + aside + "/rc";
+    String moveAside() {
+        String target = directory() + ".broken.$$";
+        return "mv " + directory() + " " + target + " && echo broken > " + target + "/rc";
     }
 
     private String runner() {
-        String folder = folder();
+        String directory = directory();
         return String.join(
                 "\n",
                 "export LC_ALL=C HOME=/root PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-                LocalEngine.SELECTED,
+                LocalEngine.SELECT_SCRIPT,
                 "cd /",
-                "ln -s \"$$\" " + folder + "/begun || exit 0",
-                "sh " + folder + "/command > " + folder + "/out 2>&1 < /dev/null",
-                "echo \"$?\" > " + folder + "/rc.new",
-                "sync " + folder + "/out " + folder + "/rc.new",
-                "mv " + folder + "/rc.new " + folder + "/rc");
+                "ln -s \"$$\" " + directory + "/begun || exit 0",
+                "sh " + directory + "/command > " + directory + "/out 2>&1 < /dev/null",
+                "echo \"$?\" > " + directory + "/rc.new",
+                "sync " + directory + "/out " + directory + "/rc.new",
+                "mv " + directory + "/rc.new " + directory + "/rc");
     }
 
-    private String folder() {
-        return ALL + "/" + id;
+    private String directory() {
+        return BASE_DIRECTORY + "/" + id;
     }
 
-    private static String quoted(String word) {
-        return Command.quoted(List.of(word));
+    private static String quote(String arg) {
+        return Command.quoteAll(List.of(arg));
     }
 }

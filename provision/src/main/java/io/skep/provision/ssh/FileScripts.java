@@ -10,10 +10,10 @@ import java.util.List;
 final class FileScripts {
 
     /** The exit status when the file does not exist. */
-    static final int NO_FILE = 66;
+    static final int EXIT_NOT_FOUND = 66;
 
     /** The exit status when the upload is shorter than the announced size. */
-    static final int BROKE_OFF = 67;
+    static final int EXIT_TRUNCATED = 67;
 
     private FileScripts() {}
 
@@ -23,30 +23,30 @@ final class FileScripts {
      */
     static String write(String path, String mode, long size) {
         int slash = path.lastIndexOf('/');
-        String folder = slash > 0 ? path.substring(0, slash) : "/";
+        String directory = slash > 0 ? path.substring(0, slash) : "/";
         return String.join(
                 "\n",
                 "set -eu",
                 "umask 022",
-                "mkdir -p -- " + quoted(folder),
+                "mkdir -p -- " + quote(directory),
                 "umask 077",
-                "new=" + quoted(path + ".skep-new") + ".$$",
+                "new=" + quote(path + ".skep-new") + ".$$",
                 "trap 'rm -f -- \"$new\"' EXIT",
                 "cat > \"$new\"",
-                "[ \"$(wc -c < \"$new\")\" -eq " + size + " ] || { echo 'the upload broke off' >&2; exit " + BROKE_OFF
+                "[ \"$(wc -c < \"$new\")\" -eq " + size + " ] || { echo 'the upload broke off' >&2; exit " + EXIT_TRUNCATED
                         + "; }",
                 "chown root:root -- \"$new\"",
-                "chmod " + quoted(mode) + " -- \"$new\"",
+                "chmod " + quote(mode) + " -- \"$new\"",
                 "sync -- \"$new\"",
-                "mv -fT -- \"$new\" " + quoted(path));
+                "mv -fT -- \"$new\" " + quote(path));
     }
 
-    /** Returns a script that prints a file, or exits with {@link #NO_FILE} if the file does not exist. */
+    /** Returns a script that prints a file, or exits with {@link #EXIT_NOT_FOUND} if the file does not exist. */
     static String read(String path) {
-        return "[ -e " + quoted(path) + " ] || exit " + NO_FILE + "\ncat -- " + quoted(path);
+        return "[ -e " + quote(path) + " ] || exit " + EXIT_NOT_FOUND + "\ncat -- " + quote(path);
     }
 
-    private static String quoted(String word) {
-        return Command.quoted(List.of(word));
+    private static String quote(String arg) {
+        return Command.quoteAll(List.of(arg));
     }
 }

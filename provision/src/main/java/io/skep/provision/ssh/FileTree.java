@@ -19,16 +19,16 @@ public interface FileTree {
      * @param size the size in bytes, or 0 for a directory
      * @param mode the permission bits, such as octal 644
      */
-    record Entry(String name, boolean folder, long size, int mode) {}
+    record Entry(String name, boolean isDirectory, long size, int mode) {}
 
     /** Returns the entry at a path, following symbolic links, or empty if there is none. */
-    Optional<Entry> at(String path) throws IOException;
+    Optional<Entry> stat(String path) throws IOException;
 
     /**
      * Lists a directory, sorted by name. Follows symbolic links and omits anything that is not a regular file or a
      * directory.
      */
-    List<Entry> in(String folder) throws IOException;
+    List<Entry> list(String directory) throws IOException;
 
     /** Opens a file for reading. The caller must close the stream. */
     InputStream read(String path) throws IOException;
@@ -40,5 +40,5 @@ public interface FileTree {
     OutputStream write(String path, int mode) throws IOException;
 
     /** Creates a directory whose parent already exists. */
-    void make(String folder, int mode) throws IOException;
+    void createDirectory(String directory, int mode) throws IOException;
 }

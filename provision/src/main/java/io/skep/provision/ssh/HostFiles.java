@@ -25,10 +25,10 @@ import net.schmizz.sshj.sftp.SFTPClient;
 public final class HostFiles implements FileTree, AutoCloseable {
 
     /** The number of requests in flight at once. */
-    private static final int AHEAD = 16;
+    private static final int MAX_PENDING_REQUESTS = 16;
 
     /** The largest write that every server accepts. A larger request may never be answered. */
-    private static final int PIECE = 32 * 1024;
+    private static final int MAX_WRITE_BYTES = 32 * 1024;
 
     private final String host;
     private final SshLink link;
@@ -41,19 +41,19 @@ public final class HostFiles implements FileTree, AutoCloseable {
     }
 
     @Override
-    public Optional<Entry> at(String path) throws IOException {
+    public Optional<Entry> stat(String path) throws IOException {
         FileAttributes attributes = client.statExistence(path);
-        return attributes == null ? Optional.empty() : entry(path, attributes);
+        return attributes == null ? Optional.empty() : toEntry(path, attributes);
     }
 
     @Override
-    public List<Entry> in(String folder) throws IOException {
+    public List<Entry> list(String directory) throws IOException {
         List<Entry> entries = new ArrayList<>();
-        for (RemoteResourceInfo each : client.ls(folder)) {
-            boolean link = each.getAttributes().getType() == FileMode.Type.SYMLINK;
-            FileAttributes attributes = link ? client.statExistence(each.getPath()) : each.getAttributes();
+        for (RemoteResourceInfo child : client.ls(directory)) {
+            boolean isSymlink = child.getAttributes().getType() == FileMode.Type.SYMLINK;
+            FileAttributes attributes = isSymlink ? client.statExistence(child.getPath()) : child.getAttributes();
             if (attributes != null) {
-                entry(each.getName(), attributes).ifPresent(entries::add);
+                toEntry(child.getName(), attributes).ifPresent(entries::add);
             }
         }
         entries.sort(Comparator.comparing(Entry::name));
@@ -63,7 +63,7 @@ public final class HostFiles implements FileTree, AutoCloseable {
     @Override
     public InputStream read(String path) throws IOException {
         RemoteFile file = client.open(path, EnumSet.of(OpenMode.READ));
-        return new FilterInputStream(file.new ReadAheadRemoteFileInputStream(AHEAD)) {
+        return new FilterInputStream(file.new ReadAheadRemoteFileInputStream(MAX_PENDING_REQUESTS)) {
             @Override
             public void close() throws IOException {
                 try (file) {
@@ -78,11 +78,11 @@ public final class HostFiles implements FileTree, AutoCloseable {
         FileAttributes attributes =
                 new FileAttributes.Builder().withPermissions(mode).build();
         RemoteFile file = client.open(path, EnumSet.of(OpenMode.WRITE, OpenMode.CREAT, OpenMode.TRUNC), attributes);
-        return new FilterOutputStream(file.new RemoteFileOutputStream(0, AHEAD)) {
+        return new FilterOutputStream(file.new RemoteFileOutputStream(0, MAX_PENDING_REQUESTS)) {
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
-                for (int done = 0; done < length; done += PIECE) {
-                    out.write(bytes, offset + done, Math.min(PIECE, length - done));
+                for (int written = 0; written < length; written += MAX_WRITE_BYTES) {
+                    out.write(bytes, offset + written, Math.min(MAX_WRITE_BYTES, length - written));
                 }
             }
 
@@ -96,12 +96,12 @@ public final class HostFiles implements FileTree, AutoCloseable {
     }
 
     @Override
-    public void make(String folder, int mode) throws IOException {
-        client.mkdir(folder);
-        client.chmod(folder, mode);
+    public void createDirectory(String directory, int mode) throws IOException {
+        client.mkdir(directory);
+        client.chmod(directory, mode);
     }
 
-    private static Optional<Entry> entry(String path, FileAttributes attributes) {
+    private static Optional<Entry> toEntry(String path, FileAttributes attributes) {
         String name = path.substring(path.lastIndexOf('/') + 1);
         int mode = attributes.getMode().getPermissionsMask();
         return switch (attributes.getType()) {

@@ -12,18 +12,18 @@ import java.util.function.Consumer;
 final class LineOutputStream extends OutputStream {
 
     private final Consumer<String> listener;
-    private final ByteArrayOutputStream rest = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream currentLine = new ByteArrayOutputStream();
 
     LineOutputStream(Consumer<String> listener) {
         this.listener = listener;
     }
 
     @Override
-    public synchronized void write(int letter) {
-        if (letter == '\n') {
-            tell();
+    public synchronized void write(int b) {
+        if (b == '\n') {
+            emitLine();
         } else {
-            rest.write(letter);
+            currentLine.write(b);
         }
     }
 
@@ -36,14 +36,14 @@ final class LineOutputStream extends OutputStream {
 
     @Override
     public synchronized void close() {
-        if (rest.size() > 0) {
-            tell();
+        if (currentLine.size() > 0) {
+            emitLine();
         }
     }
 
-    private void tell() {
-        String line = rest.toString(StandardCharsets.UTF_8);
-        rest.reset();
+    private void emitLine() {
+        String line = currentLine.toString(StandardCharsets.UTF_8);
+        currentLine.reset();
         listener.accept(line.endsWith("\r") ? line.substring(0, line.length() - 1) : line);
     }
 }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  */
 final class LineSplitter extends OutputStream {
 
-    private final ByteArrayOutputStream all = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private final LineOutputStream lines;
 
     LineSplitter(Consumer<String> lines) {
@@ -18,9 +18,9 @@ final class LineSplitter extends OutputStream {
     }
 
     @Override
-    public synchronized void write(int letter) {
-        all.write(letter);
-        lines.write(letter);
+    public synchronized void write(int b) {
+        buffer.write(b);
+        lines.write(b);
     }
 
     @Override
@@ -36,13 +36,13 @@ final class LineSplitter extends OutputStream {
     }
 
     /** Returns the number of bytes written so far. */
-    synchronized long count() {
-        return all.size();
+    synchronized long byteCount() {
+        return buffer.size();
     }
 
     /** Returns everything written so far. */
     synchronized String text() {
-        return all.toString(StandardCharsets.UTF_8);
+        return buffer.toString(StandardCharsets.UTF_8);
     }
 
     @Override

@@ -10,7 +10,7 @@ final class LocalEngine {
      * The shell prefix that selects the engine. DOCKER_HOST overrides root's current context; the other variables may
      * come from /etc/environment.
      */
-    static final String SELECTED =
+    static final String SELECT_SCRIPT =
             "unset DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_API_VERSION; export DOCKER_HOST=unix:///var/run/docker.sock";
 
     private LocalEngine() {}

@@ -6,16 +6,16 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /** A {@link RemoteStream} made of an input, an output and a close action. */
-record OpenStream(InputStream in, OutputStream out, Closing closing) implements RemoteStream {
+record OpenStream(InputStream in, OutputStream out, CloseAction closeAction) implements RemoteStream {
 
     /** Closes the underlying channel or session. */
     @FunctionalInterface
-    interface Closing {
+    interface CloseAction {
         void close() throws IOException;
     }
 
     @Override
     public void close() throws IOException {
-        closing.close();
+        closeAction.close();
     }
 }

@@ -8,15 +8,15 @@ import java.nio.charset.StandardCharsets;
  * Filters a command's output, dropping whatever the login shell, its startup files or sudo print before {@link
  * #MARKER}.
  *
- * <p>Not thread-safe: one thread reads, and {@link #text} may be called only after that thread has finished.
+ * <p>Not thread-safe: one thread reads, and {@link #preamble} may be called only after that thread has finished.
  */
 final class PreambleFilter extends InputStream {
 
     /** The line that {@link RootShell} prints on both streams before it starts a command. */
     static final String MARKER = "skep-output-follows";
 
-    private static final String END = MARKER + "\n";
-    private static final int KEPT = 4096;
+    private static final String MARKER_LINE = MARKER + "\n";
+    private static final int RETAINED_BYTES = 4096;
 
     private final InputStream in;
 
@@ -30,13 +30,13 @@ final class PreambleFilter extends InputStream {
     }
 
     /** Returns whether the marker has arrived. Without it, the command has not run. */
-    boolean started() {
+    boolean hasStarted() {
         return started;
     }
 
     /** Returns the last few kilobytes of what was printed before the marker. */
-    String text() {
-        byte[] bytes = skipped.toString().replace(END, "").getBytes(StandardCharsets.ISO_8859_1);
+    String preamble() {
+        byte[] bytes = skipped.toString().replace(MARKER_LINE, "").getBytes(StandardCharsets.ISO_8859_1);
         return new String(bytes, StandardCharsets.UTF_8).strip();
     }
 
@@ -69,11 +69,11 @@ final class PreambleFilter extends InputStream {
             if (next < 0) {
                 return false;
             }
-            if (skipped.length() >= 2 * KEPT) {
-                skipped.delete(0, KEPT);
+            if (skipped.length() >= 2 * RETAINED_BYTES) {
+                skipped.delete(0, RETAINED_BYTES);
             }
             skipped.append((char) next);
-            started = next == '\n' && skipped.indexOf(END, skipped.length() - END.length()) >= 0;
+            started = next == '\n' && skipped.indexOf(MARKER_LINE, skipped.length() - MARKER_LINE.length()) >= 0;
         }
         return true;
     }

@@ -18,79 +18,79 @@ import net.schmizz.sshj.connection.channel.direct.Signal;
 /**
  * Runs one command line to completion in one SSH session, streaming its input and output, with a timeout.
  *
- * @param shown the name of the command in error messages; must not contain secrets
+ * @param displayName the name of the command in error messages; must not contain secrets
  * @param line the command line to send
  * @param input the command's standard input
  * @param out receives the command's standard output
  */
-record RemoteExec(String host, String shown, String line, InputStream input, OutputStream out, Duration limit) {
+record RemoteExec(String host, String displayName, String line, InputStream input, OutputStream out, Duration timeout) {
 
     /**
      * The result of a command.
      *
      * @param err its standard error
-     * @param unsent the failure that prevented sending all of the input, if any
-     * @param instead what the host printed instead of starting the command; empty if the command started
+     * @param inputFailure the failure that prevented sending all of the input, if any
+     * @param startupOutput what the host printed instead of starting the command; empty if the command started
      */
-    record Ended(int exit, String err, Optional<IOException> unsent, Optional<String> instead) {}
+    record Result(int exit, String err, Optional<IOException> inputFailure, Optional<String> startupOutput) {}
 
-    private static final Duration LAST_WORDS = Duration.ofSeconds(10);
+    private static final Duration EXIT_STATUS_TIMEOUT = Duration.ofSeconds(10);
 
     /** Runs the command. A timeout or an interrupt only stops the wait; the command may keep running on the host. */
-    Ended in(SessionSlot slot) throws LinkLostException, RemoteException, InterruptedException {
+    Result run(SessionSlot slot) throws LinkLostException, RemoteException, InterruptedException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Ended ended = in(slot, err);
-        return new Ended(ended.exit, err.toString(StandardCharsets.UTF_8) + ended.err, ended.unsent, ended.instead);
+        Result result = run(slot, err);
+        return new Result(result.exit, err.toString(StandardCharsets.UTF_8) + result.err, result.inputFailure, result.startupOutput);
     }
 
     /**
      * Runs the command and streams its standard error to {@code err}. The result's {@code err} then holds only the
      * notice of a terminating signal.
      */
-    Ended in(SessionSlot slot, OutputStream err) throws LinkLostException, RemoteException, InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+    Result run(SessionSlot slot, OutputStream err) throws LinkLostException, RemoteException, InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         Session.Command command = slot.exec(line);
-        StreamPump writing = StreamPump.start(() -> feed(command));
+        StreamPump stdinPump = StreamPump.start(() -> sendInput(command));
         PreambleFilter stdout = new PreambleFilter(command.getInputStream());
         PreambleFilter stderr = new PreambleFilter(command.getErrorStream());
-        StreamPump printing = StreamPump.start(stdout, out);
-        StreamPump complaining = StreamPump.start(stderr, err);
-        if (!printing.ended(left(end)) || !complaining.ended(left(end))) {
+        StreamPump stdoutPump = StreamPump.start(stdout, out);
+        StreamPump stderrPump = StreamPump.start(stderr, err);
+        if (!stdoutPump.await(remaining(deadline)) || !stderrPump.await(remaining(deadline))) {
             throw RemoteException.stillOpen(
-                    "a command on " + host + " did not finish within " + limit.toSeconds() + " s: " + shown);
+                    "a command on " + host + " did not finish within " + timeout.toSeconds() + " s: " + displayName);
         }
         Optional<Integer> exit = awaitExitStatus(command);
         if (exit.isEmpty()) {
-            throw lost(printing, writing);
+            throw connectionLost(stdoutPump, stdinPump);
         }
-        Optional<String> instead =
-                stdout.started() ? Optional.empty() : Optional.of((stdout.text() + "\n" + stderr.text()).strip());
-        return new Ended(exit.get(), killed(command), writing.failure(), instead);
+        Optional<String> startupOutput =
+                stdout.hasStarted() ? Optional.empty() : Optional.of((stdout.preamble() + "\n" + stderr.preamble()).strip());
+        return new Result(exit.get(), signalMessage(command), stdinPump.failure(), startupOutput);
     }
 
-    private void feed(Session.Command command) throws IOException {
-        try (OutputStream feed = command.getOutputStream()) {
-            input.transferTo(feed);
+    private void sendInput(Session.Command command) throws IOException {
+        try (OutputStream stdin = command.getOutputStream()) {
+            input.transferTo(stdin);
             // Closing is not enough: SSHJ would drop the data that does not fit in the host's current window.
-            feed.flush();
+            stdin.flush();
         }
     }
 
     private static Optional<Integer> awaitExitStatus(Session.Command command) {
         try {
-            command.join(LAST_WORDS.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ConnectionException broken) {
+            command.join(EXIT_STATUS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ConnectionException e) {
             // Only the arrival of an exit status before the connection broke matters.
-            System.getLogger(RemoteExec.class.getName()).log(System.Logger.Level.DEBUG, "connection failed while waiting for the exit status", broken);
+            System.getLogger(RemoteExec.class.getName()).log(System.Logger.Level.DEBUG, "connection failed while waiting for the exit status", e);
         }
         Integer status = command.getExitStatus();
         Signal signal = command.getExitSignal();
         return status != null
                 ? Optional.of(status)
-                : Optional.ofNullable(signal).map(RemoteExec::status);
+                : Optional.ofNullable(signal).map(RemoteExec::signalExitStatus);
     }
 
-    private static int status(Signal signal) {
+    private static int signalExitStatus(Signal signal) {
         return switch (signal) {
             case HUP -> 129;
             case INT -> 130;
@@ -107,19 +107,19 @@ record RemoteExec(String host, String shown, String line, InputStream input, Out
         };
     }
 
-    private static String killed(Session.Command command) {
+    private static String signalMessage(Session.Command command) {
         Signal signal = command.getExitSignal();
         return signal == null ? "" : "killed by signal " + signal;
     }
 
-    private static LinkLostException lost(StreamPump printing, StreamPump writing) {
-        return printing.failure()
-                .or(writing::failure)
+    private static LinkLostException connectionLost(StreamPump stdoutPump, StreamPump stdinPump) {
+        return stdoutPump.failure()
+                .or(stdinPump::failure)
                 .map(cause -> new LinkLostException("the connection was lost", cause))
                 .orElseGet(() -> new LinkLostException("the connection was lost"));
     }
 
-    private static Duration left(long end) {
-        return Duration.ofNanos(Math.max(1, end - System.nanoTime()));
+    private static Duration remaining(long deadline) {
+        return Duration.ofNanos(Math.max(1, deadline - System.nanoTime()));
     }
 }

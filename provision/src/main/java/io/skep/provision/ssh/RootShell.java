@@ -25,26 +25,26 @@ import java.util.Optional;
  */
 final class RootShell {
 
-    private static final List<String> PLAIN =
+    private static final List<String> POSIX_SHELL =
             List.of("env", "LC_ALL=C", "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "sh", "-c");
-    private static final List<String> SILENT_SUDO = List.of("env", "LC_ALL=C", "sudo", "-n", "--");
-    private static final List<String> ASKING_SUDO = List.of("env", "LC_ALL=C", "sudo", "-S", "-p", "", "--");
-    private static final int SIGNALS = 128;
-    private static final int LAST_SIGNAL = 192;
+    private static final List<String> SUDO_WITHOUT_PASSWORD = List.of("env", "LC_ALL=C", "sudo", "-n", "--");
+    private static final List<String> SUDO_WITH_PASSWORD = List.of("env", "LC_ALL=C", "sudo", "-S", "-p", "", "--");
+    private static final int SIGNAL_EXIT_BASE = 128;
+    private static final int MAX_SIGNAL_EXIT = 192;
 
     /** csh limits the length of an argument. */
-    private static final int LONGEST_WORD = 900;
+    private static final int MAX_ARG_LENGTH = 900;
 
-    private static final String MARK = "skep begins here";
-    private static final String ANNOUNCE = "echo " + PreambleFilter.MARKER + "; echo " + PreambleFilter.MARKER + " >&2";
-    private static final String START = ANNOUNCE + "; exec sh -c \"$(printf %b \"$@\")\"";
+    private static final String INPUT_MARKER = "skep begins here";
+    private static final String PRINT_OUTPUT_MARKER = "echo " + PreambleFilter.MARKER + "; echo " + PreambleFilter.MARKER + " >&2";
+    private static final String START = PRINT_OUTPUT_MARKER + "; exec sh -c \"$(printf %b \"$@\")\"";
 
     /**
      * Discards input up to the marker line and then starts the script, because sudo may or may not have consumed the
      * password.
      */
-    private static final String AFTER_MARK =
-            "while IFS= read -r line; do [ \"$line\" = \"" + MARK + "\" ] && { " + START + "; }; done; exit 71";
+    private static final String START_AFTER_INPUT_MARKER =
+            "while IFS= read -r line; do [ \"$line\" = \"" + INPUT_MARKER + "\" ] && { " + START + "; }; done; exit 71";
 
     private final String host;
     private final String user;
@@ -62,74 +62,74 @@ final class RootShell {
     }
 
     /**
-     * Returns whether sudo is given a password. If so, verify it once with {@link #trial} before running any command.
+     * Returns whether sudo is given a password. If so, verify it once with {@link #sudoCheckLine} before running any command.
      */
-    boolean asks() {
+    boolean usesSudoPassword() {
         return password.isPresent();
     }
 
     /** Returns the command line that runs the script as root. */
-    String line(String script) {
+    String commandLine(String script) {
         // With exec, no exit handler of the login shell prints after the command.
-        List<String> words = new ArrayList<>(List.of("exec"));
+        List<String> args = new ArrayList<>(List.of("exec"));
         if (!user.equals("root")) {
-            words.addAll(asks() ? ASKING_SUDO : SILENT_SUDO);
+            args.addAll(usesSudoPassword() ? SUDO_WITH_PASSWORD : SUDO_WITHOUT_PASSWORD);
         }
-        words.addAll(PLAIN);
-        words.addAll(List.of(asks() ? AFTER_MARK : START, "sh"));
-        words.addAll(escaped(script));
-        return Command.quoted(words);
+        args.addAll(POSIX_SHELL);
+        args.addAll(List.of(usesSudoPassword() ? START_AFTER_INPUT_MARKER : START, "sh"));
+        args.addAll(escape(script));
+        return Command.quoteAll(args);
     }
 
     /** Returns the arguments for {@code printf %b} that print the script. */
-    private static List<String> escaped(String script) {
-        List<String> words = new ArrayList<>();
-        StringBuilder word = new StringBuilder();
+    private static List<String> escape(String script) {
+        List<String> args = new ArrayList<>();
+        StringBuilder arg = new StringBuilder();
         for (byte next : script.getBytes(StandardCharsets.UTF_8)) {
-            if (word.length() >= LONGEST_WORD) {
-                words.add(word.toString());
-                word.setLength(0);
+            if (arg.length() >= MAX_ARG_LENGTH) {
+                args.add(arg.toString());
+                arg.setLength(0);
             }
             // zsh expands an unquoted argument that starts with an equals sign.
-            boolean special = next == '\'' || next == '\\' || next == '!' || (next == '=' && word.isEmpty());
+            boolean special = next == '\'' || next == '\\' || next == '!' || (next == '=' && arg.isEmpty());
             if (next == '\n') {
-                word.append("\\n");
+                arg.append("\\n");
             } else if (special || next < ' ' || next > '~') {
-                word.append("\\0%03o".formatted(Byte.toUnsignedInt(next)));
+                arg.append("\\0%03o".formatted(Byte.toUnsignedInt(next)));
             } else {
-                word.append((char) next);
+                arg.append((char) next);
             }
         }
-        words.add(word.toString());
-        return words;
+        args.add(arg.toString());
+        return args;
     }
 
     /** Returns the bytes to write to standard input ahead of the command's own input. */
-    byte[] before() throws RemoteException {
-        return asks() ? (revealed() + "\n" + MARK + "\n").getBytes(StandardCharsets.UTF_8) : new byte[0];
+    byte[] inputPrefix() throws RemoteException {
+        return usesSudoPassword() ? (revealPassword() + "\n" + INPUT_MARKER + "\n").getBytes(StandardCharsets.UTF_8) : new byte[0];
     }
 
     /** Returns the command's input, prefixed with the sudo password if there is one. */
-    InputStream fed(InputStream input) throws RemoteException {
-        return asks() ? new SequenceInputStream(new ByteArrayInputStream(before()), input) : input;
+    InputStream prefixInput(InputStream input) throws RemoteException {
+        return usesSudoPassword() ? new SequenceInputStream(new ByteArrayInputStream(inputPrefix()), input) : input;
     }
 
     /**
      * Returns a no-op command line that verifies the sudo password. Its only input is the password, so a wrong one is
      * tried only once.
      */
-    String trial() {
-        return Command.quoted(
-                List.of("exec", "env", "LC_ALL=C", "sudo", "-k", "-S", "-p", "", "--", "sh", "-c", ANNOUNCE));
+    String sudoCheckLine() {
+        return Command.quoteAll(
+                List.of("exec", "env", "LC_ALL=C", "sudo", "-k", "-S", "-p", "", "--", "sh", "-c", PRINT_OUTPUT_MARKER));
     }
 
-    byte[] trialInput() throws RemoteException {
-        return (revealed() + "\n").getBytes(StandardCharsets.UTF_8);
+    byte[] sudoCheckInput() throws RemoteException {
+        return (revealPassword() + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    private String revealed() throws RemoteException {
-        Value known = Values.revealed(password.orElseThrow());
-        if (known instanceof Text(String text)) {
+    private String revealPassword() throws RemoteException {
+        Value value = Values.revealed(password.orElseThrow());
+        if (value instanceof Text(String text)) {
             return text;
         }
         throw new RemoteException(
@@ -137,59 +137,59 @@ final class RootShell {
     }
 
     /**
-     * Throws unless the {@link #trial} succeeded. Its command cannot fail, so any failure is a rejection by sudo,
+     * Throws unless the {@link #sudoCheckLine} succeeded. Its command cannot fail, so any failure is a rejection by sudo,
      * whatever the message.
      */
-    void checkTrial(RemoteExec.Ended ended) throws RemoteException {
-        check(ended, "sudo on " + host + " failed for " + user + " with the configured sudo_password");
+    void checkSudoAccepted(RemoteExec.Result result) throws RemoteException {
+        check(result, "sudo on " + host + " failed for " + user + " with the configured sudo_password");
     }
 
     /** Throws if the command did not start because sudo, the login shell or a forced command rejected it. */
-    void checkStarted(RemoteExec.Ended ended) throws RemoteException {
+    void checkStarted(RemoteExec.Result result) throws RemoteException {
         check(
-                ended,
+                result,
                 user + " can log in to " + host + " but cannot run commands there (test with `ssh " + user + "@ADDRESS " + (user.equals("root") ? "" : "sudo ") + "true`). The host responded");
     }
 
-    private void check(RemoteExec.Ended ended, String failure) throws RemoteException {
-        if (ended.instead().isEmpty()) {
+    private void check(RemoteExec.Result result, String failure) throws RemoteException {
+        if (result.startupOutput().isEmpty()) {
             return;
         }
-        String printed = ended.instead().get();
-        int exit = ended.exit();
-        Optional<String> bySudo = user.equals("root") ? Optional.empty() : sudoRefusal(exit, printed);
-        if (bySudo.isPresent()) {
-            throw new RemoteException(bySudo.get(), false);
+        String output = result.startupOutput().get();
+        int exit = result.exit();
+        Optional<String> sudoError = user.equals("root") ? Optional.empty() : describeSudoError(exit, output);
+        if (sudoError.isPresent()) {
+            throw new RemoteException(sudoError.get(), false);
         }
         // Forced commands in cloud images print advice and exit with 142, so the status alone does not indicate a
         // signal.
-        if (!ended.err().isEmpty() || (printed.isEmpty() && exit > SIGNALS && exit <= LAST_SIGNAL)) {
+        if (!result.err().isEmpty() || (output.isEmpty() && exit > SIGNAL_EXIT_BASE && exit <= MAX_SIGNAL_EXIT)) {
             throw new RemoteException("a signal terminated the session on " + host + " before the command started", true);
         }
-        throw new RemoteException(failure + ": " + (printed.isEmpty() ? "exit status " + exit : printed), false);
+        throw new RemoteException(failure + ": " + (output.isEmpty() ? "exit status " + exit : output), false);
     }
 
-    private Optional<String> sudoRefusal(int exit, String printed) {
-        String who = user + " on " + host;
-        String allow = "as root on the host, run: echo '" + user + " ALL=(ALL) NOPASSWD:ALL' > /etc/sudoers.d/skep";
-        if (exit == 127 && printed.lines().anyMatch(line -> line.matches("env: .*sudo.*(not found|No such file).*"))) {
-            return Optional.of(who + " is not root, and sudo is not installed. Install sudo on the host, or log in as root");
+    private Optional<String> describeSudoError(int exit, String output) {
+        String userOnHost = user + " on " + host;
+        String sudoersHint = "as root on the host, run: echo '" + user + " ALL=(ALL) NOPASSWD:ALL' > /etc/sudoers.d/skep";
+        if (exit == 127 && output.lines().anyMatch(line -> line.matches("env: .*sudo.*(not found|No such file).*"))) {
+            return Optional.of(userOnHost + " is not root, and sudo is not installed. Install sudo on the host, or log in as root");
         }
-        if (printed.contains("sudo: sorry, you must have a tty")) {
-            return Optional.of(who + " may use sudo only on a terminal. On the host, run: echo 'Defaults:" + user + " !requiretty' | sudo tee /etc/sudoers.d/skep-" + user);
+        if (output.contains("sudo: sorry, you must have a tty")) {
+            return Optional.of(userOnHost + " may use sudo only on a terminal. On the host, run: echo 'Defaults:" + user + " !requiretty' | sudo tee /etc/sudoers.d/skep-" + user);
         }
-        if (printed.contains("is not in the sudoers file") || printed.contains("may not run sudo")) {
-            return Optional.of(who + " may not become root: the user is not in the sudoers file; " + allow);
+        if (output.contains("is not in the sudoers file") || output.contains("may not run sudo")) {
+            return Optional.of(userOnHost + " may not become root: the user is not in the sudoers file; " + sudoersHint);
         }
-        if (printed.contains("is not allowed to execute")) {
-            return Optional.of(who + " may not become root: the sudoers file allows only certain commands; " + allow);
+        if (output.contains("is not allowed to execute")) {
+            return Optional.of(userOnHost + " may not become root: the sudoers file allows only certain commands; " + sudoersHint);
         }
-        if (asks()
-                && (printed.contains("incorrect password attempt") || printed.contains("no password was provided"))) {
+        if (usesSudoPassword()
+                && (output.contains("incorrect password attempt") || output.contains("no password was provided"))) {
             return Optional.of("sudo on " + host + " rejected the sudo_password for " + user);
         }
-        if (printed.contains("sudo: a password is required") || printed.contains("sudo: a terminal is required")) {
-            return Optional.of(who + " may not become root without a password, or is not in the sudoers file. Set" + " sudo_password = var.NAME in the driver block or, " + allow);
+        if (output.contains("sudo: a password is required") || output.contains("sudo: a terminal is required")) {
+            return Optional.of(userOnHost + " may not become root without a password, or is not in the sudoers file. Set" + " sudo_password = var.NAME in the driver block or, " + sudoersHint);
         }
         return Optional.empty();
     }

@@ -28,15 +28,15 @@ final class SftpSession extends SFTPEngine {
                 Subsystem.class.getClassLoader(),
                 new Class<?>[] {Subsystem.class},
                 (_, method, arguments) -> method.getName().equals("getInputStream")
-                        ? new AfterText(sub.getInputStream())
+                        ? new TextSkippingInput(sub.getInputStream())
                         : method.invoke(sub, arguments));
     }
 
     /** Skips to the first zero byte. Text contains none, and the length field of the first packet starts with one. */
-    static final class AfterText extends ChannelInput {
+    static final class TextSkippingInput extends ChannelInput {
         private boolean started;
 
-        AfterText(InputStream in) {
+        TextSkippingInput(InputStream in) {
             super(in);
         }
 

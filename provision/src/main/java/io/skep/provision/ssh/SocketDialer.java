@@ -24,93 +24,93 @@ import net.schmizz.sshj.connection.channel.direct.Session;
  */
 final class SocketDialer {
 
-    private static final Duration REOPEN = Duration.ofSeconds(15);
-    private static final Duration SHORT = Duration.ofSeconds(30);
-    private static final int TRIES = 3;
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_ATTEMPTS = 3;
     private static final System.Logger LOG = System.getLogger(SocketDialer.class.getName());
 
     private final String host;
     private final RootShell shell;
-    private final ConnectionPool links;
+    private final ConnectionPool pool;
     private final SshSessions sessions;
     private volatile boolean channelRefused;
 
-    SocketDialer(String host, RootShell shell, ConnectionPool links, SshSessions sessions) {
+    SocketDialer(String host, RootShell shell, ConnectionPool pool, SshSessions sessions) {
         this.host = host;
         this.shell = shell;
-        this.links = links;
+        this.pool = pool;
         this.sessions = sessions;
     }
 
     RemoteStream dial(String socketPath) throws RemoteException, InterruptedException {
         if (!channelRefused) {
             try {
-                return channel(socketPath);
-            } catch (OpenFailException refused) {
-                checkThere(socketPath);
-                LOG.log(System.Logger.Level.DEBUG, "cannot open a channel to " + socketPath + " on " + host, refused);
+                return dialViaChannel(socketPath);
+            } catch (OpenFailException e) {
+                checkSocketExists(socketPath);
+                LOG.log(System.Logger.Level.DEBUG, "cannot open a channel to " + socketPath + " on " + host, e);
                 channelRefused = true;
             }
         }
-        return command(socketPath);
+        return dialViaCommand(socketPath);
     }
 
-    private RemoteStream channel(String socketPath) throws OpenFailException, RemoteException, InterruptedException {
+    private RemoteStream dialViaChannel(String socketPath) throws OpenFailException, RemoteException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
-            SshLink link = links.forCommands(REOPEN);
+            SshLink link = pool.commandLink(RECONNECT_TIMEOUT);
             try {
                 UnixSocketChannel channel = new UnixSocketChannel(link.client().getConnection(), socketPath);
                 channel.open();
                 return new OpenStream(
                         new ChannelInput(channel.getInputStream()), channel.getOutputStream(), channel::close);
-            } catch (OpenFailException refused) {
-                throw refused;
-            } catch (SSHException lost) {
+            } catch (OpenFailException e) {
+                throw e;
+            } catch (SSHException e) {
                 link.close();
-                if (attempt >= TRIES) {
+                if (attempt >= MAX_ATTEMPTS) {
                     throw new RemoteException(
-                            "the connection to " + host + " was lost: " + lost.getMessage(), true, lost);
+                            "the connection to " + host + " was lost: " + e.getMessage(), true, e);
                 }
             }
         }
     }
 
-    private void checkThere(String socketPath) throws RemoteException, InterruptedException {
-        String test = "test -S " + Command.quoted(List.of(socketPath));
-        try (SessionSlot slot = sessions.forCommand()) {
-            RemoteExec.Ended ended = new RemoteExec(
+    private void checkSocketExists(String socketPath) throws RemoteException, InterruptedException {
+        String test = "test -S " + Command.quoteAll(List.of(socketPath));
+        try (SessionSlot slot = sessions.openForCommand()) {
+            RemoteExec.Result result = new RemoteExec(
                             host,
                             test,
-                            shell.line(test),
-                            shell.fed(InputStream.nullInputStream()),
+                            shell.commandLine(test),
+                            shell.prefixInput(InputStream.nullInputStream()),
                             OutputStream.nullOutputStream(),
-                            SHORT)
-                    .in(slot);
-            shell.checkStarted(ended);
-            if (ended.exit() != 0) {
+                            CHECK_TIMEOUT)
+                    .run(slot);
+            shell.checkStarted(result);
+            if (result.exit() != 0) {
                 throw new RemoteException(
                         "socket " + socketPath + " does not exist on " + host + ". Run `systemctl status docker` on the host to check that Docker Engine is running",
                         true);
             }
-        } catch (LinkLostException lost) {
-            throw new RemoteException("the connection to " + host + " was lost", true, lost);
+        } catch (LinkLostException e) {
+            throw new RemoteException("the connection to " + host + " was lost", true, e);
         }
     }
 
-    private RemoteStream command(String socketPath) throws RemoteException, InterruptedException {
-        String line = shell.line(
-                "exec " + Command.quoted(List.of("docker", "--host", "unix://" + socketPath, "system", "dial-stdio")));
-        SessionSlot slot = sessions.forStream();
+    private RemoteStream dialViaCommand(String socketPath) throws RemoteException, InterruptedException {
+        String line = shell.commandLine(
+                "exec " + Command.quoteAll(List.of("docker", "--host", "unix://" + socketPath, "system", "dial-stdio")));
+        SessionSlot slot = sessions.openForStream();
         try {
             Session.Command command = slot.exec(line);
             CommandInput in = new CommandInput(host, command);
             OutputStream out = command.getOutputStream();
-            out.write(shell.before());
+            out.write(shell.inputPrefix());
             out.flush();
             return new OpenStream(in, out, slot::close);
-        } catch (IOException lost) {
+        } catch (IOException e) {
             slot.close();
-            throw new RemoteException("the connection to " + host + " was lost", true, lost);
+            throw new RemoteException("the connection to " + host + " was lost", true, e);
         }
     }
 }

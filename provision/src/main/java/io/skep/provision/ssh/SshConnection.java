@@ -30,71 +30,71 @@ import java.util.function.Consumer;
  */
 final class SshConnection implements Connection {
 
-    private static final Duration USUAL = Duration.ofMinutes(2);
-    private static final long SLOWEST_BYTES_PER_SECOND = 100_000;
-    private static final int TRIES = 3;
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
+    private static final long MIN_BYTES_PER_SECOND = 100_000;
+    private static final int MAX_ATTEMPTS = 3;
 
     private final String host;
     private final RootShell shell;
-    private final ConnectionPool links;
+    private final ConnectionPool pool;
     private final SshSessions sessions;
     private final SocketDialer dialer;
-    private final ReentrantLock sudoTrial = new ReentrantLock();
-    private boolean sudoTried;
-    private Optional<RemoteException> sudoRefused = Optional.empty();
+    private final ReentrantLock sudoLock = new ReentrantLock();
+    private boolean sudoVerified;
+    private Optional<RemoteException> sudoFailure = Optional.empty();
 
-    SshConnection(RootShell shell, ConnectionPool links) {
+    SshConnection(RootShell shell, ConnectionPool pool) {
         this.host = shell.host();
         this.shell = shell;
-        this.links = links;
-        this.sessions = new SshSessions(host, links);
-        this.dialer = new SocketDialer(host, shell, links, sessions);
+        this.pool = pool;
+        this.sessions = new SshSessions(host, pool);
+        this.dialer = new SocketDialer(host, shell, pool, sessions);
     }
 
     /** Opens the connection now, waiting up to {@code timeout} for a host that is still booting. */
-    void open(Duration patience, Consumer<String> waiting) throws RemoteException, InterruptedException {
-        links.forCommands(patience, waiting);
-        if (shell.asks()) {
-            trySudo();
+    void open(Duration timeout, Consumer<String> onWait) throws RemoteException, InterruptedException {
+        pool.commandLink(timeout, onWait);
+        if (shell.usesSudoPassword()) {
+            verifySudo();
         }
     }
 
     /** Verifies the sudo password only once, because every failed attempt counts toward locking the account. */
-    private void trySudo() throws RemoteException, InterruptedException {
-        sudoTrial.lockInterruptibly();
+    private void verifySudo() throws RemoteException, InterruptedException {
+        sudoLock.lockInterruptibly();
         try {
-            if (sudoRefused.isPresent()) {
-                throw sudoRefused.get();
+            if (sudoFailure.isPresent()) {
+                throw sudoFailure.get();
             }
-            if (!sudoTried) {
-                InputStream password = new ByteArrayInputStream(shell.trialInput());
-                try (SessionSlot slot = sessions.forCommand()) {
-                    refuse(new RemoteExec(host, "sudo", shell.trial(), password, OutputStream.nullOutputStream(), USUAL)
-                            .in(slot));
-                    sudoTried = true;
+            if (!sudoVerified) {
+                InputStream password = new ByteArrayInputStream(shell.sudoCheckInput());
+                try (SessionSlot slot = sessions.openForCommand()) {
+                    checkSudoResult(new RemoteExec(host, "sudo", shell.sudoCheckLine(), password, OutputStream.nullOutputStream(), DEFAULT_TIMEOUT)
+                            .run(slot));
+                    sudoVerified = true;
                 }
             }
-        } catch (LinkLostException lost) {
-            throw new RemoteException("the connection to " + host + " was lost", true, lost);
+        } catch (LinkLostException e) {
+            throw new RemoteException("the connection to " + host + " was lost", true, e);
         } finally {
-            sudoTrial.unlock();
+            sudoLock.unlock();
         }
     }
 
-    private void refuse(RemoteExec.Ended ended) throws RemoteException {
+    private void checkSudoResult(RemoteExec.Result result) throws RemoteException {
         try {
-            shell.checkTrial(ended);
-        } catch (RemoteException refused) {
-            if (!refused.retryable()) {
-                sudoRefused = Optional.of(refused);
+            shell.checkSudoAccepted(result);
+        } catch (RemoteException e) {
+            if (!e.retryable()) {
+                sudoFailure = Optional.of(e);
             }
-            throw refused;
+            throw e;
         }
     }
 
     @Override
     public CommandResult look(Command command) throws RemoteException, InterruptedException {
-        if (command.changes()) {
+        if (command.mutates()) {
             throw new IllegalArgumentException("not a read-only command: " + command);
         }
         return run(command);
@@ -104,50 +104,50 @@ final class SshConnection implements Connection {
     public CommandResult run(Command command) throws RemoteException, InterruptedException {
         byte[] input = command.input().orElse(new byte[0]);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        RemoteExec.Ended ended = exec(
+        RemoteExec.Result result = exec(
                 command.line(),
-                LocalEngine.SELECTED + "\n" + command.line(),
+                LocalEngine.SELECT_SCRIPT + "\n" + command.line(),
                 () -> new ByteArrayInputStream(input),
                 out,
                 command.timeout(),
-                command.changes() ? 1 : TRIES);
-        return new CommandResult(ended.exit(), out.toString(StandardCharsets.UTF_8), ended.err());
+                command.mutates() ? 1 : MAX_ATTEMPTS);
+        return new CommandResult(result.exit(), out.toString(StandardCharsets.UTF_8), result.err());
     }
 
     @Override
     public int run(Command command, Consumer<String> out, Consumer<String> err)
             throws RemoteException, InterruptedException {
-        String line = shell.line(command.line());
-        InputStream input = shell.fed(new ByteArrayInputStream(command.input().orElse(new byte[0])));
-        try (SessionSlot slot = sessions.forCommand();
-                LineOutputStream printed = new LineOutputStream(out);
-                LineOutputStream complained = new LineOutputStream(err)) {
-            RemoteExec.Ended ended =
-                    new RemoteExec(host, command.line(), line, input, printed, command.timeout()).in(slot, complained);
-            shell.checkStarted(ended);
-            if (!ended.err().isEmpty()) {
-                err.accept(ended.err());
+        String line = shell.commandLine(command.line());
+        InputStream input = shell.prefixInput(new ByteArrayInputStream(command.input().orElse(new byte[0])));
+        try (SessionSlot slot = sessions.openForCommand();
+                LineOutputStream stdout = new LineOutputStream(out);
+                LineOutputStream stderr = new LineOutputStream(err)) {
+            RemoteExec.Result result =
+                    new RemoteExec(host, command.line(), line, input, stdout, command.timeout()).run(slot, stderr);
+            shell.checkStarted(result);
+            if (!result.err().isEmpty()) {
+                err.accept(result.err());
             }
-            return ended.exit();
-        } catch (LinkLostException lost) {
-            throw lost(command.line(), lost);
+            return result.exit();
+        } catch (LinkLostException e) {
+            throw connectionLost(command.line(), e);
         }
     }
 
     @Override
     public CommandResult runDetached(String id, Command command, Consumer<String> lines)
             throws RemoteException, InterruptedException {
-        return new DetachedRun(host, this::script, id, command, lines).toTheEnd();
+        return new DetachedRun(host, this::runScript, id, command, lines).runToCompletion();
     }
 
     @Override
     public Optional<byte[]> download(String path) throws RemoteException, InterruptedException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        CommandResult ended = script("read " + path, FileScripts.read(path), out, USUAL);
-        if (ended.exit() == FileScripts.NO_FILE) {
+        CommandResult result = runScript("read " + path, FileScripts.read(path), out, DEFAULT_TIMEOUT);
+        if (result.exitCode() == FileScripts.EXIT_NOT_FOUND) {
             return Optional.empty();
         }
-        checked("cannot read " + path, ended);
+        requireSuccess("cannot read " + path, result);
         return Optional.of(out.toByteArray());
     }
 
@@ -160,8 +160,8 @@ final class SshConnection implements Connection {
     public void upload(Path file, String path) throws RemoteException, InterruptedException {
         try {
             upload(() -> Files.newInputStream(file), Files.size(file), path, "0600");
-        } catch (IOException unreadable) {
-            throw new RemoteException("cannot read " + file + " to copy it to " + host, false, unreadable);
+        } catch (IOException e) {
+            throw new RemoteException("cannot read " + file + " to copy it to " + host, false, e);
         }
     }
 
@@ -177,67 +177,67 @@ final class SshConnection implements Connection {
 
     /** Supplies a command's input, as a new stream for each attempt. */
     @FunctionalInterface
-    private interface Source {
+    private interface InputSource {
         InputStream open() throws IOException;
     }
 
-    private void upload(Source content, long size, String path, String mode)
+    private void upload(InputSource content, long size, String path, String mode)
             throws RemoteException, InterruptedException {
-        Duration limit = USUAL.plusSeconds(size / SLOWEST_BYTES_PER_SECOND);
+        Duration timeout = DEFAULT_TIMEOUT.plusSeconds(size / MIN_BYTES_PER_SECOND);
         String script = FileScripts.write(path, mode, size);
         for (int attempt = 1; ; attempt++) {
-            RemoteExec.Ended ended = exec("write " + path, script, content, new ByteArrayOutputStream(), limit, TRIES);
+            RemoteExec.Result result = exec("write " + path, script, content, new ByteArrayOutputStream(), timeout, MAX_ATTEMPTS);
             // A truncated upload has not replaced the file, so it is safe to retry.
-            if (ended.exit() != FileScripts.BROKE_OFF || attempt >= TRIES) {
-                String why =
-                        ended.unsent().map(cause -> ": " + cause.getMessage()).orElse("");
-                checked(
+            if (result.exit() != FileScripts.EXIT_TRUNCATED || attempt >= MAX_ATTEMPTS) {
+                String reason =
+                        result.inputFailure().map(cause -> ": " + cause.getMessage()).orElse("");
+                requireSuccess(
                         "cannot write " + path,
-                        new CommandResult(ended.exit(), "", ended.err().strip() + why));
+                        new CommandResult(result.exit(), "", result.err().strip() + reason));
                 return;
             }
         }
     }
 
     /** Runs an idempotent script. Retries after a lost connection if the output written so far can be discarded. */
-    private CommandResult script(String shown, String script, OutputStream out, Duration limit)
+    private CommandResult runScript(String displayName, String script, OutputStream out, Duration timeout)
             throws RemoteException, InterruptedException {
-        int tries = out instanceof ByteArrayOutputStream ? TRIES : 1;
-        RemoteExec.Ended ended = exec(shown, script, InputStream::nullInputStream, out, limit, tries);
-        return new CommandResult(ended.exit(), "", ended.err());
+        int maxAttempts = out instanceof ByteArrayOutputStream ? MAX_ATTEMPTS : 1;
+        RemoteExec.Result result = exec(displayName, script, InputStream::nullInputStream, out, timeout, maxAttempts);
+        return new CommandResult(result.exit(), "", result.err());
     }
 
-    private RemoteExec.Ended exec(String shown, String script, Source input, OutputStream out, Duration limit, int tries)
+    private RemoteExec.Result exec(String displayName, String script, InputSource input, OutputStream out, Duration timeout, int maxAttempts)
             throws RemoteException, InterruptedException {
-        String line = shell.line(script);
+        String line = shell.commandLine(script);
         for (int attempt = 1; ; attempt++) {
-            try (SessionSlot slot = sessions.forCommand();
+            try (SessionSlot slot = sessions.openForCommand();
                     InputStream in = input.open()) {
-                RemoteExec.Ended ended = new RemoteExec(host, shown, line, shell.fed(in), out, limit).in(slot);
-                shell.checkStarted(ended);
-                return ended;
-            } catch (LinkLostException lost) {
-                if (attempt >= tries) {
-                    throw lost(shown, lost);
+                RemoteExec.Result result = new RemoteExec(host, displayName, line, shell.prefixInput(in), out, timeout).run(slot);
+                shell.checkStarted(result);
+                return result;
+            } catch (LinkLostException e) {
+                if (attempt >= maxAttempts) {
+                    throw connectionLost(displayName, e);
                 }
-                if (out instanceof ByteArrayOutputStream printed) {
-                    printed.reset();
+                if (out instanceof ByteArrayOutputStream stdout) {
+                    stdout.reset();
                 }
-            } catch (IOException unreadable) {
-                throw new RemoteException("cannot read the input to send to " + host, false, unreadable);
+            } catch (IOException e) {
+                throw new RemoteException("cannot read the input to send to " + host, false, e);
             }
         }
     }
 
-    private RemoteException lost(String shown, LinkLostException lost) {
+    private RemoteException connectionLost(String displayName, LinkLostException e) {
         return new RemoteException(
-                "the connection to " + host + " was lost while running: " + shown, true, lost);
+                "the connection to " + host + " was lost while running: " + displayName, true, e);
     }
 
-    private void checked(String failure, CommandResult ended) throws RemoteException {
-        if (!ended.ok()) {
+    private void requireSuccess(String failure, CommandResult result) throws RemoteException {
+        if (!result.isSuccess()) {
             throw new RemoteException(
-                    failure + " on " + host + ": " + ended.err().strip(), false);
+                    failure + " on " + host + ": " + result.stderr().strip(), false);
         }
     }
 }

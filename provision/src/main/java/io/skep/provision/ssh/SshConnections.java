@@ -30,10 +30,10 @@ public final class SshConnections implements AutoCloseable {
 
     private record Key(String host, Endpoint endpoint) {}
 
-    private record Kept(SshConnection connection, ConnectionPool links) {}
+    private record CachedConnection(SshConnection connection, ConnectionPool pool) {}
 
     private final LoginMethods.UserKeys userKeys;
-    private final Map<Key, Kept> kept = new ConcurrentHashMap<>();
+    private final Map<Key, CachedConnection> cache = new ConcurrentHashMap<>();
 
     /** Creates an instance that takes keys from files or from the agent at {@code agentSocket}. */
     public SshConnections(Optional<Path> agentSocket) {
@@ -46,7 +46,7 @@ public final class SshConnections implements AutoCloseable {
     }
 
     /** Creates an instance that uses the agent at {@code SSH_AUTH_SOCK}, if set, and ssh's default identity files. */
-    public static SshConnections ofEnvironment() {
+    public static SshConnections fromEnvironment() {
         return new SshConnections(
                 Optional.ofNullable(System.getenv("SSH_AUTH_SOCK"))
                         .filter(text -> !text.isBlank())
@@ -59,80 +59,80 @@ public final class SshConnections implements AutoCloseable {
      *
      * @param host the host's name, for error messages
      * @param endpoint the address and credentials, with secrets revealed and jump hosts resolved
-     * @param patience how long to wait for a host that does not respond yet; zero means a single attempt
+     * @param timeout how long to wait for a host that does not respond yet; zero means a single attempt
      * @throws RemoteException naming the host, address and cause. It is retryable only if the host may respond later
      *     and the timeout was zero, so that callers do not repeat a wait that has already timed out
      */
-    public Connection connect(String host, Endpoint endpoint, Duration patience)
+    public Connection connect(String host, Endpoint endpoint, Duration timeout)
             throws RemoteException, InterruptedException {
-        return connect(host, endpoint, patience, _ -> {});
+        return connect(host, endpoint, timeout, _ -> {});
     }
 
     /** Returns an open connection to a host, and passes the reason to {@code onWait} while the host is unreachable. */
-    public Connection connect(String host, Endpoint endpoint, Duration patience, Consumer<String> waiting)
+    public Connection connect(String host, Endpoint endpoint, Duration timeout, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
-        Kept found = kept.computeIfAbsent(new Key(host, endpoint), this::prepared);
+        CachedConnection cached = cache.computeIfAbsent(new Key(host, endpoint), this::createConnection);
         try {
-            found.connection.open(patience, waiting);
-        } catch (RemoteException failed) {
-            throw patience.isZero() ? failed : waitedFor(failed);
+            cached.connection.open(timeout, onWait);
+        } catch (RemoteException failure) {
+            throw timeout.isZero() ? failure : asNonRetryable(failure);
         }
-        return found.connection;
+        return cached.connection;
     }
 
     /** Opens an SFTP session on the host's shared connection. The caller must close it. */
-    public HostFiles files(String host, Endpoint endpoint, Duration patience)
+    public HostFiles files(String host, Endpoint endpoint, Duration timeout)
             throws RemoteException, InterruptedException {
-        SshLink link = kept.computeIfAbsent(new Key(host, endpoint), this::prepared)
-                .links
-                .forCommands(patience);
+        SshLink link = cache.computeIfAbsent(new Key(host, endpoint), this::createConnection)
+                .pool
+                .commandLink(timeout);
         link.slots().acquire();
         try {
             return new HostFiles(host, link, SftpSession.open(link.client()));
-        } catch (IOException refused) {
+        } catch (IOException e) {
             link.slots().release();
             throw new RemoteException(
-                    "cannot start SFTP on " + host + " (" + refused.getMessage() + "). Check that /etc/ssh/sshd_config on the host has a \"Subsystem sftp\" line",
+                    "cannot start SFTP on " + host + " (" + e.getMessage() + "). Check that /etc/ssh/sshd_config on the host has a \"Subsystem sftp\" line",
                     false,
-                    refused);
+                    e);
         }
     }
 
     @Override
     public void close() {
-        kept.values().forEach(each -> each.links.close());
-        kept.clear();
+        cache.values().forEach(cached -> cached.pool.close());
+        cache.clear();
     }
 
     /** Makes a failure non-retryable, while preserving whether an operation started earlier may still be running. */
-    private static RemoteException waitedFor(RemoteException failed) {
-        String message = String.valueOf(failed.getMessage());
-        return failed.open() ? RemoteException.stillOpen(message, failed) : new RemoteException(message, false, failed);
+    private static RemoteException asNonRetryable(RemoteException failure) {
+        String message = String.valueOf(failure.getMessage());
+        return failure.open() ? RemoteException.stillOpen(message, failure) : new RemoteException(message, false, failure);
     }
 
-    private Kept prepared(Key key) {
-        JumpTunnel jumps = new JumpTunnel(key.host, key.endpoint, this::linksOf);
-        SshConnector opener = new SshConnector(jumps, algorithms(key.endpoint), userKeys);
-        ConnectionPool links = new ConnectionPool(opener);
-        return new Kept(new SshConnection(new RootShell(key.host, key.endpoint), links), links);
+    private CachedConnection createConnection(Key key) {
+        JumpTunnel tunnel = new JumpTunnel(key.host, key.endpoint, this::poolFor);
+        SshConnector connector = new SshConnector(tunnel, algorithms(key.endpoint), userKeys);
+        ConnectionPool pool = new ConnectionPool(connector);
+        return new CachedConnection(new SshConnection(new RootShell(key.host, key.endpoint), pool), pool);
     }
 
     /** Returns the pool of a jump host. A jump host that is a host of the topology shares that host's connection. */
-    private ConnectionPool linksOf(Jump.Machine jump) {
-        return kept.computeIfAbsent(new Key(jump.name(), jump.endpoint()), this::prepared).links;
+    private ConnectionPool poolFor(Jump.Machine jump) {
+        return cache.computeIfAbsent(new Key(jump.name(), jump.endpoint()), this::createConnection).pool;
     }
 
     private static Config algorithms(Endpoint endpoint) {
-        return endpoint.legacyAlgorithms() ? OnceForOld.CONFIG : Once.CONFIG;
+        return endpoint.legacyAlgorithms() ? LegacyConfigHolder.CONFIG : DefaultConfigHolder.CONFIG;
     }
 
     /** Initialized lazily, because building the configuration loads and tests every algorithm. */
-    private static final class Once {
+    private static final class DefaultConfigHolder {
         private static final Config CONFIG = SafeAlgorithms.config();
     }
 
     /** Lazily holds the configuration for hosts that allow legacy algorithms. */
-    private static final class OnceForOld {
+    private static final class LegacyConfigHolder {
         private static final Config CONFIG = SafeAlgorithms.withLegacy();
     }
 }

@@ -11,28 +11,28 @@ final class StreamPump {
 
     /** A copy operation that may fail. */
     @FunctionalInterface
-    interface Copying {
+    interface CopyTask {
         void copy() throws IOException;
     }
 
     private final Thread thread;
     private volatile Optional<IOException> failure = Optional.empty();
 
-    private StreamPump(Copying copying) {
+    private StreamPump(CopyTask task) {
         thread = Thread.ofVirtual().unstarted(() -> {
             try {
-                copying.copy();
-            } catch (IOException failed) {
-                failure = Optional.of(failed);
-            } catch (RuntimeException failed) {
-                failure = Optional.of(new IOException(failed.toString(), failed));
+                task.copy();
+            } catch (IOException e) {
+                failure = Optional.of(e);
+            } catch (RuntimeException e) {
+                failure = Optional.of(new IOException(e.toString(), e));
             }
         });
     }
 
     /** Starts the task in a new virtual thread. */
-    static StreamPump start(Copying copying) {
-        StreamPump pump = new StreamPump(copying);
+    static StreamPump start(CopyTask task) {
+        StreamPump pump = new StreamPump(task);
         pump.thread.start();
         return pump;
     }
@@ -43,8 +43,8 @@ final class StreamPump {
     }
 
     /** Waits for the copy to finish and returns false on timeout. */
-    boolean ended(Duration limit) throws InterruptedException {
-        return thread.join(limit);
+    boolean await(Duration timeout) throws InterruptedException {
+        return thread.join(timeout);
     }
 
     /** Returns the exception that aborted the copy, or empty if there has been none so far. */

@@ -21,23 +21,23 @@ import tools.jackson.databind.node.ObjectNode;
  * Stores the CA's certificates and private keys in one file in the data directory. The file is replaced atomically and
  * is readable only by its owner. The keys are stored nowhere else.
  *
- * @param ownFolder the topology's data directory
+ * @param dataDirectory the topology's data directory
  */
-record AuthorityFile(Path ownFolder) {
+record AuthorityFile(Path dataDirectory) {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final String FOLDER = "tls";
-    private static final String NAME = "authority.json";
+    private static final String DIRECTORY_NAME = "tls";
+    private static final String FILE_NAME = "authority.json";
     private static final String KEY = "key";
-    private static final String FORMER = "former";
+    private static final String PREVIOUS = "former";
 
     /** Returns the directory that holds all TLS files. */
-    static Path folder(Path ownFolder) {
-        return ownFolder.resolve(FOLDER);
+    static Path directory(Path dataDirectory) {
+        return dataDirectory.resolve(DIRECTORY_NAME);
     }
 
     Path path() {
-        return folder(ownFolder).resolve(NAME);
+        return directory(dataDirectory).resolve(FILE_NAME);
     }
 
     /** Returns the stored CA, or empty if the file does not exist. */
@@ -48,13 +48,13 @@ record AuthorityFile(Path ownFolder) {
     private CertificateAuthority read(String text) {
         try {
             JsonNode file = JSON.readTree(text);
-            List<CaCertificate> former = new ArrayList<>();
-            for (JsonNode each : file.path(FORMER)) {
-                former.add(root(each));
+            List<CaCertificate> previous = new ArrayList<>();
+            for (JsonNode entry : file.path(PREVIOUS)) {
+                previous.add(parseCertificate(entry));
             }
             return new CertificateAuthority(
-                    root(file),
-                    former,
+                    parseCertificate(file),
+                    previous,
                     Instant.parse(file.path(CertificateAuthority.SINCE).asString("")),
                     file.path(CertificateAuthority.ROTATED).asString(""),
                     file.path(CertificateAuthority.AFTER).asString(""));
@@ -62,36 +62,36 @@ record AuthorityFile(Path ownFolder) {
                 | CertificateException
                 | IOException
                 | DateTimeException
-                | NoSuchElementException damaged) {
+                | NoSuchElementException e) {
             // The cause is dropped because it may quote the file, and therefore a private key.
             throw new UserError(path() + " is damaged: it does not contain a valid certificate authority. Restore it from a backup, or move it" + " away and change rotate { ca } in the tls block to create a new CA");
         }
     }
 
-    private static CaCertificate root(JsonNode node) throws CertificateException, IOException {
+    private static CaCertificate parseCertificate(JsonNode node) throws CertificateException, IOException {
         X509Certificate certificate =
-                Pem.certificates(node.path(CertificateAuthority.CERTIFICATE).asString("")).getFirst();
+                Pem.parseCertificates(node.path(CertificateAuthority.CERTIFICATE).asString("")).getFirst();
         String key = node.path(KEY).asString("");
-        return new CaCertificate(certificate, key.isEmpty() ? Optional.empty() : Optional.of(Pem.key(key)));
+        return new CaCertificate(certificate, key.isEmpty() ? Optional.empty() : Optional.of(Pem.parsePrivateKey(key)));
     }
 
     void write(CertificateAuthority authority) {
-        ObjectNode file = put(JSON.createObjectNode(), authority.root());
+        ObjectNode file = putCertificate(JSON.createObjectNode(), authority.root());
         file.put(CertificateAuthority.SINCE, authority.since().toString());
-        file.put(CertificateAuthority.ROTATED, authority.rotated());
-        file.put(CertificateAuthority.AFTER, authority.after());
-        ArrayNode former = file.putArray(FORMER);
-        authority.former().forEach(each -> put(former.addObject(), each));
+        file.put(CertificateAuthority.ROTATED, authority.rotation());
+        file.put(CertificateAuthority.AFTER, authority.predecessorSerial());
+        ArrayNode previous = file.putArray(PREVIOUS);
+        authority.previous().forEach(entry -> putCertificate(previous.addObject(), entry));
         PrivateFiles.write(path(), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(file) + "\n");
     }
 
-    private static ObjectNode put(ObjectNode node, CaCertificate root) {
-        node.put(CertificateAuthority.CERTIFICATE, Pem.of(root.certificate()));
-        root.key().ifPresent(key -> node.put(KEY, Pem.of(key)));
+    private static ObjectNode putCertificate(ObjectNode node, CaCertificate root) {
+        node.put(CertificateAuthority.CERTIFICATE, Pem.encode(root.certificate()));
+        root.key().ifPresent(key -> node.put(KEY, Pem.encode(key)));
         return node;
     }
 
     void remove() {
-        PrivateFiles.remove(folder(ownFolder), NAME);
+        PrivateFiles.remove(directory(dataDirectory), FILE_NAME);
     }
 }

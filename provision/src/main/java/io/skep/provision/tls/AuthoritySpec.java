@@ -31,12 +31,12 @@ final class AuthoritySpec {
     static final String SERVERS = "servers";
 
     /** The attribute that says whether this machine has the CA's private key. It appears only in the observed state. */
-    static final String SIGNS = "signs";
+    static final String CAN_SIGN = "signs";
 
-    static final Duration USUAL_VALID = Duration.ofDays(3650);
+    static final Duration DEFAULT_VALIDITY = Duration.ofDays(3650);
 
     static final Schema SCHEMA = Schema.of(
-                    optional(KEY_TYPE, new Type.OneOf(KeyType.WORDS), "The type of the key."),
+                    optional(KEY_TYPE, new Type.OneOf(KeyType.CONFIG_NAMES), "The type of the key."),
                     optional(VALID, new Type.Duration(), "The validity of a new CA."),
                     optional(OVERLAP, new Type.Duration(), "How long the previous CA stays trusted."),
                     optional(SERVERS, new Type.Text(), "The value of rotate.servers at the last rotation."),
@@ -59,23 +59,23 @@ final class AuthoritySpec {
     /** Builds the spec from the body of a {@code tls} block. */
     static Entries of(Entries body) {
         TreeMap<String, Value> spec = new TreeMap<>();
-        boolean own = body.get(CA) instanceof Entries;
-        if (own) {
+        boolean hasCustomCa = body.get(CA) instanceof Entries;
+        if (hasCustomCa) {
             spec.put(CA, body.get(CA));
         } else {
             spec.put(
                     KEY_TYPE,
-                    Values.text(KeyType.of(Values.textOf(body, KEY_TYPE)).word()));
+                    Values.text(KeyType.of(Values.textOf(body, KEY_TYPE)).configName()));
             TlsBlock.rotation(body, CA).ifPresent(value -> spec.put(ROTATION, Values.text(value)));
-            copy(body, VALID, spec);
+            copyIfSet(body, VALID, spec);
         }
-        copy(body, OVERLAP, spec);
+        copyIfSet(body, OVERLAP, spec);
         TlsBlock.rotation(body, SERVERS).ifPresent(value -> spec.put(SERVERS, Values.text(value)));
         spec.put(CERTIFICATE, Values.text(CertificateCheck.VALID));
         return new Entries(spec);
     }
 
-    private static void copy(Entries body, String name, Map<String, Value> spec) {
+    private static void copyIfSet(Entries body, String name, Map<String, Value> spec) {
         Value value = body.get(name);
         if (!(value instanceof Nothing)) {
             spec.put(name, value);
@@ -83,18 +83,18 @@ final class AuthoritySpec {
     }
 
     /** Returns a duration attribute of a spec, or {@code defaultValue} if it is not set. */
-    static Duration duration(Entries spec, String name, Duration otherwise) {
+    static Duration duration(Entries spec, String name, Duration defaultValue) {
         return Values.textOf(spec, name)
                 .flatMap(DurationSyntax::nanoseconds)
                 .map(nanos -> Duration.of(nanos, ChronoUnit.NANOS))
-                .orElse(otherwise);
+                .orElse(defaultValue);
     }
 
     static Duration overlap(Entries spec) {
         return duration(spec, OVERLAP, Duration.ZERO);
     }
 
-    static Optional<Entries> own(Entries spec) {
-        return spec.get(CA) instanceof Entries own ? Optional.of(own) : Optional.empty();
+    static Optional<Entries> customCa(Entries spec) {
+        return spec.get(CA) instanceof Entries ca ? Optional.of(ca) : Optional.empty();
     }
 }

@@ -27,7 +27,7 @@ public final class AuthorityType implements ResourceType {
     public static final String KIND = "tls";
 
     /** The attributes that can change without changing which CAs are trusted. */
-    private static final Set<String> UNTOUCHED = Set.of(
+    private static final Set<String> TRUST_NEUTRAL_PATHS = Set.of(
             AuthoritySpec.VALID,
             AuthoritySpec.OVERLAP,
             AuthoritySpec.SERVERS,
@@ -44,7 +44,7 @@ public final class AuthorityType implements ResourceType {
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return List.of(CertificateAuthority.CERTIFICATE, CertificateAuthority.BUNDLE, CertificateAuthority.EXPIRES);
     }
 
@@ -53,27 +53,27 @@ public final class AuthorityType implements ResourceType {
      * cannot sign.
      */
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) {
-        Optional<CertificateAuthority> authority = CertificateAuthority.of(window, target.outputs());
+    public Observed read(ReadContext context, RefreshTarget target) {
+        Optional<CertificateAuthority> authority = CertificateAuthority.load(context, target.outputs());
         return authority.isEmpty()
                 ? new Observed.Absent()
                 : new Observed.Present(
-                        new ObservedAuthority(authority.get(), target, window.now()).values(),
+                        new ObservedAuthority(authority.get(), target, context.now()).values(),
                         authority.get().outputs());
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext planContext) {
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> List.of();
             case Change.Create create -> List.of(new CreateAuthority(create.address(), create.after()));
             case Change.Update update -> List.of(new CreateAuthority(update.address(), update.after()));
             case Change.Delete delete -> List.of(new RemoveAuthority(delete.address()));
             case Change.Replace replace -> {
-                List<Step> both = new ArrayList<>();
-                both.add(new RemoveAuthority(replace.address()));
-                both.add(new CreateAuthority(replace.address(), replace.after()));
-                yield both;
+                List<Step> steps = new ArrayList<>();
+                steps.add(new RemoveAuthority(replace.address()));
+                steps.add(new CreateAuthority(replace.address(), replace.after()));
+                yield steps;
             }
         };
     }
@@ -82,36 +82,36 @@ public final class AuthorityType implements ResourceType {
     public static boolean changesTrust(Change change) {
         return switch (change) {
             case Change.Update update ->
-                update.differences().stream().map(Difference::path).anyMatch(path -> !UNTOUCHED.contains(path));
+                update.differences().stream().map(Difference::path).anyMatch(path -> !TRUST_NEUTRAL_PATHS.contains(path));
             case Change.Create _, Change.Replace _ -> true;
             case Change.NoOp _, Change.Delete _, Change.Forget _ -> false;
         };
     }
 
     /** Returns whether the CA can sign on this machine after the change is applied. */
-    static boolean signs(Observed seen, Change change) {
-        boolean here = !(seen instanceof Observed.Present(Entries values, Entries _))
-                || Values.boolOf(values, AuthoritySpec.SIGNS).orElse(true);
-        boolean keyComes = change instanceof Change.Update update
+    static boolean canSignAfter(Observed observed, Change change) {
+        boolean hasKey = !(observed instanceof Observed.Present(Entries values, Entries _))
+                || Values.boolOf(values, AuthoritySpec.CAN_SIGN).orElse(true);
+        boolean addsKey = change instanceof Change.Update update
                 && update.differences().stream()
                         .map(Difference::path)
                         .anyMatch((AuthoritySpec.CA + "." + AuthoritySpec.KEY)::equals);
-        return here || keyComes || remakes(change);
+        return hasKey || addsKey || createsNewCa(change);
     }
 
-    private static boolean remakes(Change change) {
+    private static boolean createsNewCa(Change change) {
         return switch (change) {
             case Change.Create _, Change.Replace _ -> true;
             case Change.Update update ->
                 update.differences().stream()
-                        .anyMatch(each -> !UNTOUCHED.contains(each.path())
-                                && !each.before().equals(ObservedAuthority.SETTLED));
+                        .anyMatch(difference -> !TRUST_NEUTRAL_PATHS.contains(difference.path())
+                                && !difference.before().equals(ObservedAuthority.OVERLAP_ENDED));
             case Change.NoOp _, Change.Delete _, Change.Forget _ -> false;
         };
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
+    public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of("MakeAuthority", CreateAuthority.class, "RemoveAuthority", RemoveAuthority.class);
     }
 }

@@ -17,37 +17,37 @@ import java.util.Optional;
 record CaCertificate(X509Certificate certificate, Optional<PrivateKey> key) {
 
     /** Returns whether the private key is available. */
-    boolean signs() {
+    boolean canSign() {
         return key.isPresent();
     }
 
     /** Returns whether the PEM text contains exactly this certificate. */
-    boolean is(String pem) {
+    boolean matchesPem(String pem) {
         try {
-            return Pem.certificates(pem).equals(List.of(certificate));
-        } catch (CertificateException broken) {
+            return Pem.parseCertificates(pem).equals(List.of(certificate));
+        } catch (CertificateException e) {
             return false;
         }
     }
 
     /** Returns whether a private key belongs to a certificate, by verifying a test signature. */
-    static boolean fits(PrivateKey key, X509Certificate certificate) {
+    static boolean keyMatches(PrivateKey key, X509Certificate certificate) {
         try {
             byte[] sample = "skep".getBytes(StandardCharsets.US_ASCII);
-            Signature signature = Signature.getInstance(KeyType.signature(key.getAlgorithm()));
+            Signature signature = Signature.getInstance(KeyType.signatureAlgorithm(key.getAlgorithm()));
             signature.initSign(key);
             signature.update(sample);
             byte[] signed = signature.sign();
             signature.initVerify(certificate.getPublicKey());
             signature.update(sample);
             return signature.verify(signed);
-        } catch (GeneralSecurityException another) {
+        } catch (GeneralSecurityException e) {
             return false;
         }
     }
 
     @Override
     public String toString() {
-        return certificate.getSubjectX500Principal() + (signs() ? " with its key" : " without its key");
+        return certificate.getSubjectX500Principal() + (canSign() ? " with its key" : " without its key");
     }
 }

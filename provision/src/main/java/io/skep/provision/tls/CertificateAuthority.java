@@ -25,12 +25,12 @@ import java.util.stream.Stream;
  * the state, which does not.
  *
  * @param root the current CA certificate
- * @param former previous CA certificates that are still trusted, oldest first
+ * @param previous previous CA certificates that are still trusted, oldest first
  * @param since when the current CA was created or adopted
- * @param rotated the value of {@code rotate.ca} for which it was created; empty if that was not set
- * @param after the serial number of the CA that it replaced; empty for the first CA
+ * @param rotation the value of {@code rotate.ca} for which it was created; empty if that was not set
+ * @param predecessorSerial the serial number of the CA that it replaced; empty for the first CA
  */
-public record CertificateAuthority(CaCertificate root, List<CaCertificate> former, Instant since, String rotated, String after) {
+public record CertificateAuthority(CaCertificate root, List<CaCertificate> previous, Instant since, String rotation, String predecessorSerial) {
 
     /** The address of the topology's only CA. */
     public static final Address ADDRESS = Address.of("tls", "authority");
@@ -43,66 +43,66 @@ public record CertificateAuthority(CaCertificate root, List<CaCertificate> forme
     static final String AFTER = "after";
 
     public CertificateAuthority {
-        former = List.copyOf(former);
+        previous = List.copyOf(previous);
     }
 
     /**
      * Loads the CA. The local file takes precedence, unless the state holds a newer CA that was created on another
      * machine.
      */
-    static Optional<CertificateAuthority> of(ReadContext window) {
-        return of(window, window.outputs(ADDRESS));
+    static Optional<CertificateAuthority> load(ReadContext context) {
+        return load(context, context.outputs(ADDRESS));
     }
 
     /** Loads the CA, using {@code outputs} as its outputs in the state. */
-    static Optional<CertificateAuthority> of(ReadContext window, Entries outputs) {
-        Optional<CertificateAuthority> recorded = recorded(outputs);
-        Optional<CertificateAuthority> kept = new AuthorityFile(window.ownFolder()).read();
-        return recorded.isEmpty()
-                        || kept.filter(here -> here.follows(recorded.get())).isPresent()
-                ? kept
-                : recorded;
+    static Optional<CertificateAuthority> load(ReadContext context, Entries outputs) {
+        Optional<CertificateAuthority> fromState = fromOutputs(outputs);
+        Optional<CertificateAuthority> fromFile = new AuthorityFile(context.dataDirectory()).read();
+        return fromState.isEmpty()
+                        || fromFile.filter(local -> local.isSameOrSuccessorOf(fromState.get())).isPresent()
+                ? fromFile
+                : fromState;
     }
 
-    private static Optional<CertificateAuthority> recorded(Entries outputs) {
+    private static Optional<CertificateAuthority> fromOutputs(Entries outputs) {
         try {
             Optional<String> text = Values.textOf(outputs, CERTIFICATE);
             if (text.isEmpty()) {
                 return Optional.empty();
             }
-            X509Certificate own = Pem.certificates(text.get()).getFirst();
-            List<CaCertificate> others = Pem.certificates(Values.textOf(outputs, BUNDLE).orElse("")).stream()
-                    .filter(each -> !each.equals(own))
-                    .map(each -> new CaCertificate(each, Optional.empty()))
+            X509Certificate current = Pem.parseCertificates(text.get()).getFirst();
+            List<CaCertificate> previousCertificates = Pem.parseCertificates(Values.textOf(outputs, BUNDLE).orElse("")).stream()
+                    .filter(ca -> !ca.equals(current))
+                    .map(ca -> new CaCertificate(ca, Optional.empty()))
                     .toList();
             return Optional.of(new CertificateAuthority(
-                    new CaCertificate(own, Optional.empty()),
-                    others,
+                    new CaCertificate(current, Optional.empty()),
+                    previousCertificates,
                     Instant.parse(Values.textOf(outputs, SINCE).orElse("")),
                     Values.textOf(outputs, ROTATED).orElse(""),
                     Values.textOf(outputs, AFTER).orElse("")));
-        } catch (CertificateException | DateTimeParseException broken) {
-            throw new IllegalStateException("the state of " + ADDRESS + " is damaged: " + broken.getMessage(), broken);
+        } catch (CertificateException | DateTimeParseException e) {
+            throw new IllegalStateException("the state of " + ADDRESS + " is damaged: " + e.getMessage(), e);
         }
     }
 
     /** Returns whether the CA in a data directory is the one in the state, or its successor. */
     public static boolean isCurrent(Path dataDirectory, State state) {
-        Optional<CertificateAuthority> recorded =
-                state.recorded(ADDRESS).map(ResourceState::outputs).flatMap(CertificateAuthority::recorded);
+        Optional<CertificateAuthority> fromState =
+                state.resource(ADDRESS).map(ResourceState::outputs).flatMap(CertificateAuthority::fromOutputs);
         try {
             return new AuthorityFile(dataDirectory)
                     .read()
-                    .filter(local -> recorded.map(local::follows).orElse(true))
+                    .filter(local -> fromState.map(local::isSameOrSuccessorOf).orElse(true))
                     .isPresent();
-        } catch (UserError damaged) {
+        } catch (UserError e) {
             // Refreshing the CA reports the damage. It must not prevent reading the state.
             return false;
         }
     }
 
-    private boolean follows(CertificateAuthority recorded) {
-        return trusted().contains(recorded.root().certificate()) || after.equals(serial(recorded.root()));
+    private boolean isSameOrSuccessorOf(CertificateAuthority fromState) {
+        return trusted().contains(fromState.root().certificate()) || predecessorSerial.equals(serial(fromState.root()));
     }
 
     private static String serial(CaCertificate root) {
@@ -111,14 +111,14 @@ public record CertificateAuthority(CaCertificate root, List<CaCertificate> forme
 
     /** Returns all currently trusted CA certificates, starting with the current one. */
     public List<X509Certificate> trusted() {
-        return Stream.concat(Stream.of(root), former.stream())
+        return Stream.concat(Stream.of(root), previous.stream())
                 .map(CaCertificate::certificate)
                 .toList();
     }
 
     /** Returns all currently trusted CA certificates in PEM format. */
     public String bundle() {
-        return Pem.of(trusted());
+        return Pem.encode(trusted());
     }
 
     /**
@@ -126,42 +126,42 @@ public record CertificateAuthority(CaCertificate root, List<CaCertificate> forme
      * preferred while it is trusted, because some clients do not know the new one yet.
      */
     Optional<CaCertificate> serverSigner(Instant now) {
-        return Stream.concat(former.stream(), Stream.of(root))
-                .filter(CaCertificate::signs)
-                .filter(each -> each.equals(root)
-                        || Validity.trouble(each.certificate(), now).isEmpty())
+        return Stream.concat(previous.stream(), Stream.of(root))
+                .filter(CaCertificate::canSign)
+                .filter(ca -> ca.equals(root)
+                        || Validity.renewalReason(ca.certificate(), now).isEmpty())
                 .findFirst();
     }
 
     /** Returns whether there are previous CAs whose overlap period has ended. */
-    boolean settled(Duration overlap, Instant now) {
-        return !former.isEmpty() && !now.isBefore(since.plus(overlap));
+    boolean isOverlapOver(Duration overlap, Instant now) {
+        return !previous.isEmpty() && !now.isBefore(since.plus(overlap));
     }
 
     /** Returns a copy that no longer trusts the previous CAs. */
-    CertificateAuthority alone() {
-        return new CertificateAuthority(root, List.of(), since, rotated, after);
+    CertificateAuthority withoutPrevious() {
+        return new CertificateAuthority(root, List.of(), since, rotation, predecessorSerial);
     }
 
     /**
      * Returns the CA that results from rotating to {@code next}. If {@code overlap} is true, the existing certificates
      * remain trusted.
      */
-    CertificateAuthority followedBy(CaCertificate next, boolean overlap, Instant now, String value) {
-        List<CaCertificate> trusted = new ArrayList<>(former);
+    CertificateAuthority rotateTo(CaCertificate next, boolean overlap, Instant now, String newRotation) {
+        List<CaCertificate> trusted = new ArrayList<>(previous);
         trusted.add(root);
-        return new CertificateAuthority(next, overlap ? trusted : List.of(), now, value, serial(root));
+        return new CertificateAuthority(next, overlap ? trusted : List.of(), now, newRotation, serial(root));
     }
 
     /** Returns the resource's outputs, which contain no secrets. */
     Entries outputs() {
         TreeMap<String, Value> outputs = new TreeMap<>();
-        outputs.put(CERTIFICATE, Values.text(Pem.of(root.certificate())));
+        outputs.put(CERTIFICATE, Values.text(Pem.encode(root.certificate())));
         outputs.put(BUNDLE, Values.text(bundle()));
-        outputs.put(EXPIRES, Values.text(Validity.end(root.certificate()).toString()));
+        outputs.put(EXPIRES, Values.text(Validity.expiry(root.certificate()).toString()));
         outputs.put(SINCE, Values.text(since.toString()));
-        outputs.put(ROTATED, Values.text(rotated));
-        outputs.put(AFTER, Values.text(after));
+        outputs.put(ROTATED, Values.text(rotation));
+        outputs.put(AFTER, Values.text(predecessorSerial));
         return new Entries(outputs);
     }
 }

@@ -15,11 +15,11 @@ import java.util.TreeSet;
  * code compares.
  *
  * @param issuers the accepted CAs
- * @param type the required key type, as named in a topology
+ * @param keyType the required key type, as named in a topology
  * @param names the subject alternative names that the certificate must include
- * @param asks whether the certificate must allow client authentication; if false, it must not
+ * @param clientAuth whether the certificate must allow client authentication; if false, it must not
  */
-record CertificateCheck(List<X509Certificate> issuers, String type, SortedSet<String> names, boolean asks) {
+record CertificateCheck(List<X509Certificate> issuers, String keyType, SortedSet<String> names, boolean clientAuth) {
 
     /**
      * The status of a certificate that meets all requirements, and the desired value of every {@code certificate}
@@ -27,51 +27,51 @@ record CertificateCheck(List<X509Certificate> issuers, String type, SortedSet<St
      */
     static final String VALID = "valid";
 
-    private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
+    private static final String CLIENT_AUTH_OID = "1.3.6.1.5.5.7.3.2";
 
     /** Returns the status of the first certificate in the PEM text: {@link #VALID} or a description of its problem. */
-    String judged(String pem, Instant now) {
+    String status(String pem, Instant now) {
         if (pem.isBlank()) {
             return "missing";
         }
         try {
-            List<X509Certificate> all = Pem.certificates(pem);
-            return all.isEmpty() ? "missing" : trouble(all.getFirst(), now).orElse(VALID);
-        } catch (CertificateException broken) {
+            List<X509Certificate> certificates = Pem.parseCertificates(pem);
+            return certificates.isEmpty() ? "missing" : findProblem(certificates.getFirst(), now).orElse(VALID);
+        } catch (CertificateException e) {
             return "unreadable";
         }
     }
 
-    private Optional<String> trouble(X509Certificate certificate, Instant now) {
-        if (issuers.stream().noneMatch(issuer -> signed(certificate, issuer))) {
+    private Optional<String> findProblem(X509Certificate certificate, Instant now) {
+        if (issuers.stream().noneMatch(issuer -> isSignedBy(certificate, issuer))) {
             return Optional.of("of another authority");
         }
         TreeSet<String> missing = new TreeSet<>(names);
-        missing.removeAll(SubjectAltNames.in(certificate));
-        return Validity.trouble(certificate, now)
+        missing.removeAll(SubjectAltNames.fromCertificate(certificate));
+        return Validity.renewalReason(certificate, now)
                 .or(() -> missing.isEmpty() ? Optional.empty() : Optional.of("without " + String.join(", ", missing)))
-                .or(() -> purposes(certificate))
-                .or(() -> KeyType.wordOf(certificate.getPublicKey()).equals(type)
+                .or(() -> checkKeyUsage(certificate))
+                .or(() -> KeyType.configNameOf(certificate.getPublicKey()).equals(keyType)
                         ? Optional.empty()
-                        : Optional.of("with a key that is not " + type));
+                        : Optional.of("with a key that is not " + keyType));
     }
 
-    private Optional<String> purposes(X509Certificate certificate) {
+    private Optional<String> checkKeyUsage(X509Certificate certificate) {
         try {
             List<String> purposes = certificate.getExtendedKeyUsage();
-            boolean client = purposes != null && purposes.contains(CLIENT);
-            return client == asks ? Optional.empty() : Optional.of(asks ? "not for clients" : "also for clients");
-        } catch (CertificateParsingException broken) {
+            boolean client = purposes != null && purposes.contains(CLIENT_AUTH_OID);
+            return client == clientAuth ? Optional.empty() : Optional.of(clientAuth ? "not for clients" : "also for clients");
+        } catch (CertificateParsingException e) {
             return Optional.of("unreadable");
         }
     }
 
     /** Returns whether the certificate names this issuer and was signed with its key. */
-    static boolean signed(X509Certificate certificate, X509Certificate issuer) {
+    static boolean isSignedBy(X509Certificate certificate, X509Certificate issuer) {
         try {
             certificate.verify(issuer.getPublicKey());
             return certificate.getIssuerX500Principal().equals(issuer.getSubjectX500Principal());
-        } catch (GeneralSecurityException another) {
+        } catch (GeneralSecurityException e) {
             return false;
         }
     }

@@ -43,27 +43,27 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  */
 public record CertificateIssuer(SecureRandom random, Instant now) {
 
-    private static final Duration EARLIER = Duration.ofMinutes(10);
+    private static final Duration BACKDATE = Duration.ofMinutes(10);
     private static final int SERIAL_BITS = 127;
 
     /**
      * Creates a self-signed CA. Its name includes part of its serial number, so that two CAs of one topology cannot be
      * confused.
      */
-    CaCertificate authority(String name, KeyType type, Duration valid) {
-        KeyPair pair = type.pair(random);
-        BigInteger serial = serial();
-        X500Name subject = named(name + " authority " + serial.toString(16).substring(0, 8));
+    CaCertificate createCa(String name, KeyType type, Duration validity) {
+        KeyPair pair = type.generateKeyPair(random);
+        BigInteger serial = newSerial();
+        X500Name subject = commonName(name + " authority " + serial.toString(16).substring(0, 8));
         X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
-                subject, serial, date(now.minus(EARLIER)), date(now.plus(valid)), subject, pair.getPublic());
-        return extended(() -> {
+                subject, serial, toDate(now.minus(BACKDATE)), toDate(now.plus(validity)), subject, pair.getPublic());
+        return unchecked(() -> {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             builder.addExtension(
                     Extension.subjectKeyIdentifier,
                     false,
                     new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
-            return new CaCertificate(signed(builder, pair.getPrivate()), Optional.of(pair.getPrivate()));
+            return new CaCertificate(sign(builder, pair.getPrivate()), Optional.of(pair.getPrivate()));
         });
     }
 
@@ -74,45 +74,45 @@ public record CertificateIssuer(SecureRandom random, Instant now) {
      * @param names the host names and IP addresses that clients connect to
      * @param peer whether the certificate also allows client authentication to other servers
      */
-    IssuedCertificate server(CaCertificate signer, String name, SortedSet<String> names, KeyType type, Duration valid, boolean peer) {
-        KeyPair pair = type.pair(random);
+    IssuedCertificate issueServer(CaCertificate signer, String name, SortedSet<String> names, KeyType type, Duration validity, boolean peer) {
+        KeyPair pair = type.generateKeyPair(random);
         List<KeyPurposeId> purposes = new ArrayList<>(List.of(KeyPurposeId.id_kp_serverAuth));
         if (peer) {
             purposes.add(KeyPurposeId.id_kp_clientAuth);
         }
-        GeneralName[] all = names.stream()
-                .map(each -> new GeneralName(SubjectAltNames.isAddress(each) ? GeneralName.iPAddress : GeneralName.dNSName, each))
+        GeneralName[] altNames = names.stream()
+                .map(altName -> new GeneralName(SubjectAltNames.isAddress(altName) ? GeneralName.iPAddress : GeneralName.dNSName, altName))
                 .toArray(GeneralName[]::new);
         return new IssuedCertificate(
-                leaf(signer, name, pair.getPublic(), valid, purposes, Optional.of(new GeneralNames(all))),
+                issueLeaf(signer, name, pair.getPublic(), validity, purposes, Optional.of(new GeneralNames(altNames))),
                 Optional.of(pair.getPrivate()));
     }
 
     /** Issues a client certificate with a new key. */
-    IssuedCertificate client(CaCertificate signer, String name, KeyType type, Duration valid) {
-        KeyPair pair = type.pair(random);
-        return new IssuedCertificate(client(signer, name, pair.getPublic(), valid).certificate(), Optional.of(pair.getPrivate()));
+    IssuedCertificate issueClient(CaCertificate signer, String name, KeyType type, Duration validity) {
+        KeyPair pair = type.generateKeyPair(random);
+        return new IssuedCertificate(issueClient(signer, name, pair.getPublic(), validity).certificate(), Optional.of(pair.getPrivate()));
     }
 
     /** Issues a client certificate for an existing key, which remains usable with its previous certificate. */
-    IssuedCertificate client(CaCertificate signer, String name, PublicKey key, Duration valid) {
+    IssuedCertificate issueClient(CaCertificate signer, String name, PublicKey key, Duration validity) {
         return new IssuedCertificate(
-                leaf(signer, name, key, valid, List.of(KeyPurposeId.id_kp_clientAuth), Optional.empty()),
+                issueLeaf(signer, name, key, validity, List.of(KeyPurposeId.id_kp_clientAuth), Optional.empty()),
                 Optional.empty());
     }
 
-    private X509Certificate leaf(
+    private X509Certificate issueLeaf(
             CaCertificate signer,
             String name,
             PublicKey key,
-            Duration valid,
+            Duration validity,
             List<KeyPurposeId> purposes,
             Optional<GeneralNames> names) {
-        Instant last = signer.certificate().getNotAfter().toInstant();
-        Instant end = now.plus(valid).isAfter(last) ? last : now.plus(valid);
+        Instant caExpiry = signer.certificate().getNotAfter().toInstant();
+        Instant expiry = now.plus(validity).isAfter(caExpiry) ? caExpiry : now.plus(validity);
         X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
-                signer.certificate(), serial(), date(now.minus(EARLIER)), date(end), named(name), key);
-        return extended(() -> {
+                signer.certificate(), newSerial(), toDate(now.minus(BACKDATE)), toDate(expiry), commonName(name), key);
+        return unchecked(() -> {
             JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
             int usage = KeyUsage.digitalSignature | (key.getAlgorithm().equals("RSA") ? KeyUsage.keyEncipherment : 0);
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
@@ -127,42 +127,42 @@ public record CertificateIssuer(SecureRandom random, Instant now) {
             if (names.isPresent()) {
                 builder.addExtension(Extension.subjectAlternativeName, false, names.get());
             }
-            return signed(
+            return sign(
                     builder, signer.key().orElseThrow(() -> new IllegalArgumentException(signer + " cannot sign")));
         });
     }
 
-    private static X509Certificate signed(X509v3CertificateBuilder builder, PrivateKey key)
+    private static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey key)
             throws OperatorCreationException, GeneralSecurityException {
         return new JcaX509CertificateConverter()
                 .getCertificate(
-                        builder.build(new JcaContentSignerBuilder(KeyType.signature(key.getAlgorithm())).build(key)));
+                        builder.build(new JcaContentSignerBuilder(KeyType.signatureAlgorithm(key.getAlgorithm())).build(key)));
     }
 
-    private interface Making<T> {
-        T make() throws GeneralSecurityException, OperatorCreationException, IOException;
+    private interface CertificateTask<T> {
+        T call() throws GeneralSecurityException, OperatorCreationException, IOException;
     }
 
-    private static <T> T extended(Making<T> making) {
+    private static <T> T unchecked(CertificateTask<T> task) {
         try {
-            return making.make();
-        } catch (GeneralSecurityException | OperatorCreationException failed) {
-            throw new IllegalStateException("this Java runtime cannot create a certificate: " + failed.getMessage(), failed);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            return task.call();
+        } catch (GeneralSecurityException | OperatorCreationException e) {
+            throw new IllegalStateException("this Java runtime cannot create a certificate: " + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private BigInteger serial() {
+    private BigInteger newSerial() {
         // Setting the highest bit makes every serial number positive and of the same length.
         return new BigInteger(SERIAL_BITS, random).setBit(SERIAL_BITS - 1);
     }
 
-    private static X500Name named(String name) {
+    private static X500Name commonName(String name) {
         return new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, name).build();
     }
 
-    private static Date date(Instant moment) {
-        return Date.from(moment.truncatedTo(ChronoUnit.SECONDS));
+    private static Date toDate(Instant instant) {
+        return Date.from(instant.truncatedTo(ChronoUnit.SECONDS));
     }
 }

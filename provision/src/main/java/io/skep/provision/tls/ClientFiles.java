@@ -10,65 +10,65 @@ import java.util.Optional;
  * A client's TLS files on the machine that runs skep, named as the {@code docker} CLI expects them in {@code
  * DOCKER_CERT_PATH}.
  *
- * @param folder the client's directory
+ * @param directory the client's directory
  */
-public record ClientFiles(Path folder) {
+public record ClientFiles(Path directory) {
 
     private static final String CA = "ca.pem";
     private static final String CERTIFICATE = "cert.pem";
     private static final String KEY = "key.pem";
 
     /** Returns the files of the named client in the data directory. */
-    public static ClientFiles of(Path ownFolder, String client) {
-        return new ClientFiles(AuthorityFile.folder(ownFolder).resolve(client));
+    public static ClientFiles of(Path dataDirectory, String client) {
+        return new ClientFiles(AuthorityFile.directory(dataDirectory).resolve(client));
     }
 
     /** Returns the client's certificate in PEM format, or an empty string if there is none. */
     String certificate() {
-        return PrivateFiles.read(folder.resolve(CERTIFICATE)).orElse("");
+        return PrivateFiles.read(directory.resolve(CERTIFICATE)).orElse("");
     }
 
     /** Returns the CA certificates that the client trusts in PEM format, or an empty string if there are none. */
-    String trusted() {
-        return PrivateFiles.read(folder.resolve(CA)).orElse("");
+    String caBundle() {
+        return PrivateFiles.read(directory.resolve(CA)).orElse("");
     }
 
     /**
      * Returns whether these files differ from the state, because the CA was rotated or the certificate renewed on
      * another machine.
      */
-    public boolean outdated(State state, Address client) {
+    public boolean isOutdated(State state, Address client) {
         return differs(state, client, ClientType.CERTIFICATE, certificate())
-                || differs(state, CertificateAuthority.ADDRESS, CertificateAuthority.BUNDLE, trusted());
+                || differs(state, CertificateAuthority.ADDRESS, CertificateAuthority.BUNDLE, caBundle());
     }
 
     private static boolean differs(State state, Address address, String output, String local) {
-        return state.recorded(address)
-                .flatMap(recorded -> Values.textOf(recorded.outputs(), output))
+        return state.resource(address)
+                .flatMap(resourceState -> Values.textOf(resourceState.outputs(), output))
                 .filter(pem -> !pem.strip().equals(local.strip()))
                 .isPresent();
     }
 
     /** Returns whether the certificate, the CA bundle and the key all exist. */
-    boolean complete() {
+    boolean isComplete() {
         return !certificate().isEmpty()
-                && !trusted().isEmpty()
-                && PrivateFiles.read(folder.resolve(KEY)).isPresent();
+                && !caBundle().isEmpty()
+                && PrivateFiles.read(directory.resolve(KEY)).isPresent();
     }
 
     /** Returns the private key in PEM format. It must never be printed or logged. */
     Optional<String> key() {
-        return PrivateFiles.read(folder.resolve(KEY));
+        return PrivateFiles.read(directory.resolve(KEY));
     }
 
     /** Writes the files. Each one is replaced atomically, and only if its content differs. */
-    void write(String trusted, String certificate, Optional<String> key) {
-        key.ifPresent(text -> PrivateFiles.write(folder.resolve(KEY), text));
-        PrivateFiles.write(folder.resolve(CA), trusted);
-        PrivateFiles.write(folder.resolve(CERTIFICATE), certificate);
+    void write(String caBundle, String certificate, Optional<String> key) {
+        key.ifPresent(text -> PrivateFiles.write(directory.resolve(KEY), text));
+        PrivateFiles.write(directory.resolve(CA), caBundle);
+        PrivateFiles.write(directory.resolve(CERTIFICATE), certificate);
     }
 
     void remove() {
-        PrivateFiles.remove(folder, CA, CERTIFICATE, KEY);
+        PrivateFiles.remove(directory, CA, CERTIFICATE, KEY);
     }
 }

@@ -38,10 +38,10 @@ public final class ClientType implements ResourceType {
     public static final String CERTIFICATE = "certificate";
 
     /** The status of a valid certificate whose client trusts a different set of CAs. */
-    static final String TRUSTS_OTHERS = "trusts other servers";
+    static final String CA_BUNDLE_DIFFERS = "trusts other servers";
 
     private static final Schema SCHEMA = Schema.of(
-            optional(AuthoritySpec.KEY_TYPE, new Type.OneOf(KeyType.WORDS), "The type of the key."),
+            optional(AuthoritySpec.KEY_TYPE, new Type.OneOf(KeyType.CONFIG_NAMES), "The type of the key."),
             optional(AuthoritySpec.VALID, new Type.Duration(), "The validity of a new client certificate."),
             optional(AuthoritySpec.ROTATION, new Type.Text(), "The value of rotate.clients at the last rotation."),
             Attribute.defaulted(
@@ -61,7 +61,7 @@ public final class ClientType implements ResourceType {
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return List.of(CERTIFICATE);
     }
 
@@ -70,38 +70,38 @@ public final class ClientType implements ResourceType {
      * key, uses the certificate in the state.
      */
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) {
-        ClientFiles files = ClientFiles.of(window.ownFolder(), target.address().name());
-        Optional<CertificateAuthority> authority = CertificateAuthority.of(window);
+    public Observed read(ReadContext context, RefreshTarget target) {
+        ClientFiles files = ClientFiles.of(context.dataDirectory(), target.address().name());
+        Optional<CertificateAuthority> authority = CertificateAuthority.load(context);
         if (authority.isEmpty()) {
-            return files.complete()
-                    ? new Observed.Present(values(target, "of another authority"), target.outputs())
+            return files.isComplete()
+                    ? new Observed.Present(observedValues(target, "of another authority"), target.outputs())
                     : new Observed.Absent();
         }
-        boolean elsewhere = !authority.get().root().signs()
+        boolean issuedElsewhere = !authority.get().root().canSign()
                 && Values.textOf(target.outputs(), CERTIFICATE).isPresent();
-        if (!files.complete() && !elsewhere) {
+        if (!files.isComplete() && !issuedElsewhere) {
             return new Observed.Absent();
         }
-        String pem = files.complete()
+        String pem = files.isComplete()
                 ? files.certificate()
                 : Values.textOf(target.outputs(), CERTIFICATE).orElse("");
         CertificateCheck check = new CertificateCheck(
                 List.of(authority.get().root().certificate()),
-                Values.textOf(target.spec(), AuthoritySpec.KEY_TYPE).orElse(KeyType.EC.word()),
+                Values.textOf(target.spec(), AuthoritySpec.KEY_TYPE).orElse(KeyType.EC.configName()),
                 new TreeSet<>(),
                 true);
-        String standing = check.judged(pem, window.now());
-        boolean trusts = !files.complete() || trusts(files.trusted(), authority.get());
+        String status = check.status(pem, context.now());
+        boolean bundleCurrent = !files.isComplete() || bundleMatches(files.caBundle(), authority.get());
         return new Observed.Present(
-                values(target, standing.equals(CertificateCheck.VALID) && !trusts ? TRUSTS_OTHERS : standing),
+                observedValues(target, status.equals(CertificateCheck.VALID) && !bundleCurrent ? CA_BUNDLE_DIFFERS : status),
                 Entries.NONE.with(CERTIFICATE, Values.text(pem)));
     }
 
-    private static boolean trusts(String pem, CertificateAuthority authority) {
+    private static boolean bundleMatches(String pem, CertificateAuthority authority) {
         try {
-            return new HashSet<X509Certificate>(Pem.certificates(pem)).equals(new HashSet<>(authority.trusted()));
-        } catch (CertificateException broken) {
+            return new HashSet<X509Certificate>(Pem.parseCertificates(pem)).equals(new HashSet<>(authority.trusted()));
+        } catch (CertificateException e) {
             return false;
         }
     }
@@ -109,46 +109,46 @@ public final class ClientType implements ResourceType {
     /**
      * Returns the observed values: the certificate's status, plus the other attributes as they were last configured.
      */
-    private static Entries values(RefreshTarget target, String standing) {
-        Entries asked = target.wanted().orElse(target.spec());
+    private static Entries observedValues(RefreshTarget target, String status) {
+        Entries configured = target.desired().orElse(target.spec());
         TreeMap<String, Value> values = new TreeMap<>();
         for (String name : List.of(AuthoritySpec.VALID, AuthoritySpec.KEY_TYPE)) {
-            if (!(asked.get(name) instanceof Nothing)) {
-                values.put(name, asked.get(name));
+            if (!(configured.get(name) instanceof Nothing)) {
+                values.put(name, configured.get(name));
             }
         }
         Value rotation = target.spec().get(AuthoritySpec.ROTATION);
         if (!(rotation instanceof Nothing)) {
             values.put(AuthoritySpec.ROTATION, rotation);
         }
-        values.put(AuthoritySpec.CERTIFICATE, Values.text(standing));
+        values.put(AuthoritySpec.CERTIFICATE, Values.text(status));
         return new Entries(values);
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext planContext) {
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> List.of();
             case Change.Create create -> List.of(new IssueClientCertificate(create.address(), create.after(), true));
             case Change.Update update ->
-                List.of(new IssueClientCertificate(update.address(), update.after(), rotates(update.differences())));
+                List.of(new IssueClientCertificate(update.address(), update.after(), isRotation(update.differences())));
             case Change.Delete delete -> List.of(new RemoveClient(delete.address()));
             case Change.Replace replace -> {
-                List<Step> both = new ArrayList<>();
-                both.add(new RemoveClient(replace.address()));
-                both.add(new IssueClientCertificate(replace.address(), replace.after(), true));
-                yield both;
+                List<Step> steps = new ArrayList<>();
+                steps.add(new RemoveClient(replace.address()));
+                steps.add(new IssueClientCertificate(replace.address(), replace.after(), true));
+                yield steps;
             }
         };
     }
 
-    private static boolean rotates(List<Difference> differences) {
-        return differences.stream().anyMatch(each -> each.path().equals(AuthoritySpec.ROTATION));
+    private static boolean isRotation(List<Difference> differences) {
+        return differences.stream().anyMatch(difference -> difference.path().equals(AuthoritySpec.ROTATION));
     }
 
     @Override
-    public List<Difference> following(Entries wanted, Change need) {
-        return need.address().equals(CertificateAuthority.ADDRESS) && AuthorityType.changesTrust(need)
+    public List<Difference> inducedDifferences(Entries desired, Change dependency) {
+        return dependency.address().equals(CertificateAuthority.ADDRESS) && AuthorityType.changesTrust(dependency)
                 ? List.of(new Difference(
                         AuthoritySpec.CERTIFICATE,
                         Values.text("of the former authority"),
@@ -159,14 +159,14 @@ public final class ClientType implements ResourceType {
 
     /** Returns why a client cannot be renamed, or empty if the move keeps its name. */
     @Override
-    public Optional<String> bound(Address from, Address to, Entries spec) {
+    public Optional<String> moveRestriction(Address from, Address to, Entries spec) {
         return from.name().equals(to.name())
                 ? Optional.empty()
                 : Optional.of("its certificate and the directory of its files both contain its name");
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
+    public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of("GiveCertificate", IssueClientCertificate.class, "RemoveClient", RemoveClient.class);
     }
 }

@@ -29,84 +29,84 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return AuthoritySpec.own(spec).isPresent()
+        return AuthoritySpec.customCa(spec).isPresent()
                 ? "Adopt the topology's certificate authority"
                 : "Create or update the certificate authority";
     }
 
     @Override
-    public Entries run(ApplyContext world) throws InterruptedException {
-        Entries wanted = world.resolve(spec);
-        AuthorityFile file = new AuthorityFile(world.ownFolder());
-        Optional<CertificateAuthority> there = CertificateAuthority.of(world, world.outputs(address));
-        CertificateAuthority now = there.isPresent() ? mended(world, there.get(), wanted) : fresh(world, wanted);
+    public Entries run(ApplyContext context) throws InterruptedException {
+        Entries desired = context.resolve(spec);
+        AuthorityFile file = new AuthorityFile(context.dataDirectory());
+        Optional<CertificateAuthority> existing = CertificateAuthority.load(context, context.outputs(address));
+        CertificateAuthority authority = existing.isPresent() ? update(context, existing.get(), desired) : createFirst(context, desired);
         // Without a private key, the file would hold nothing that is not in the state.
-        if (now.root().signs() || now.former().stream().anyMatch(CaCertificate::signs)) {
-            file.write(now);
+        if (authority.root().canSign() || authority.previous().stream().anyMatch(CaCertificate::canSign)) {
+            file.write(authority);
         }
-        return now.outputs();
+        return authority.outputs();
     }
 
-    private static CertificateAuthority fresh(ApplyContext world, Entries wanted) {
-        return new CertificateAuthority(made(world, wanted), List.of(), world.now(), rotation(wanted), "");
+    private static CertificateAuthority createFirst(ApplyContext context, Entries desired) {
+        return new CertificateAuthority(createRoot(context, desired), List.of(), context.now(), rotation(desired), "");
     }
 
-    private static CertificateAuthority mended(ApplyContext world, CertificateAuthority there, Entries wanted) {
-        Duration overlap = AuthoritySpec.overlap(wanted);
-        if (due(world, there, wanted)) {
-            world.say("rotating the certificate authority" + (overlap.isZero() ? "" : "; the previous CA stays trusted during the overlap period"));
-            return there.followedBy(made(world, wanted), !overlap.isZero(), world.now(), rotation(wanted));
+    private static CertificateAuthority update(ApplyContext context, CertificateAuthority existing, Entries desired) {
+        Duration overlap = AuthoritySpec.overlap(desired);
+        if (isRotationDue(context, existing, desired)) {
+            context.progress("rotating the certificate authority" + (overlap.isZero() ? "" : "; the previous CA stays trusted during the overlap period"));
+            return existing.rotateTo(createRoot(context, desired), !overlap.isZero(), context.now(), rotation(desired));
         }
-        CertificateAuthority kept = AuthoritySpec.own(wanted).isPresent() && !there.root().signs()
-                ? new CertificateAuthority(made(world, wanted), there.former(), there.since(), there.rotated(), there.after())
-                : there;
-        return kept.settled(overlap, world.now()) ? kept.alone() : kept;
+        CertificateAuthority current = AuthoritySpec.customCa(desired).isPresent() && !existing.root().canSign()
+                ? new CertificateAuthority(createRoot(context, desired), existing.previous(), existing.since(), existing.rotation(), existing.predecessorSerial())
+                : existing;
+        return current.isOverlapOver(overlap, context.now()) ? current.withoutPrevious() : current;
     }
 
-    private static boolean due(ApplyContext world, CertificateAuthority there, Entries wanted) {
-        Optional<Entries> own = AuthoritySpec.own(wanted);
-        if (own.isPresent()) {
-            return !there.root()
-                    .is(Values.textOf(own.get(), AuthoritySpec.CERTIFICATE).orElse(""));
+    private static boolean isRotationDue(ApplyContext context, CertificateAuthority existing, Entries desired) {
+        Optional<Entries> customCa = AuthoritySpec.customCa(desired);
+        if (customCa.isPresent()) {
+            return !existing.root()
+                    .matchesPem(Values.textOf(customCa.get(), AuthoritySpec.CERTIFICATE).orElse(""));
         }
-        String type = KeyType.wordOf(there.root().certificate().getPublicKey());
-        return !rotation(wanted).equals(there.rotated())
-                || !Values.textOf(wanted, AuthoritySpec.KEY_TYPE).equals(Optional.of(type))
-                || Validity.trouble(there.root().certificate(), world.now()).isPresent();
+        String type = KeyType.configNameOf(existing.root().certificate().getPublicKey());
+        return !rotation(desired).equals(existing.rotation())
+                || !Values.textOf(desired, AuthoritySpec.KEY_TYPE).equals(Optional.of(type))
+                || Validity.renewalReason(existing.root().certificate(), context.now()).isPresent();
     }
 
-    private static String rotation(Entries wanted) {
-        return Values.textOf(wanted, AuthoritySpec.ROTATION).orElse("");
+    private static String rotation(Entries desired) {
+        return Values.textOf(desired, AuthoritySpec.ROTATION).orElse("");
     }
 
-    private static CaCertificate made(ApplyContext world, Entries wanted) {
-        Optional<Entries> own = AuthoritySpec.own(wanted);
-        return own.isPresent()
-                ? given(own.get())
-                : new CertificateIssuer(new SecureRandom(), world.now())
-                        .authority(
-                                world.ownership().topology(),
-                                KeyType.of(Values.textOf(wanted, AuthoritySpec.KEY_TYPE)),
-                                AuthoritySpec.duration(wanted, AuthoritySpec.VALID, AuthoritySpec.USUAL_VALID));
+    private static CaCertificate createRoot(ApplyContext context, Entries desired) {
+        Optional<Entries> customCa = AuthoritySpec.customCa(desired);
+        return customCa.isPresent()
+                ? loadCustomCa(customCa.get())
+                : new CertificateIssuer(new SecureRandom(), context.now())
+                        .createCa(
+                                context.ownership().topology(),
+                                KeyType.of(Values.textOf(desired, AuthoritySpec.KEY_TYPE)),
+                                AuthoritySpec.duration(desired, AuthoritySpec.VALID, AuthoritySpec.DEFAULT_VALIDITY));
     }
 
-    private static CaCertificate given(Entries own) {
+    private static CaCertificate loadCustomCa(Entries customCa) {
         try {
-            PrivateKey key = Pem.key(Values.textOf(own, AuthoritySpec.KEY).orElse(""));
+            PrivateKey key = Pem.parsePrivateKey(Values.textOf(customCa, AuthoritySpec.KEY).orElse(""));
             CaCertificate root = new CaCertificate(
-                    Pem.certificates(Values.textOf(own, AuthoritySpec.CERTIFICATE)
+                    Pem.parseCertificates(Values.textOf(customCa, AuthoritySpec.CERTIFICATE)
                                     .orElse(""))
                             .getFirst(),
                     Optional.of(key));
-            if (!CaCertificate.fits(key, root.certificate())) {
+            if (!CaCertificate.keyMatches(key, root.certificate())) {
                 throw new UserError(
                         "tls: \"ca.key\" does not match \"ca.certificate\". Use the private key that belongs to the certificate");
             }
             return root;
-        } catch (IOException unreadable) {
-            throw new UserError("tls: \"ca.key\" cannot be read: " + unreadable.getMessage());
-        } catch (CertificateException unreadable) {
-            throw new UserError("tls: \"ca.certificate\" cannot be read: " + unreadable.getMessage());
+        } catch (IOException e) {
+            throw new UserError("tls: \"ca.key\" cannot be read: " + e.getMessage());
+        } catch (CertificateException e) {
+            throw new UserError("tls: \"ca.certificate\" cannot be read: " + e.getMessage());
         }
     }
 }

@@ -23,17 +23,17 @@ public final class EnginesBeforeClients implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+    public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
         List<Node> engines = graph.steps().stream()
                 .filter(node -> node.step().address().kind().equals(ENGINE))
-                .filter(node -> planned.change(node.step().address()) instanceof Change.Update)
+                .filter(node -> planContext.change(node.step().address()) instanceof Change.Update)
                 .toList();
         for (Node node : graph.steps()) {
             Address client = node.step().address();
-            if (node.step() instanceof IssueClientCertificate && planned.change(client) instanceof Change.Update) {
+            if (node.step() instanceof IssueClientCertificate && planContext.change(client) instanceof Change.Update) {
                 engines.stream()
                         .filter(engine -> !graph.comesAfter(/* later= */ engine, /* earlier= */ node))
-                        .forEach(engine -> graph.after(node, engine));
+                        .forEach(engine -> graph.orderAfter(node, engine));
             }
         }
         return List.of();

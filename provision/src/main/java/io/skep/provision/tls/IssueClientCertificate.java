@@ -1,5 +1,6 @@
 package io.skep.provision.tls;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
@@ -17,11 +18,11 @@ import java.util.TreeSet;
  * Issues a client certificate and writes it with the CA bundle. An existing key of the right type is reused, so a
  * process that reads the files during the update gets a matching certificate and key.
  *
- * @param anew whether to replace the private key too
+ * @param replaceKey whether to replace the private key too
  */
-record IssueClientCertificate(Address address, Entries spec, boolean anew) implements Step {
+record IssueClientCertificate(Address address, Entries spec, @JsonProperty("anew") boolean replaceKey) implements Step {
 
-    private static final Duration USUAL_VALID = Duration.ofDays(365);
+    private static final Duration DEFAULT_VALIDITY = Duration.ofDays(365);
 
     @Override
     public Address target() {
@@ -34,48 +35,48 @@ record IssueClientCertificate(Address address, Entries spec, boolean anew) imple
     }
 
     @Override
-    public Entries run(ApplyContext world) {
-        Entries wanted = world.resolve(spec);
-        CertificateAuthority authority = SigningAuthority.authority(world);
-        ClientFiles files = ClientFiles.of(world.ownFolder(), address.name());
-        KeyType type = KeyType.of(Values.textOf(wanted, AuthoritySpec.KEY_TYPE));
+    public Entries run(ApplyContext context) {
+        Entries desired = context.resolve(spec);
+        CertificateAuthority authority = SigningAuthority.requireAuthority(context);
+        ClientFiles files = ClientFiles.of(context.dataDirectory(), address.name());
+        KeyType type = KeyType.of(Values.textOf(desired, AuthoritySpec.KEY_TYPE));
         CertificateCheck check =
-                new CertificateCheck(List.of(authority.root().certificate()), type.word(), new TreeSet<>(), true);
-        boolean fits = check.judged(files.certificate(), world.now()).equals(CertificateCheck.VALID);
-        if (!files.complete() || anew || !fits) {
-            IssuedCertificate issued = issued(world, files, type, wanted);
+                new CertificateCheck(List.of(authority.root().certificate()), type.configName(), new TreeSet<>(), true);
+        boolean isValid = check.status(files.certificate(), context.now()).equals(CertificateCheck.VALID);
+        if (!files.isComplete() || replaceKey || !isValid) {
+            IssuedCertificate issued = issue(context, files, type, desired);
             files.write(
                     authority.bundle(),
-                    Pem.of(issued.certificate()),
-                    issued.key().map(Pem::of));
+                    Pem.encode(issued.certificate()),
+                    issued.key().map(Pem::encode));
         } else {
             files.write(authority.bundle(), files.certificate(), Optional.empty());
         }
         return Entries.NONE.with(ClientType.CERTIFICATE, Values.text(files.certificate()));
     }
 
-    private IssuedCertificate issued(ApplyContext world, ClientFiles files, KeyType type, Entries wanted) {
-        CaCertificate signer = SigningAuthority.root(world);
-        CertificateIssuer issuing = new CertificateIssuer(new SecureRandom(), world.now());
-        Duration valid = AuthoritySpec.duration(wanted, AuthoritySpec.VALID, USUAL_VALID);
-        Optional<X509Certificate> kept = anew ? Optional.empty() : keyKept(files, type);
-        return kept.isPresent()
-                ? issuing.client(signer, address.name(), kept.get().getPublicKey(), valid)
-                : issuing.client(signer, address.name(), type, valid);
+    private IssuedCertificate issue(ApplyContext context, ClientFiles files, KeyType type, Entries desired) {
+        CaCertificate signer = SigningAuthority.requireSigningRoot(context);
+        CertificateIssuer issuer = new CertificateIssuer(new SecureRandom(), context.now());
+        Duration validity = AuthoritySpec.duration(desired, AuthoritySpec.VALID, DEFAULT_VALIDITY);
+        Optional<X509Certificate> existing = replaceKey ? Optional.empty() : findReusable(files, type);
+        return existing.isPresent()
+                ? issuer.issueClient(signer, address.name(), existing.get().getPublicKey(), validity)
+                : issuer.issueClient(signer, address.name(), type, validity);
     }
 
     /** Returns the existing certificate if its private key is present and can be reused. */
-    private static Optional<X509Certificate> keyKept(ClientFiles files, KeyType type) {
+    private static Optional<X509Certificate> findReusable(ClientFiles files, KeyType type) {
         try {
             Optional<String> key = files.key();
             if (key.isEmpty() || files.certificate().isEmpty()) {
                 return Optional.empty();
             }
-            X509Certificate certificate = Pem.certificates(files.certificate()).getFirst();
-            boolean fits = CaCertificate.fits(Pem.key(key.get()), certificate)
-                    && KeyType.wordOf(certificate.getPublicKey()).equals(type.word());
-            return fits ? Optional.of(certificate) : Optional.empty();
-        } catch (GeneralSecurityException | java.io.IOException | java.util.NoSuchElementException damaged) {
+            X509Certificate certificate = Pem.parseCertificates(files.certificate()).getFirst();
+            boolean reusable = CaCertificate.keyMatches(Pem.parsePrivateKey(key.get()), certificate)
+                    && KeyType.configNameOf(certificate.getPublicKey()).equals(type.configName());
+            return reusable ? Optional.of(certificate) : Optional.empty();
+        } catch (GeneralSecurityException | java.io.IOException | java.util.NoSuchElementException e) {
             return Optional.empty();
         }
     }

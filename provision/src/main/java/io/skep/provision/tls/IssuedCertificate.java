@@ -12,8 +12,8 @@ import java.util.Optional;
 public record IssuedCertificate(X509Certificate certificate, Optional<PrivateKey> key) {
 
     /** Returns the private key in PEM format. It must never be printed or logged. */
-    public String keyText() {
-        return key.map(Pem::of).orElseThrow(() -> new IllegalStateException("the certificate was issued for an existing key"));
+    public String keyPem() {
+        return key.map(Pem::encode).orElseThrow(() -> new IllegalStateException("the certificate was issued for an existing key"));
     }
 
     @Override

@@ -23,43 +23,43 @@ public enum KeyType {
     RSA("rsa", "SHA256withRSA");
 
     /** The valid values of {@code key_type} in a topology. */
-    static final List<String> WORDS =
-            Arrays.stream(values()).map(each -> each.word).toList();
+    static final List<String> CONFIG_NAMES =
+            Arrays.stream(values()).map(type -> type.configName).toList();
 
-    private final String word;
-    private final String signature;
+    private final String configName;
+    private final String signatureAlgorithm;
 
-    KeyType(String word, String signature) {
-        this.word = word;
-        this.signature = signature;
+    KeyType(String configName, String signatureAlgorithm) {
+        this.configName = configName;
+        this.signatureAlgorithm = signatureAlgorithm;
     }
 
     /** Returns the type for a {@code key_type} value, or {@link #EC} if it is not set. */
-    public static KeyType of(Optional<String> word) {
-        return word.filter(RSA.word::equals).isPresent() ? RSA : EC;
+    public static KeyType of(Optional<String> configName) {
+        return configName.filter(RSA.configName::equals).isPresent() ? RSA : EC;
     }
 
     /** Returns the {@code key_type} value for a key, or the name of its algorithm if the type is not supported. */
-    static String wordOf(PublicKey key) {
+    static String configNameOf(PublicKey key) {
         return switch (key.getAlgorithm()) {
-            case "EC" -> EC.word;
-            case "RSA" -> RSA.word;
+            case "EC" -> EC.configName;
+            case "RSA" -> RSA.configName;
             default -> key.getAlgorithm();
         };
     }
 
     /** Generates a key pair. */
-    KeyPair pair(SecureRandom random) {
+    KeyPair generateKeyPair(SecureRandom random) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance(name());
-            generator.initialize(size(), random);
+            generator.initialize(parameters(), random);
             return generator.generateKeyPair();
-        } catch (NoSuchAlgorithmException | InvalidAlgorithmParameterException missing) {
-            throw new IllegalStateException("this Java runtime does not support key type " + word, missing);
+        } catch (NoSuchAlgorithmException | InvalidAlgorithmParameterException e) {
+            throw new IllegalStateException("this Java runtime does not support key type " + configName, e);
         }
     }
 
-    private AlgorithmParameterSpec size() {
+    private AlgorithmParameterSpec parameters() {
         return switch (this) {
             case EC -> new ECGenParameterSpec("secp256r1");
             case RSA -> new RSAKeyGenParameterSpec(3072, RSAKeyGenParameterSpec.F4);
@@ -67,12 +67,12 @@ public enum KeyType {
     }
 
     /** Returns the JDK's name of the signature algorithm for a key algorithm. */
-    static String signature(String algorithm) {
-        return algorithm.equals(RSA.name()) ? RSA.signature : algorithm.equals(EC.name()) ? EC.signature : algorithm;
+    static String signatureAlgorithm(String algorithm) {
+        return algorithm.equals(RSA.name()) ? RSA.signatureAlgorithm : algorithm.equals(EC.name()) ? EC.signatureAlgorithm : algorithm;
     }
 
     /** Returns this type's {@code key_type} value. */
-    public String word() {
-        return word;
+    public String configName() {
+        return configName;
     }
 }

@@ -14,27 +14,27 @@ import java.util.TreeMap;
 record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, Instant now) {
 
     /** The status of a CA whose predecessor's overlap period has ended. */
-    static final Value.Text SETTLED = Values.text("the former one is trusted no longer");
+    static final Value.Text OVERLAP_ENDED = Values.text("the former one is trusted no longer");
 
     Entries values() {
-        Entries asked = target.wanted().or(target::recorded).orElse(Entries.NONE);
+        Entries configured = target.desired().or(target::stored).orElse(Entries.NONE);
         TreeMap<String, Value> values = new TreeMap<>();
         values.put(
                 AuthoritySpec.KEY_TYPE,
-                Values.text(KeyType.wordOf(authority.root().certificate().getPublicKey())));
-        if (!authority.rotated().isEmpty()) {
-            values.put(AuthoritySpec.ROTATION, Values.text(authority.rotated()));
+                Values.text(KeyType.configNameOf(authority.root().certificate().getPublicKey())));
+        if (!authority.rotation().isEmpty()) {
+            values.put(AuthoritySpec.ROTATION, Values.text(authority.rotation()));
         }
         // These attributes affect only future operations and cannot be observed, so they are copied from the
         // configuration.
         for (String name : List.of(AuthoritySpec.VALID, AuthoritySpec.OVERLAP, AuthoritySpec.SERVERS)) {
-            if (!(asked.get(name) instanceof Nothing)) {
-                values.put(name, asked.get(name));
+            if (!(configured.get(name) instanceof Nothing)) {
+                values.put(name, configured.get(name));
             }
         }
-        AuthoritySpec.own(asked).ifPresent(own -> values.put(AuthoritySpec.CA, own(own)));
-        values.put(AuthoritySpec.CERTIFICATE, Values.text(certificate(asked)));
-        values.put(AuthoritySpec.SIGNS, Values.bool(authority.root().signs()));
+        AuthoritySpec.customCa(configured).ifPresent(customCa -> values.put(AuthoritySpec.CA, observedCustomCa(customCa)));
+        values.put(AuthoritySpec.CERTIFICATE, Values.text(certificateStatus(configured)));
+        values.put(AuthoritySpec.CAN_SIGN, Values.bool(authority.root().canSign()));
         return new Entries(values);
     }
 
@@ -42,28 +42,28 @@ record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, I
      * Returns the certificate's status. A user-supplied CA is never rotated because of its age; that is up to its
      * owner.
      */
-    private String certificate(Entries asked) {
-        Optional<String> age = AuthoritySpec.own(asked).isPresent()
+    private String certificateStatus(Entries configured) {
+        Optional<String> validityProblem = AuthoritySpec.customCa(configured).isPresent()
                 ? Optional.empty()
-                : Validity.trouble(authority.root().certificate(), now);
-        return age.orElseGet(
-                () -> authority.settled(AuthoritySpec.overlap(asked), now) ? SETTLED.text() : CertificateCheck.VALID);
+                : Validity.renewalReason(authority.root().certificate(), now);
+        return validityProblem.orElseGet(
+                () -> authority.isOverlapOver(AuthoritySpec.overlap(configured), now) ? OVERLAP_ENDED.text() : CertificateCheck.VALID);
     }
 
     /**
      * Returns the observed {@code ca} block. Any key that can sign for the certificate counts as the configured key,
      * however it is encoded.
      */
-    private Entries own(Entries asked) {
-        String wanted = Values.textOf(asked, AuthoritySpec.CERTIFICATE).orElse("");
-        boolean same = authority.root().is(wanted);
-        TreeMap<String, Value> own = new TreeMap<>();
-        own.put(
+    private Entries observedCustomCa(Entries configured) {
+        String configuredPem = Values.textOf(configured, AuthoritySpec.CERTIFICATE).orElse("");
+        boolean matches = authority.root().matchesPem(configuredPem);
+        TreeMap<String, Value> customCa = new TreeMap<>();
+        customCa.put(
                 AuthoritySpec.CERTIFICATE,
-                Values.text(same ? wanted : Pem.of(authority.root().certificate())));
-        if (same && authority.root().signs()) {
-            own.put(AuthoritySpec.KEY, asked.get(AuthoritySpec.KEY));
+                Values.text(matches ? configuredPem : Pem.encode(authority.root().certificate())));
+        if (matches && authority.root().canSign()) {
+            customCa.put(AuthoritySpec.KEY, configured.get(AuthoritySpec.KEY));
         }
-        return new Entries(own);
+        return new Entries(customCa);
     }
 }

@@ -24,31 +24,31 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
  */
 public final class Pem {
 
-    private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
+    private static final Base64.Encoder BASE64 = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
     private Pem() {}
 
     /** Encodes a certificate. */
-    public static String of(X509Certificate certificate) {
+    public static String encode(X509Certificate certificate) {
         try {
             return block("CERTIFICATE", certificate.getEncoded());
-        } catch (CertificateEncodingException broken) {
-            throw new IllegalStateException("cannot encode a parsed certificate", broken);
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("cannot encode a parsed certificate", e);
         }
     }
 
     /** Encodes several certificates as a bundle. */
-    public static String of(Collection<X509Certificate> certificates) {
-        return certificates.stream().map(Pem::of).collect(Collectors.joining());
+    public static String encode(Collection<X509Certificate> certificates) {
+        return certificates.stream().map(Pem::encode).collect(Collectors.joining());
     }
 
     /** Encodes a private key as PKCS #8. The result must never be printed or logged. */
-    static String of(PrivateKey key) {
+    static String encode(PrivateKey key) {
         return block("PRIVATE KEY", key.getEncoded());
     }
 
     /** Parses the certificates in the text, in order, and ignores any text between them. */
-    public static List<X509Certificate> certificates(String text) throws CertificateException {
+    public static List<X509Certificate> parseCertificates(String text) throws CertificateException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         return factory.generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))).stream()
                 .map(X509Certificate.class::cast)
@@ -56,7 +56,7 @@ public final class Pem {
     }
 
     /** Parses the private key in the text. Error messages never include any of the text. */
-    static PrivateKey key(String text) throws IOException {
+    static PrivateKey parsePrivateKey(String text) throws IOException {
         try (PEMParser parser = new PEMParser(new StringReader(text))) {
             JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
             for (Object next = parser.readObject(); next != null; next = parser.readObject()) {
@@ -66,13 +66,13 @@ public final class Pem {
                     return converter.getPrivateKey(pair.getPrivateKeyInfo());
                 }
             }
-        } catch (IOException | RuntimeException unreadable) {
+        } catch (IOException | RuntimeException e) {
             throw new IOException("it is not a valid unencrypted private key in PEM format");
         }
         throw new IOException("it contains no private key without a passphrase");
     }
 
     private static String block(String label, byte[] content) {
-        return "-----BEGIN " + label + "-----\n" + LINES.encodeToString(content) + "\n-----END " + label + "-----\n";
+        return "-----BEGIN " + label + "-----\n" + BASE64.encodeToString(content) + "\n-----END " + label + "-----\n";
     }
 }

@@ -23,8 +23,8 @@ public final class PrivateFiles {
     public static Optional<String> read(Path file) {
         try {
             return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot read " + file, unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
         }
     }
 
@@ -37,50 +37,50 @@ public final class PrivateFiles {
             if (read(file).filter(content::equals).isPresent()) {
                 return;
             }
-            folder(Objects.requireNonNull(file.getParent(), "the file must have a parent directory"));
+            createPrivateDirectory(Objects.requireNonNull(file.getParent(), "the file must have a parent directory"));
             GeneratedKeys.keepOutOfGit(file);
-            Path half = file.resolveSibling(file.getFileName() + ".new");
-            Files.deleteIfExists(half);
-            created(half);
-            Files.write(half, content.getBytes(StandardCharsets.UTF_8));
-            Files.move(half, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot write " + file, failed);
+            Path temporary = file.resolveSibling(file.getFileName() + ".new");
+            Files.deleteIfExists(temporary);
+            createPrivateFile(temporary);
+            Files.write(temporary, content.getBytes(StandardCharsets.UTF_8));
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
         }
     }
 
     /** Removes the named files, and then the directory if it is empty. */
-    public static synchronized void remove(Path folder, String... names) {
+    public static synchronized void remove(Path directory, String... names) {
         try {
             for (String name : names) {
-                Files.deleteIfExists(folder.resolve(name));
-                Files.deleteIfExists(folder.resolve(name + ".new"));
+                Files.deleteIfExists(directory.resolve(name));
+                Files.deleteIfExists(directory.resolve(name + ".new"));
             }
-            if (Files.isDirectory(folder)) {
-                try (var left = Files.list(folder)) {
-                    if (left.findAny().isPresent()) {
+            if (Files.isDirectory(directory)) {
+                try (var remaining = Files.list(directory)) {
+                    if (remaining.findAny().isPresent()) {
                         return;
                     }
                 }
-                Files.delete(folder);
+                Files.delete(directory);
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot remove the files in " + folder, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot remove the files in " + directory, e);
         }
     }
 
-    private static void folder(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    private static void createPrivateDirectory(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
             try {
                 Files.createDirectories(
-                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                        directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             } catch (UnsupportedOperationException notPosix) {
-                Files.createDirectories(folder);
+                Files.createDirectories(directory);
             }
         }
     }
 
-    private static void created(Path file) throws IOException {
+    private static void createPrivateFile(Path file) throws IOException {
         try {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (UnsupportedOperationException notPosix) {

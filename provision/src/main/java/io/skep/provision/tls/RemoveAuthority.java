@@ -19,8 +19,8 @@ record RemoveAuthority(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) {
-        new AuthorityFile(world.ownFolder()).remove();
+    public Entries run(ApplyContext context) {
+        new AuthorityFile(context.dataDirectory()).remove();
         return Entries.NONE;
     }
 }

@@ -19,8 +19,8 @@ record RemoveClient(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) {
-        ClientFiles.of(world.ownFolder(), address.name()).remove();
+    public Entries run(ApplyContext context) {
+        ClientFiles.of(context.dataDirectory(), address.name()).remove();
         return Entries.NONE;
     }
 }

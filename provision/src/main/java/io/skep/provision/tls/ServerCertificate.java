@@ -26,17 +26,17 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
     public static final String VALID = CertificateCheck.VALID;
 
     /** The status of a valid certificate whose engine trusts a different set of CAs. */
-    static final String TRUSTS_OTHERS = "trusts other clients";
+    static final String CA_BUNDLE_DIFFERS = "trusts other clients";
 
-    private static final Duration USUAL_VALID = Duration.ofDays(365);
+    private static final Duration DEFAULT_VALIDITY = Duration.ofDays(365);
 
     /**
      * Returns the certificate's status: {@link #VALID} or a description of its problem.
      *
      * @param certificate the certificate in PEM format; empty if there is none
      */
-    public String judged(CertificateAuthority authority, String certificate, Instant now) {
-        return new CertificateCheck(authority.trusted(), type().word(), names, peer()).judged(certificate, now);
+    public String status(CertificateAuthority authority, String certificate, Instant now) {
+        return new CertificateCheck(authority.trusted(), keyType().configName(), names, isPeer()).status(certificate, now);
     }
 
     /**
@@ -45,50 +45,50 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
      *
      * @param bundle the CA certificates that the engine trusts, in PEM format
      */
-    public String judged(ReadContext window, String certificate, String bundle) {
-        Optional<CertificateAuthority> authority = CertificateAuthority.of(window);
+    public String status(ReadContext context, String certificate, String bundle) {
+        Optional<CertificateAuthority> authority = CertificateAuthority.load(context);
         if (authority.isEmpty()) {
             return certificate.isBlank() ? "missing" : "of another authority";
         }
-        String standing = judged(authority.get(), certificate, window.now());
-        return standing.equals(VALID) && !trusts(bundle, authority.get()) ? TRUSTS_OTHERS : standing;
+        String status = status(authority.get(), certificate, context.now());
+        return status.equals(VALID) && !bundleMatches(bundle, authority.get()) ? CA_BUNDLE_DIFFERS : status;
     }
 
-    private static boolean trusts(String bundle, CertificateAuthority authority) {
+    private static boolean bundleMatches(String bundle, CertificateAuthority authority) {
         try {
-            return new HashSet<X509Certificate>(Pem.certificates(bundle)).equals(new HashSet<>(authority.trusted()));
-        } catch (CertificateException broken) {
+            return new HashSet<X509Certificate>(Pem.parseCertificates(bundle)).equals(new HashSet<>(authority.trusted()));
+        } catch (CertificateException e) {
             return false;
         }
     }
 
     /** Returns the CA during apply, or throws a {@code UserError} if there is none. */
-    public static CertificateAuthority authority(ApplyContext world) {
-        return SigningAuthority.authority(world);
+    public static CertificateAuthority authority(ApplyContext context) {
+        return SigningAuthority.requireAuthority(context);
     }
 
     /** Issues a certificate with a new key, or throws a {@code UserError} if the CA's key is not on this machine. */
-    public IssuedCertificate issued(ApplyContext world, String name) {
-        CaCertificate signer = SigningAuthority.authority(world).serverSigner(world.now()).orElseThrow(() -> SigningAuthority.elsewhere(world));
-        Duration valid = AuthoritySpec.duration(tls, AuthoritySpec.VALID, USUAL_VALID);
-        return new CertificateIssuer(new SecureRandom(), world.now()).server(signer, name, names, type(), valid, peer());
+    public IssuedCertificate issue(ApplyContext context, String name) {
+        CaCertificate signer = SigningAuthority.requireAuthority(context).serverSigner(context.now()).orElseThrow(() -> SigningAuthority.missingKeyError(context));
+        Duration validity = AuthoritySpec.duration(tls, AuthoritySpec.VALID, DEFAULT_VALIDITY);
+        return new CertificateIssuer(new SecureRandom(), context.now()).issueServer(signer, name, names, keyType(), validity, isPeer());
     }
 
     /** Returns when a certificate expires, or empty if the text is not a certificate. */
-    public static Optional<Instant> end(String certificate) {
+    public static Optional<Instant> expiry(String certificate) {
         try {
-            List<X509Certificate> all = Pem.certificates(certificate);
-            return all.isEmpty() ? Optional.empty() : Optional.of(Validity.end(all.getFirst()));
-        } catch (CertificateException broken) {
+            List<X509Certificate> certificates = Pem.parseCertificates(certificate);
+            return certificates.isEmpty() ? Optional.empty() : Optional.of(Validity.expiry(certificates.getFirst()));
+        } catch (CertificateException e) {
             return Optional.empty();
         }
     }
 
-    private KeyType type() {
+    private KeyType keyType() {
         return KeyType.of(Values.textOf(tls, AuthoritySpec.KEY_TYPE));
     }
 
-    private boolean peer() {
+    private boolean isPeer() {
         return Values.boolOf(tls, "peer").orElse(false);
     }
 }

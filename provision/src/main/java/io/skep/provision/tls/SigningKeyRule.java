@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 public final class SigningKeyRule implements OrderRule {
 
     private static final String TLS = "tls";
-    private static final String STANDING = "tls.certificate";
+    private static final String CERTIFICATE_STATUS_PATH = "tls.certificate";
 
     @Override
     public String name() {
@@ -29,20 +29,20 @@ public final class SigningKeyRule implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        if (AuthorityType.signs(planned.seen(CertificateAuthority.ADDRESS), planned.change(CertificateAuthority.ADDRESS))) {
+    public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
+        if (AuthorityType.canSignAfter(planContext.observed(CertificateAuthority.ADDRESS), planContext.change(CertificateAuthority.ADDRESS))) {
             return List.of();
         }
-        SortedSet<Address> unsigned = graph.steps().stream()
+        SortedSet<Address> toSign = graph.steps().stream()
                 .map(node -> node.step().address())
-                .filter(address -> needsSignature(planned.change(address)))
+                .filter(address -> needsSignature(planContext.change(address)))
                 .collect(Collectors.toCollection(TreeSet::new));
-        return unsigned.isEmpty()
+        return toSign.isEmpty()
                 ? List.of()
                 : List.of(Diagnostic.error(
                                 "Missing CA private key",
-                                "The plan must sign a certificate for " + unsigned.stream().map(Address::toString).collect(Collectors.joining(", ")) + ", but the private key of the certificate authority is not on this machine.")
-                        .withHint(SigningAuthority.ELSEWHERE + "."));
+                                "The plan must sign a certificate for " + toSign.stream().map(Address::toString).collect(Collectors.joining(", ")) + ", but the private key of the certificate authority is not on this machine.")
+                        .withHint(SigningAuthority.MISSING_KEY_HINT + "."));
     }
 
     private static boolean needsSignature(Change change) {
@@ -51,16 +51,16 @@ public final class SigningKeyRule implements OrderRule {
                 change instanceof Change.Create
                         || change instanceof Change.Replace
                         || (change instanceof Change.Update update
-                                && update.differences().stream().anyMatch(SigningKeyRule::signed));
+                                && update.differences().stream().anyMatch(SigningKeyRule::requiresNewCertificate));
             case "engine" ->
                 switch (change) {
                     case Change.Create create -> create.after().get(TLS) instanceof Entries;
                     case Change.Replace replace -> replace.after().get(TLS) instanceof Entries;
                     case Change.Update update ->
                         update.differences().stream()
-                                .filter(each -> each.path().equals(STANDING)
-                                        || each.path().equals("tls." + AuthoritySpec.ROTATION))
-                                .anyMatch(SigningKeyRule::signed);
+                                .filter(difference -> difference.path().equals(CERTIFICATE_STATUS_PATH)
+                                        || difference.path().equals("tls." + AuthoritySpec.ROTATION))
+                                .anyMatch(SigningKeyRule::requiresNewCertificate);
                     case Change.NoOp _, Change.Delete _, Change.Forget _ -> false;
                 };
             default -> false;
@@ -68,8 +68,8 @@ public final class SigningKeyRule implements OrderRule {
     }
 
     /** Returns whether a difference requires a new certificate. A change to the CA bundle alone does not. */
-    private static boolean signed(Difference difference) {
-        return !difference.before().equals(Values.text(ServerCertificate.TRUSTS_OTHERS))
-                && !difference.before().equals(Values.text(ClientType.TRUSTS_OTHERS));
+    private static boolean requiresNewCertificate(Difference difference) {
+        return !difference.before().equals(Values.text(ServerCertificate.CA_BUNDLE_DIFFERS))
+                && !difference.before().equals(Values.text(ClientType.CA_BUNDLE_DIFFERS));
     }
 }

@@ -23,7 +23,7 @@ public record StoreAuthority(String certificate, String key) {
      * @param certificate the certificate in PEM format
      * @param key the private key in PEM format, which must never be printed or logged
      */
-    public record Pair(String certificate, String key) {
+    public record CertificateAndKey(String certificate, String key) {
         @Override
         public String toString() {
             return "a certificate and its key";
@@ -31,10 +31,10 @@ public record StoreAuthority(String certificate, String key) {
     }
 
     /** Creates a new CA. */
-    public static StoreAuthority made(String name, Duration valid, Instant now) {
-        CaCertificate root = new CertificateIssuer(new SecureRandom(), now).authority(name, KeyType.EC, valid);
+    public static StoreAuthority create(String name, Duration validity, Instant now) {
+        CaCertificate root = new CertificateIssuer(new SecureRandom(), now).createCa(name, KeyType.EC, validity);
         return new StoreAuthority(
-                Pem.of(root.certificate()), root.key().map(Pem::of).orElseThrow());
+                Pem.encode(root.certificate()), root.key().map(Pem::encode).orElseThrow());
     }
 
     /**
@@ -42,34 +42,34 @@ public record StoreAuthority(String certificate, String key) {
      *
      * @throws IOException if the CA's certificate or key cannot be parsed
      */
-    public Pair client(String name, Duration valid, Instant now) throws IOException {
-        return pair(new CertificateIssuer(new SecureRandom(), now).client(root(), name, KeyType.EC, valid));
+    public CertificateAndKey issueClient(String name, Duration validity, Instant now) throws IOException {
+        return encode(new CertificateIssuer(new SecureRandom(), now).issueClient(parseRoot(), name, KeyType.EC, validity));
     }
 
     /** Issues a server certificate with a new key, for one host name or IP address. */
-    public Pair server(String name, Duration valid, Instant now) throws IOException {
-        return pair(new CertificateIssuer(new SecureRandom(), now)
-                .server(root(), name, SubjectAltNames.of(List.of(name)), KeyType.EC, valid, false));
+    public CertificateAndKey issueServer(String name, Duration validity, Instant now) throws IOException {
+        return encode(new CertificateIssuer(new SecureRandom(), now)
+                .issueServer(parseRoot(), name, SubjectAltNames.normalize(List.of(name)), KeyType.EC, validity, false));
     }
 
-    private static Pair pair(IssuedCertificate issued) {
-        return new Pair(Pem.of(issued.certificate()), issued.keyText());
+    private static CertificateAndKey encode(IssuedCertificate issued) {
+        return new CertificateAndKey(Pem.encode(issued.certificate()), issued.keyPem());
     }
 
-    private CaCertificate root() throws IOException {
+    private CaCertificate parseRoot() throws IOException {
         try {
-            return new CaCertificate(Pem.certificates(certificate).getFirst(), Optional.of(Pem.key(key)));
-        } catch (CertificateException | NoSuchElementException broken) {
-            throw new IOException("it is not a certificate in PEM format", broken);
+            return new CaCertificate(Pem.parseCertificates(certificate).getFirst(), Optional.of(Pem.parsePrivateKey(key)));
+        } catch (CertificateException | NoSuchElementException e) {
+            throw new IOException("it is not a certificate in PEM format", e);
         }
     }
 
     /** Returns why the CA certificate is invalid or due for renewal, or empty if it is neither. */
-    public Optional<String> trouble(Instant now) throws IOException {
+    public Optional<String> renewalReason(Instant now) throws IOException {
         try {
-            return Validity.trouble(Pem.certificates(certificate).getFirst(), now);
-        } catch (CertificateException | NoSuchElementException broken) {
-            throw new IOException("it is not a certificate in PEM format", broken);
+            return Validity.renewalReason(Pem.parseCertificates(certificate).getFirst(), now);
+        } catch (CertificateException | NoSuchElementException e) {
+            throw new IOException("it is not a certificate in PEM format", e);
         }
     }
 

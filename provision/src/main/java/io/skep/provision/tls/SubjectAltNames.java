@@ -12,15 +12,15 @@ import java.util.TreeSet;
 /** Normalizes and validates the subject alternative names of a server certificate: host names and IP addresses. */
 public final class SubjectAltNames {
 
-    private static final int HOST_NAME = 2;
-    private static final int ADDRESS = 7;
+    private static final int DNS_NAME_TAG = 2;
+    private static final int IP_ADDRESS_TAG = 7;
 
     private SubjectAltNames() {}
 
     /** Returns the names in canonical form, without duplicates and blanks. */
-    public static SortedSet<String> of(Collection<String> written) {
+    public static SortedSet<String> normalize(Collection<String> rawNames) {
         TreeSet<String> names = new TreeSet<>();
-        written.stream().filter(each -> !each.isBlank()).map(SubjectAltNames::plain).forEach(names::add);
+        rawNames.stream().filter(entry -> !entry.isBlank()).map(SubjectAltNames::canonicalize).forEach(names::add);
         return names;
     }
 
@@ -29,7 +29,7 @@ public final class SubjectAltNames {
         try {
             InetAddress.ofLiteral(name);
             return true;
-        } catch (IllegalArgumentException hostName) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }
@@ -37,32 +37,32 @@ public final class SubjectAltNames {
     /**
      * Returns whether a name is allowed in a certificate: an IP address, or a host name that may start with {@code *.}.
      */
-    public static boolean fits(String name) {
+    public static boolean isValid(String name) {
         return isAddress(name)
                 || name.matches("(\\*\\.)?[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_-]+)*\\.?");
     }
 
     /** Returns the names in a certificate, in canonical form. */
-    static SortedSet<String> in(X509Certificate certificate) {
+    static SortedSet<String> fromCertificate(X509Certificate certificate) {
         TreeSet<String> names = new TreeSet<>();
         try {
             Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();
             if (alternatives != null) {
-                for (List<?> each : alternatives) {
-                    if (each.getFirst() instanceof Integer kind
-                            && (kind == HOST_NAME || kind == ADDRESS)
-                            && each.getLast() instanceof String name) {
-                        names.add(plain(name));
+                for (List<?> entry : alternatives) {
+                    if (entry.getFirst() instanceof Integer tag
+                            && (tag == DNS_NAME_TAG || tag == IP_ADDRESS_TAG)
+                            && entry.getLast() instanceof String name) {
+                        names.add(canonicalize(name));
                     }
                 }
             }
-        } catch (CertificateParsingException broken) {
+        } catch (CertificateParsingException e) {
             return new TreeSet<>();
         }
         return names;
     }
 
-    private static String plain(String name) {
+    private static String canonicalize(String name) {
         return isAddress(name)
                 ? InetAddress.ofLiteral(name).getHostAddress().replaceFirst("%.*", "")
                 : name.toLowerCase(Locale.ROOT);

@@ -32,16 +32,16 @@ public final class TlsBlock implements BlockType {
     static final String ROTATE = "rotate";
 
     /** The client that gets a certificate if the topology does not set {@code clients}. */
-    static final String USUAL_CLIENT = "admin";
+    static final String DEFAULT_CLIENT = "admin";
 
-    private static final Schema CA = Schema.of(
+    private static final Schema CA_SCHEMA = Schema.of(
             Attribute.required(AuthoritySpec.CERTIFICATE, new Type.Text(), "The certificate of your own CA, in PEM."),
             Attribute.required(
                     AuthoritySpec.KEY,
                     new Type.Text(),
                     "The CA's private key, in PEM and without a passphrase. Must be sensitive."));
 
-    private static final Schema ROTATIONS = Schema.of(
+    private static final Schema ROTATE_SCHEMA = Schema.of(
             optional("ca", new Type.Text(), "Change this value to replace the CA."),
             optional("servers", new Type.Text(), "Change this value to replace every engine's key and certificate."),
             optional(CLIENTS, new Type.Text(), "Change this value to replace every client's key and certificate."));
@@ -49,7 +49,7 @@ public final class TlsBlock implements BlockType {
     private static final Schema SCHEMA = Schema.of(
                     optional(
                             AuthoritySpec.KEY_TYPE,
-                            new Type.OneOf(KeyType.WORDS),
+                            new Type.OneOf(KeyType.CONFIG_NAMES),
                             "The key type of the CA and the clients. Default: \"ec\"."),
                     optional(
                             AuthoritySpec.VALID,
@@ -67,8 +67,8 @@ public final class TlsBlock implements BlockType {
                             CLIENTS_VALID,
                             new Type.Duration(),
                             "The validity of client certificates. Default: \"8760h\"."))
-            .withBlock(AuthoritySpec.CA, false, false, CA)
-            .withBlock(ROTATE, false, false, ROTATIONS);
+            .withBlock(AuthoritySpec.CA, false, false, CA_SCHEMA)
+            .withBlock(ROTATE, false, false, ROTATE_SCHEMA);
 
     @Override
     public String name() {
@@ -76,7 +76,7 @@ public final class TlsBlock implements BlockType {
     }
 
     @Override
-    public boolean named() {
+    public boolean hasLabel() {
         return false;
     }
 
@@ -92,39 +92,39 @@ public final class TlsBlock implements BlockType {
 
     @Override
     public List<String> outputs() {
-        return new AuthorityType().outputs();
+        return new AuthorityType().outputNames();
     }
 
     @Override
-    public List<Resource> resources(EvaluatedBlock item) {
-        List<String> clients = Values.textsOf(item.body(), CLIENTS);
+    public List<Resource> resources(EvaluatedBlock block) {
+        List<String> clients = Values.textsOf(block.body(), CLIENTS);
         clients.stream()
                 .filter(name -> !name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}"))
-                .forEach(name -> item.problems()
+                .forEach(name -> block.diagnostics()
                         .error(
                                 "Invalid client name",
                                 "\"" + name + "\" is not a valid client name. Use only letters, digits, dots, _ and -.",
-                                item.written().getOrDefault(CLIENTS, item.place())));
-        ownAuthority(item);
-        return resources(item.body(), item.needs(), item.place().toString());
+                                block.sourceRanges().getOrDefault(CLIENTS, block.range())));
+        validateCustomCa(block);
+        return resources(block.body(), block.dependencies(), block.range().toString());
     }
 
     /**
      * Returns the default resources for a topology whose engines use TLS but which has no top-level {@code tls} block.
      */
-    public static List<Resource> implied() {
+    public static List<Resource> defaultResources() {
         return resources(Entries.NONE, new TreeSet<>(), "");
     }
 
-    private static List<Resource> resources(Entries body, SortedSet<Address> needs, String place) {
+    private static List<Resource> resources(Entries body, SortedSet<Address> dependencies, String location) {
         List<Resource> resources = new ArrayList<>();
-        resources.add(new Resource(CertificateAuthority.ADDRESS, AuthoritySpec.of(body), needs, place));
-        TreeSet<Address> all = new TreeSet<>(needs);
-        all.add(CertificateAuthority.ADDRESS);
+        resources.add(new Resource(CertificateAuthority.ADDRESS, AuthoritySpec.of(body), dependencies, location));
+        TreeSet<Address> clientDependencies = new TreeSet<>(dependencies);
+        clientDependencies.add(CertificateAuthority.ADDRESS);
         List<String> clients =
-                body.get(CLIENTS) instanceof Nothing ? List.of(USUAL_CLIENT) : Values.textsOf(body, CLIENTS);
+                body.get(CLIENTS) instanceof Nothing ? List.of(DEFAULT_CLIENT) : Values.textsOf(body, CLIENTS);
         for (String client : clients) {
-            resources.add(new Resource(Address.of(ClientType.KIND, client), client(body), all, place));
+            resources.add(new Resource(Address.of(ClientType.KIND, client), clientSpec(body), clientDependencies, location));
         }
         return resources;
     }
@@ -135,12 +135,12 @@ public final class TlsBlock implements BlockType {
                 .flatMap(authority -> Values.textOf(authority.spec(), AuthoritySpec.SERVERS));
     }
 
-    private static Entries client(Entries body) {
+    private static Entries clientSpec(Entries body) {
         TreeMap<String, Value> spec = new TreeMap<>();
         spec.put(
                 AuthoritySpec.KEY_TYPE,
                 Values.text(
-                        KeyType.of(Values.textOf(body, AuthoritySpec.KEY_TYPE)).word()));
+                        KeyType.of(Values.textOf(body, AuthoritySpec.KEY_TYPE)).configName()));
         spec.put(AuthoritySpec.CERTIFICATE, Values.text(CertificateCheck.VALID));
         Values.textOf(body, CLIENTS_VALID).ifPresent(valid -> spec.put(AuthoritySpec.VALID, Values.text(valid)));
         rotation(body, CLIENTS).ifPresent(value -> spec.put(AuthoritySpec.ROTATION, Values.text(value)));
@@ -148,54 +148,54 @@ public final class TlsBlock implements BlockType {
     }
 
     /** Returns an attribute of the {@code rotate} block, if it is set. */
-    static Optional<String> rotation(Entries body, String what) {
-        return Values.textOf(Values.entriesOf(body, ROTATE), what);
+    static Optional<String> rotation(Entries body, String attribute) {
+        return Values.textOf(Values.entriesOf(body, ROTATE), attribute);
     }
 
-    private static void ownAuthority(EvaluatedBlock item) {
-        if (!(item.body().get(AuthoritySpec.CA) instanceof Entries ca)) {
+    private static void validateCustomCa(EvaluatedBlock block) {
+        if (!(block.body().get(AuthoritySpec.CA) instanceof Entries ca)) {
             return;
         }
-        SortedMap<String, ?> written = item.written();
+        SortedMap<String, ?> attributeRanges = block.sourceRanges();
         String key = AuthoritySpec.CA + "." + AuthoritySpec.KEY;
         if (ca.get(AuthoritySpec.KEY) instanceof Value.Text) {
-            item.problems()
+            block.diagnostics()
                     .error(
                             "Invalid certificate authority",
                             "\"" + key + "\" must be sensitive. Use a variable with sensitive = true, or" + " sensitive(file(\"ca-key.pem\")).",
-                            item.written().getOrDefault(key, item.place()));
+                            block.sourceRanges().getOrDefault(key, block.range()));
         }
-        if (written.containsKey("rotate.ca")) {
-            item.problems()
+        if (attributeRanges.containsKey("rotate.ca")) {
+            block.diagnostics()
                     .error(
                             "Invalid certificate authority",
                             "\"rotate.ca\" cannot rotate a CA that you supply. Replace the certificate and key in the ca block instead.",
-                            item.written().getOrDefault("rotate.ca", item.place()));
+                            block.sourceRanges().getOrDefault("rotate.ca", block.range()));
         }
         Values.textOf(ca, AuthoritySpec.CERTIFICATE)
-                .flatMap(TlsBlock::trouble)
-                .ifPresent(trouble -> item.problems()
+                .flatMap(TlsBlock::findCertificateProblem)
+                .ifPresent(problem -> block.diagnostics()
                         .error(
                                 "Invalid certificate authority",
-                                "\"ca.certificate\" " + trouble,
-                                item.written().getOrDefault("ca.certificate", item.place())));
+                                "\"ca.certificate\" " + problem,
+                                block.sourceRanges().getOrDefault("ca.certificate", block.range())));
     }
 
-    private static Optional<String> trouble(String pem) {
+    private static Optional<String> findCertificateProblem(String pem) {
         try {
-            List<X509Certificate> all = Pem.certificates(pem);
-            if (all.size() != 1) {
-                return Optional.of("must contain exactly one certificate, but contains " + all.size() + ".");
+            List<X509Certificate> certificates = Pem.parseCertificates(pem);
+            if (certificates.size() != 1) {
+                return Optional.of("must contain exactly one certificate, but contains " + certificates.size() + ".");
             }
-            String type = KeyType.wordOf(all.getFirst().getPublicKey());
-            if (!KeyType.WORDS.contains(type)) {
+            String type = KeyType.configNameOf(certificates.getFirst().getPublicKey());
+            if (!KeyType.CONFIG_NAMES.contains(type)) {
                 return Optional.of(
-                        "has a key of type " + type + ". The type must be " + String.join(" or ", KeyType.WORDS) + ".");
+                        "has a key of type " + type + ". The type must be " + String.join(" or ", KeyType.CONFIG_NAMES) + ".");
             }
-            return all.getFirst().getBasicConstraints() >= 0
+            return certificates.getFirst().getBasicConstraints() >= 0
                     ? Optional.empty()
                     : Optional.of("is not a CA certificate (CA:TRUE).");
-        } catch (CertificateException broken) {
+        } catch (CertificateException e) {
             return Optional.of("is not a certificate in PEM format.");
         }
     }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** Warns that engines and their containers will restart, because an engine loads a new certificate only at startup. */
 public final class TlsRestartWarning implements OrderRule {
 
-    private static final String KEEPS = "live-restore";
+    private static final String LIVE_RESTORE = "live-restore";
 
     @Override
     public String name() {
@@ -24,10 +24,10 @@ public final class TlsRestartWarning implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+    public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
         SortedSet<Address> engines = graph.steps().stream()
                 .map(node -> node.step().address())
-                .filter(address -> restarts(planned.change(address)))
+                .filter(address -> restartsContainers(planContext.change(address)))
                 .collect(Collectors.toCollection(TreeSet::new));
         return engines.isEmpty()
                 ? List.of()
@@ -37,14 +37,14 @@ public final class TlsRestartWarning implements OrderRule {
                         "The containers on " + engines.stream().map(Address::label).collect(Collectors.joining(", ")) + " will restart with the engine. Clients must wait until it is back.",
                         null,
                         List.of(),
-                        "To keep containers running on an engine outside a swarm, set options = { \"" + KEEPS + "\" = true }."));
+                        "To keep containers running on an engine outside a swarm, set options = { \"" + LIVE_RESTORE + "\" = true }."));
     }
 
-    private static boolean restarts(Change change) {
+    private static boolean restartsContainers(Change change) {
         return change instanceof Change.Update update
                 && update.address().kind().equals("engine")
-                && update.differences().stream().anyMatch(each -> each.path().startsWith("tls."))
-                && !Values.boolOf(Values.entriesOf(update.after(), "options"), KEEPS)
+                && update.differences().stream().anyMatch(difference -> difference.path().startsWith("tls."))
+                && !Values.boolOf(Values.entriesOf(update.after(), "options"), LIVE_RESTORE)
                         .orElse(false);
     }
 }

@@ -27,7 +27,7 @@ class ArchiveTypeTest {
     private static final Address WEB = Address.of("archive", "web");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final ArchiveType type = new ArchiveType();
 
@@ -37,24 +37,24 @@ class ArchiveTypeTest {
         Entries after = spec("new.tar");
 
         assertThat(type.schema().attributes()).noneMatch(Attribute::replaces);
-        assertThat(type.steps(new Change.Update(WEB, before, after, List.of()), new Nothing()))
+        assertThat(type.planSteps(new Change.Update(WEB, before, after, List.of()), new EmptyPlanContext()))
                 .containsExactly(new RemoveArchive(WEB, before), new BuildArchive(WEB, after, false));
-        assertThat(type.steps(new Change.Update(WEB, before, before, List.of()), new Nothing()))
+        assertThat(type.planSteps(new Change.Update(WEB, before, before, List.of()), new EmptyPlanContext()))
                 .containsExactly(new BuildArchive(WEB, before, true));
     }
 
     @Test
     void refresh_reads_the_file_in_the_state_and_not_the_renamed_one() throws IOException {
-        Files.writeString(folder.resolve("old.tar"), "old");
-        FakeHostContext world = new FakeHostContext(folder);
+        Files.writeString(directory.resolve("old.tar"), "old");
+        FakeHostContext context = new FakeHostContext(directory);
 
-        assertThat(type.look(
-                        world,
+        assertThat(type.read(
+                        context,
                         new RefreshTarget(WEB, Optional.of(spec("new.tar")), Optional.of(spec("old.tar")), Entries.NONE)))
                 .isEqualTo(new Observed.Present(spec("old.tar"), Entries.NONE));
-        Files.delete(folder.resolve("old.tar"));
-        assertThat(type.look(
-                        world,
+        Files.delete(directory.resolve("old.tar"));
+        assertThat(type.read(
+                        context,
                         new RefreshTarget(WEB, Optional.of(spec("new.tar")), Optional.of(spec("old.tar")), Entries.NONE)))
                 .isInstanceOf(Observed.Absent.class);
     }
@@ -64,9 +64,9 @@ class ArchiveTypeTest {
     }
 
     /** A plan context without any other resources. */
-    private record Nothing() implements PlanContext {
+    private record EmptyPlanContext() implements PlanContext {
         @Override
-        public SortedSet<Address> wanted(String kind) {
+        public SortedSet<Address> desiredAddresses(String kind) {
             return new TreeSet<>();
         }
 
@@ -76,7 +76,7 @@ class ArchiveTypeTest {
         }
 
         @Override
-        public Observed seen(Address address) {
+        public Observed observed(Address address) {
             return new Observed.Absent();
         }
 

@@ -17,29 +17,29 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ImageArchiveTest {
 
-    private static final String OLDER =
+    private static final String LEGACY_MANIFEST =
             "[{\"Config\":\"ab12.json\",\"RepoTags\":[\"web:1\",\"web:latest\"],\"Layers\":[\"layer.tar\"]}]";
-    private static final String NEWER =
+    private static final String OCI_MANIFEST =
             "[{\"Config\":\"blobs/sha256/cd34\",\"RepoTags\":null},{\"Config\":\"blobs/sha256/ef56\",\"RepoTags\":[\"db:2\"]}]";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void reads_images_from_a_legacy_archive() throws IOException {
-        Path file = folder.resolve("older.tar");
-        write(Files.newOutputStream(file), "./manifest.json", OLDER);
+        Path file = directory.resolve("older.tar");
+        writeArchive(Files.newOutputStream(file), "./manifest.json", LEGACY_MANIFEST);
 
-        assertThat(ImageArchive.of(file).images())
+        assertThat(ImageArchive.read(file).images())
                 .containsExactly(new ImageArchive.Image(List.of("web:1", "web:latest"), "sha256:ab12"));
     }
 
     @Test
     void reads_image_ids_from_blob_paths_in_a_compressed_archive() throws IOException {
-        Path file = folder.resolve("newer.tar.gz");
-        write(new GZIPOutputStream(Files.newOutputStream(file)), "manifest.json", NEWER);
+        Path file = directory.resolve("newer.tar.gz");
+        writeArchive(new GZIPOutputStream(Files.newOutputStream(file)), "manifest.json", OCI_MANIFEST);
 
-        assertThat(ImageArchive.of(file).images())
+        assertThat(ImageArchive.read(file).images())
                 .containsExactly(
                         new ImageArchive.Image(List.of(), "sha256:cd34"),
                         new ImageArchive.Image(List.of("db:2"), "sha256:ef56"));
@@ -47,10 +47,10 @@ class ImageArchiveTest {
 
     @Test
     void rejects_a_tar_without_a_manifest() throws IOException {
-        Path file = folder.resolve("other.tar");
-        write(Files.newOutputStream(file), "README", "hello");
+        Path file = directory.resolve("other.tar");
+        writeArchive(Files.newOutputStream(file), "README", "hello");
 
-        assertThatThrownBy(() -> ImageArchive.of(file))
+        assertThatThrownBy(() -> ImageArchive.read(file))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("other.tar is not an image archive")
                 .hasMessageContaining("manifest.json");
@@ -58,16 +58,16 @@ class ImageArchiveTest {
 
     @Test
     void rejects_a_file_that_is_not_a_tar() throws IOException {
-        Path file = Files.writeString(folder.resolve("notes.txt"), "not a tar at all ".repeat(100));
+        Path file = Files.writeString(directory.resolve("notes.txt"), "not a tar at all ".repeat(100));
 
-        assertThatThrownBy(() -> ImageArchive.of(file))
+        assertThatThrownBy(() -> ImageArchive.read(file))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("notes.txt is not an image archive");
     }
 
-    private static void write(OutputStream to, String name, String text) throws IOException {
+    private static void writeArchive(OutputStream out, String name, String text) throws IOException {
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(to)) {
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out)) {
             TarArchiveEntry filler = new TarArchiveEntry("layer.tar");
             filler.setSize(3);
             tar.putArchiveEntry(filler);

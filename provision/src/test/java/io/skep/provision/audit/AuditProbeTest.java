@@ -22,8 +22,8 @@ class AuditProbeTest {
     private Path root;
 
     @BeforeEach
-    void programs() throws IOException {
-        program("docker", """
+    void installStubs() throws IOException {
+        stubProgram("docker", """
                 echo "$1 $2" >> %s
                 case "$1 $2" in
                 'info --format') printf '%%s\\n' '{"version":"28.5.2","root":"/","logging":"a\\u003cb"}' ;;
@@ -37,99 +37,99 @@ class AuditProbeTest {
                 'network inspect') echo 'network {"name":"ingress","options":{}}' ;;
                 esac
                 """.formatted(root.resolve("asked")));
-        program("auditctl", "echo '-w /usr/sbin/dockerd -p rwxa -k docker'");
-        program("getent", "echo docker:x:998:ann,bob");
+        stubProgram("auditctl", "echo '-w /usr/sbin/dockerd -p rwxa -k docker'");
+        stubProgram("getent", "echo docker:x:998:ann,bob");
     }
 
     @Test
     void collects_engine_container_and_network_data_in_one_round_trip() throws Exception {
-        program("systemctl", "[ \"$1\" = is-active ] || echo 'Listen=/run/docker.sock (Stream)'");
+        stubProgram("systemctl", "[ \"$1\" = is-active ] || echo 'Listen=/run/docker.sock (Stream)'");
 
-        AuditFacts sight = look();
+        AuditFacts facts = collectFacts();
 
-        assertThat(sight.runs()).isTrue();
-        assertThat(Values.textOf(sight.info(), "logging")).hasValue("a<b");
-        assertThat(sight.path("root")).hasValue("/");
-        assertThat(sight.owned("root"))
-                .hasValueSatisfying(owned -> assertThat(owned.owner()).isEqualTo("root:root"));
-        assertThat(sight.containers()).extracting(ContainerInspection::name).containsExactly("one", "two");
-        assertThat(sight.networks()).extracting(ContainerInspection::name).containsExactly("ingress");
-        assertThat(sight.rules()).containsExactly("-w /usr/sbin/dockerd -p rwxa -k docker");
-        assertThat(sight.trusted()).containsExactly("ann", "bob");
-        assertThat(sight.sockets()).containsExactly("/run/docker.sock (Stream)");
+        assertThat(facts.isEngineRunning()).isTrue();
+        assertThat(Values.textOf(facts.info(), "logging")).hasValue("a<b");
+        assertThat(facts.path("root")).hasValue("/");
+        assertThat(facts.permissions("root"))
+                .hasValueSatisfying(permissions -> assertThat(permissions.owner()).isEqualTo("root:root"));
+        assertThat(facts.containers()).extracting(ContainerInspection::name).containsExactly("one", "two");
+        assertThat(facts.networks()).extracting(ContainerInspection::name).containsExactly("ingress");
+        assertThat(facts.auditRules()).containsExactly("-w /usr/sbin/dockerd -p rwxa -k docker");
+        assertThat(facts.dockerGroupMembers()).containsExactly("ann", "bob");
+        assertThat(facts.sockets()).containsExactly("/run/docker.sock (Stream)");
         // The stub reports the script's shell as the container's process, which inherits this test's privileges.
-        boolean free = Files.readString(Path.of("/proc/self/status")).contains("NoNewPrivs:\t0");
-        assertThat(sight.free()).hasSize(free ? 1 : 0);
+        boolean canGainPrivileges = Files.readString(Path.of("/proc/self/status")).contains("NoNewPrivs:\t0");
+        assertThat(facts.escalatableContainerIds()).hasSize(canGainPrivileges ? 1 : 0);
     }
 
     @Test
     void fails_if_the_engine_is_running_but_does_not_respond() throws Exception {
-        program("systemctl", "exit 0");
-        program("pidof", "echo 7");
-        program("docker", "echo '{\"version\":\"\",\"root\":\"\"}'");
+        stubProgram("systemctl", "exit 0");
+        stubProgram("pidof", "echo 7");
+        stubProgram("docker", "echo '{\"version\":\"\",\"root\":\"\"}'");
 
         CommandResult output = run();
 
-        assertThat(output.exit()).isEqualTo(1);
-        assertThat(output.err()).isEqualTo("its engine runs and does not answer\n");
+        assertThat(output.exitCode()).isEqualTo(1);
+        assertThat(output.stderr()).isEqualTo("its engine runs and does not answer\n");
     }
 
     @Test
     void fails_if_the_engine_cannot_list_its_containers() throws Exception {
-        program("systemctl", "exit 0");
-        program("docker", "[ \"$1\" = info ] && echo '{\"version\":\"28.5.2\"}'");
+        stubProgram("systemctl", "exit 0");
+        stubProgram("docker", "[ \"$1\" = info ] && echo '{\"version\":\"28.5.2\"}'");
 
-        assertThat(run().exit()).isEqualTo(1);
+        assertThat(run().exitCode()).isEqualTo(1);
     }
 
     @Test
     void handles_a_remapped_data_root_and_the_socket_output_of_older_systemd() throws Exception {
-        program("systemctl", "[ \"$1\" = is-active ] || echo ListenStream=0.0.0.0:2376");
-        program("docker", """
+        stubProgram("systemctl", "[ \"$1\" = is-active ] || echo ListenStream=0.0.0.0:2376");
+        stubProgram("docker", """
                 [ "$1" != info ] || echo '{"version":"28.5.2","root":"%s/1000.1000","security":["name=userns"]}'
                 """.formatted(root));
 
-        AuditFacts sight = look();
+        AuditFacts facts = collectFacts();
 
-        assertThat(sight.path("root")).hasValue(root.toString());
-        assertThat(sight.sockets()).containsExactly("0.0.0.0:2376");
+        assertThat(facts.path("root")).hasValue(root.toString());
+        assertThat(facts.sockets()).containsExactly("0.0.0.0:2376");
     }
 
     @Test
     void does_not_query_a_stopped_engine() throws Exception {
-        program("systemctl", "exit 3");
+        stubProgram("systemctl", "exit 3");
 
-        AuditFacts sight = look();
+        AuditFacts facts = collectFacts();
 
         assertThat(root.resolve("asked")).doesNotExist();
-        assertThat(sight.runs()).isFalse();
-        assertThat(sight.trusted()).containsExactly("ann", "bob");
+        assertThat(facts.isEngineRunning()).isFalse();
+        assertThat(facts.dockerGroupMembers()).containsExactly("ann", "bob");
     }
 
     @Test
     void is_read_only_and_does_not_read_container_environments() {
-        assertThat(AuditProbe.COMMAND.changes()).isFalse();
+        assertThat(AuditProbe.COMMAND.mutates()).isFalse();
         assertThat(AuditProbe.COMMAND.line()).doesNotContain(".Env", "{{json .}}", "{{json .Config}}");
     }
 
     @Test
     void throws_if_the_script_fails() {
-        FakeHost host = new FakeHost().answers(AuditProbe.COMMAND, 127, "");
+        FakeHost host = new FakeHost().stub(AuditProbe.COMMAND, 127, "");
 
-        assertThatThrownBy(() -> AuditProbe.at(host)).isInstanceOf(RemoteException.class);
+        assertThatThrownBy(() -> AuditProbe.collect(host)).isInstanceOf(RemoteException.class);
     }
 
-    private void program(String name, String script) throws IOException {
+    private void stubProgram(String name, String script) throws IOException {
         Path file = Files.createDirectories(root.resolve("bin")).resolve(name);
         Files.writeString(file, "#!/bin/sh\n" + script + "\n");
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
-    private AuditFacts look() throws IOException, InterruptedException {
+    private AuditFacts collectFacts() throws IOException, InterruptedException {
         CommandResult output = run();
-        assertThat(output.err()).isEmpty();
-        assertThat(output.exit()).as(output.out()).isZero();
-        return AuditFacts.parse(output.out());
+        assertThat(output.stderr()).isEmpty();
+        assertThat(output.exitCode()).as(output.stdout()).isZero();
+        return AuditFacts.parse(output.stdout());
     }
 
     /** Runs the script with the systemd marker directory redirected to an existing one, as on a systemd host. */
@@ -137,10 +137,10 @@ class AuditProbeTest {
         String line = AuditProbe.COMMAND.line().replace("/run/systemd/system", root.toString());
         Path errors = root.resolve("errors");
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", line).redirectError(errors.toFile());
-        builder.environment().merge("PATH", root.resolve("bin").toString(), (path, own) -> own + ":" + path);
+        builder.environment().merge("PATH", root.resolve("bin").toString(), (path, stubDirectory) -> stubDirectory + ":" + path);
         Process process = builder.start();
         process.getOutputStream().close();
-        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new CommandResult(process.waitFor(), printed, Files.readString(errors));
+        String stdout = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new CommandResult(process.waitFor(), stdout, Files.readString(errors));
     }
 }

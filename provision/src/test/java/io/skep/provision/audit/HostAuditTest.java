@@ -15,11 +15,11 @@ class HostAuditTest {
 
     @Test
     void reports_when_the_topology_sets_the_failing_value() {
-        Entries own = Entries.NONE.with("options", Hardening.SETTINGS.with("icc", Values.bool(true)));
+        Entries overridden = Entries.NONE.with("options", Hardening.SETTINGS.with("icc", Values.bool(true)));
 
-        assertThat(judged("2.2", "daemon {'icc':true}", own))
+        assertThat(evaluate("2.2", "daemon {'icc':true}", overridden))
                 .isEqualTo(ControlResult.fail("icc is true; the topology sets this value"));
-        assertThat(judged(
+        assertThat(evaluate(
                         "2.13",
                         "info {'logging':'local'}; daemon {'log-driver':'local'}",
                         Entries.of(Map.of("log_driver", Values.text("local")))))
@@ -28,46 +28,46 @@ class HostAuditTest {
 
     @Test
     void suggests_apply_for_an_unapplied_or_drifted_setting() {
-        assertThat(judged("2.2", "", HARDENED))
+        assertThat(evaluate("2.2", "", HARDENED))
                 .isEqualTo(ControlResult.fail("icc is true; the topology specifies false, which `skep apply` will set"));
-        assertThat(judged("2.2", "daemon {'icc':false}", HARDENED)).isEqualTo(ControlResult.pass("icc is false"));
-        assertThat(judged("2.2", "", Entries.NONE)).isEqualTo(ControlResult.fail("icc is true"));
+        assertThat(evaluate("2.2", "daemon {'icc':false}", HARDENED)).isEqualTo(ControlResult.pass("icc is false"));
+        assertThat(evaluate("2.2", "", Entries.NONE)).isEqualTo(ControlResult.fail("icc is true"));
     }
 
     @Test
     void shows_a_desired_value_that_also_fails_but_hides_a_sensitive_one() {
-        String now = "info {'logging':'json-file'}";
+        String probeOutput = "info {'logging':'json-file'}";
         Value secret = new Value.Secret(Values.text("s3cret"), new Value.Source("var.x", Entries.NONE));
 
-        assertThat(judged("2.13", now, Entries.NONE.with("log_driver", Values.text("local")))
-                        .why())
+        assertThat(evaluate("2.13", probeOutput, Entries.NONE.with("log_driver", Values.text("local")))
+                        .reason())
                 .isEqualTo("the log driver is json-file; the topology specifies local, which `skep apply` will set");
-        assertThat(judged("2.13", now, Entries.NONE.with("log_driver", secret)).why())
+        assertThat(evaluate("2.13", probeOutput, Entries.NONE.with("log_driver", secret)).reason())
                 .isEqualTo("the log driver is json-file; the topology specifies another value, which `skep apply` will set");
     }
 
     @Test
     void a_hardened_host_passes_every_control_that_hardening_covers() {
         String settings = "daemon {'icc':false,'log-level':'info','no-new-privileges':true,'userland-proxy':false}";
-        HostAudit audit = HostAudit.of(Recorded.sight(settings), HARDENED);
+        HostAudit audit = HostAudit.of(AuditFixtures.facts(settings), HARDENED);
 
-        assertThat(audit.lines())
+        assertThat(audit.entries())
                 .filteredOn(line ->
-                        Hardening.SETTINGS.entries().containsKey(line.item().setting()))
+                        Hardening.SETTINGS.entries().containsKey(line.control().setting()))
                 .hasSameSizeAs(Hardening.SETTINGS.entries().keySet())
-                .allMatch(line -> line.judgement().verdict() == ControlStatus.PASS);
+                .allMatch(line -> line.result().status() == ControlStatus.PASS);
         assertThat(audit.count(ControlStatus.PASS)
                         + audit.count(ControlStatus.FAIL)
                         + audit.count(ControlStatus.NOT_APPLICABLE)
                         + audit.count(ControlStatus.BY_HAND))
-                .isEqualTo(CisBenchmark.ITEMS.size());
+                .isEqualTo(CisBenchmark.CONTROLS.size());
     }
 
-    private static ControlResult judged(String number, String lines, Entries engine) {
-        return HostAudit.of(Recorded.sight(lines), engine).lines().stream()
-                .filter(line -> line.item().number().equals(number))
+    private static ControlResult evaluate(String number, String lines, Entries engine) {
+        return HostAudit.of(AuditFixtures.facts(lines), engine).entries().stream()
+                .filter(line -> line.control().number().equals(number))
                 .findFirst()
                 .orElseThrow()
-                .judgement();
+                .result();
     }
 }

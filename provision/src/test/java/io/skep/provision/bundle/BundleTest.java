@@ -21,28 +21,28 @@ import org.junit.jupiter.api.io.TempDir;
 class BundleTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private Path file = Path.of("");
 
     @BeforeEach
     void createBundle() throws Exception {
-        file = folder.resolve("site.skepbundle");
-        PlayedPrograms.engine(folder.resolve("docker.tgz"));
-        new BundleBuilder(file, new Engine.Archive(folder.resolve("docker.tgz")), new TreeSet<>(List.of("redis:7")))
-                .make(new PlayedPrograms().programs());
+        file = directory.resolve("site.skepbundle");
+        FakePrograms.writeEngineArchive(directory.resolve("docker.tgz"));
+        new BundleBuilder(file, new Engine.Archive(directory.resolve("docker.tgz")), new TreeSet<>(List.of("redis:7")))
+                .build(new FakePrograms().programs());
     }
 
     @Test
     void reads_a_part_in_place_and_lists_its_images_from_the_manifest() throws Exception {
-        try (LocalFile image = LocalFile.open(folder, "site.skepbundle!/redis:7")) {
-            image.check();
+        try (LocalFile image = LocalFile.open(directory, "site.skepbundle!/redis:7")) {
+            image.verify();
 
-            assertThat(image.images()).isEqualTo(ImageArchive.of(image.path()));
+            assertThat(image.images()).isEqualTo(ImageArchive.read(image.path()));
             assertThat(image.name()).isEqualTo("redis:7");
         }
-        try (LocalFile engine = LocalFile.open(folder, "site.skepbundle!/docker.tgz")) {
-            assertThat(Files.readAllBytes(engine.path())).isEqualTo(Files.readAllBytes(folder.resolve("docker.tgz")));
+        try (LocalFile engine = LocalFile.open(directory, "site.skepbundle!/docker.tgz")) {
+            assertThat(Files.readAllBytes(engine.path())).isEqualTo(Files.readAllBytes(directory.resolve("docker.tgz")));
         }
     }
 
@@ -53,7 +53,7 @@ class BundleTest {
         bytes[engine] ^= 1;
         Files.write(file, bytes);
 
-        assertThatThrownBy(this::check)
+        assertThatThrownBy(this::verifyBundle)
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith(file + " is corrupt: part docker.tgz ");
     }
@@ -63,19 +63,19 @@ class BundleTest {
         byte[] bytes = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(bytes, bytes.length - 100));
 
-        assertThatThrownBy(this::check).hasMessage(file + " is not a bundle, or it is truncated; copy it again");
+        assertThatThrownBy(this::verifyBundle).hasMessage(file + " is not a bundle, or it is truncated; copy it again");
     }
 
     @Test
     void rejects_a_missing_file_and_a_zip_without_a_manifest() throws Exception {
         Files.delete(file);
-        assertThatThrownBy(this::check).hasMessage(file + " does not exist");
-        assertThat(LocalFile.exists(folder, "site.skepbundle!/redis:7")).isFalse();
+        assertThatThrownBy(this::verifyBundle).hasMessage(file + " does not exist");
+        assertThat(LocalFile.exists(directory, "site.skepbundle!/redis:7")).isFalse();
 
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             zip.putNextEntry(new ZipEntry("readme"));
         }
-        assertThatThrownBy(this::check).hasMessage(file + " is not a bundle: it has no manifest.json");
+        assertThatThrownBy(this::verifyBundle).hasMessage(file + " is not a bundle: it has no manifest.json");
     }
 
     @Test
@@ -85,14 +85,14 @@ class BundleTest {
                  {"kind":"archive","name":"docker.tgz","path":"a","size":1,"sha256":"$(reboot)"}]}
                 """;
 
-        assertThatThrownBy(() -> BundleManifest.read(manifest.getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> BundleManifest.parse(manifest.getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(IOException.class)
                 .hasMessage("its manifest.json contains the invalid SHA-256 \"$(reboot)\"");
     }
 
-    private void check() throws IOException {
+    private void verifyBundle() throws IOException {
         try (Bundle bundle = Bundle.open(file)) {
-            bundle.check();
+            bundle.verify();
         }
     }
 }

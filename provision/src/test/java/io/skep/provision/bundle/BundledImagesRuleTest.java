@@ -27,11 +27,11 @@ class BundledImagesRuleTest {
 
     @Test
     void warns_about_an_image_that_is_not_bundled_and_gives_its_location() {
-        engine("alpha", "site.skepbundle!/redis:7");
-        service("cache", "docker.io/library/redis:7@sha256:ab");
-        service("web", "nginx");
+        addEngine("alpha", "site.skepbundle!/redis:7");
+        addService("cache", "docker.io/library/redis:7@sha256:ab");
+        addService("web", "nginx");
 
-        assertThat(said()).singleElement().satisfies(warning -> {
+        assertThat(warnings()).singleElement().satisfies(warning -> {
             assertThat(warning.severity()).isEqualTo(Severity.WARNING);
             assertThat(warning.detail())
                     .startsWith("service.web (main.hcl:1:1) uses image nginx:latest, which is not in any engine's bundle.");
@@ -40,44 +40,44 @@ class BundledImagesRuleTest {
 
     @Test
     void does_not_warn_if_an_engine_may_get_images_from_elsewhere() {
-        service("web", "nginx");
-        engine("alpha", "site.skepbundle!/redis:7");
-        engine("beta", "other.tar");
+        addService("web", "nginx");
+        addEngine("alpha", "site.skepbundle!/redis:7");
+        addEngine("beta", "other.tar");
 
-        assertThat(said()).isEmpty();
+        assertThat(warnings()).isEmpty();
     }
 
     @Test
     void does_not_warn_if_there_are_no_engines() {
-        service("web", "nginx");
+        addService("web", "nginx");
 
-        assertThat(said()).isEmpty();
+        assertThat(warnings()).isEmpty();
     }
 
     @Test
     void deduplicates_required_images_and_rejects_digests() {
-        service("a", "redis");
-        service("b", "redis:latest");
-        service("c", "registry.shop:5000/web:1");
+        addService("a", "redis");
+        addService("b", "redis:latest");
+        addService("c", "registry.shop:5000/web:1");
 
-        RequiredImages needed = RequiredImages.of(resources);
-        assertThat(needed.names()).containsExactly("redis:latest", "registry.shop:5000/web:1");
-        assertThat(needed.and(List.of("docker.io/library/redis", "extra")).names())
+        RequiredImages required = RequiredImages.of(resources);
+        assertThat(required.names()).containsExactly("redis:latest", "registry.shop:5000/web:1");
+        assertThat(required.withAdditional(List.of("docker.io/library/redis", "extra")).names())
                 .containsExactly("extra:latest", "redis:latest", "registry.shop:5000/web:1");
-        assertThatThrownBy(() -> needed.and(List.of("redis@sha256:ab")))
+        assertThatThrownBy(() -> required.withAdditional(List.of("redis@sha256:ab")))
                 .hasMessageStartingWith("-image references image redis@sha256:ab by digest. ");
 
-        service("d", "redis@sha256:ab");
+        addService("d", "redis@sha256:ab");
         assertThatThrownBy(() -> RequiredImages.of(resources))
                 .isInstanceOf(UserError.class)
                 .hasMessageStartingWith("service.d (main.hcl:1:1) references image redis@sha256:ab by digest");
     }
 
-    private void engine(String name, String loaded) {
-        add(Address.of("engine", name), Entries.NONE.with("preload", Values.texts(List.of(loaded))));
+    private void addEngine(String name, String preload) {
+        add(Address.of("engine", name), Entries.NONE.with("preload", Values.texts(List.of(preload))));
     }
 
-    private void service(String name, String image) {
+    private void addService(String name, String image) {
         add(Address.of("service", name), Entries.NONE.with("image", Values.text(image)));
     }
 
@@ -85,14 +85,14 @@ class BundledImagesRuleTest {
         resources.put(address, new Resource(address, spec, new TreeSet<>(), "main.hcl:1:1"));
     }
 
-    private List<Diagnostic> said() {
-        return BundledImagesRule.missing(new AllNew());
+    private List<Diagnostic> warnings() {
+        return BundledImagesRule.findMissingImages(new CreateAllContext());
     }
 
     /** A plan context in which every resource is created. */
-    private final class AllNew implements PlanContext {
+    private final class CreateAllContext implements PlanContext {
         @Override
-        public SortedSet<Address> wanted(String kind) {
+        public SortedSet<Address> desiredAddresses(String kind) {
             return resources.keySet().stream()
                     .filter(address -> address.kind().equals(kind))
                     .collect(Collectors.toCollection(TreeSet::new));
@@ -104,12 +104,12 @@ class BundledImagesRuleTest {
         }
 
         @Override
-        public Optional<String> place(Address address) {
-            return Optional.ofNullable(resources.get(address)).map(Resource::place);
+        public Optional<String> location(Address address) {
+            return Optional.ofNullable(resources.get(address)).map(Resource::location);
         }
 
         @Override
-        public Observed seen(Address address) {
+        public Observed observed(Address address) {
             return new Observed.Absent();
         }
 

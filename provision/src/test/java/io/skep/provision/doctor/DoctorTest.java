@@ -25,35 +25,35 @@ class DoctorTest {
             address 10.9.0.5/24
             """;
     private static final Instant NOW = Instant.ofEpochMilli(1_700_000_000_500L);
-    private static final HostChecks RULES = HostChecks.of(List.of("10.20.0.0/16"), List.of());
+    private static final HostChecks CHECKS = HostChecks.of(List.of("10.20.0.0/16"), List.of());
 
     @Test
     void a_healthy_host_has_no_findings() throws Exception {
-        HostInspection sight = seen(HEALTHY);
+        HostInspection inspection = inspect(HEALTHY);
 
-        assertThat(sight.addresses()).containsExactly("10.9.0.5");
-        assertThat(sight.routes()).containsExactly("10.9.0.0/24");
-        assertThat(sight.node()).isEqualTo("10.9.0.5");
-        assertThat(RULES.of("a", sight)).isEmpty();
+        assertThat(inspection.addresses()).containsExactly("10.9.0.5");
+        assertThat(inspection.routes()).containsExactly("10.9.0.0/24");
+        assertThat(inspection.advertiseAddress()).isEqualTo("10.9.0.5");
+        assertThat(CHECKS.of("a", inspection)).isEmpty();
     }
 
     @Test
     void reports_nothing_for_values_that_the_host_omits() throws Exception {
-        assertThat(RULES.of("a", seen(""))).isEmpty();
+        assertThat(CHECKS.of("a", inspect(""))).isEmpty();
     }
 
     @Test
     void a_full_disk_a_wrong_clock_and_an_overlapping_pool_are_errors() throws Exception {
-        HostInspection sight = seen(HEALTHY.replace("disk 20971520", "disk 1000")
+        HostInspection inspection = inspect(HEALTHY.replace("disk 20971520", "disk 1000")
                 .replace("clock 1700000000500", "clock 1700007200500")
                 .replace("10.9.0.0/24", "10.20.4.0/24"));
 
-        assertThat(RULES.grave("a", sight))
+        assertThat(CHECKS.errors("a", inspection))
                 .allMatch(Finding::fatal)
                 .extracting(Finding::check)
                 .containsExactly("disk", "clock", "pools");
-        assertThat(RULES.of("a", sight))
-                .extracting(Finding::what)
+        assertThat(CHECKS.of("a", inspection))
+                .extracting(Finding::message)
                 .contains(
                         "its clock is 7200 s ahead of this machine's",
                         "its route to 10.20.4.0/24 overlaps 10.20.0.0/16, which overlays get addresses from");
@@ -61,11 +61,11 @@ class DoctorTest {
 
     @Test
     void milder_problems_and_an_overlap_with_the_default_pool_are_warnings() throws Exception {
-        HostInspection sight = seen(HEALTHY.replace("disk 20971520", "disk 1000000")
+        HostInspection inspection = inspect(HEALTHY.replace("disk 20971520", "disk 1000000")
                 .replace("clock 1700000000500", "clock 1699999940500")
                 .replace("10.9.0.0/24", "10.20.4.0/24"));
 
-        assertThat(HostChecks.of(List.of(), List.of()).of("a", sight))
+        assertThat(HostChecks.of(List.of(), List.of()).of("a", inspection))
                 .noneMatch(Finding::fatal)
                 .extracting(Finding::check)
                 .containsExactly("disk", "clock", "pools");
@@ -73,80 +73,80 @@ class DoctorTest {
 
     @Test
     void an_unsupported_file_system_is_an_error_and_low_inodes_are_a_warning() throws Exception {
-        assertThat(RULES.of("a", seen(HEALTHY + "type ext4\ninodes 1000000\nall_inodes 1310720\n")))
+        assertThat(CHECKS.of("a", inspect(HEALTHY + "type ext4\ninodes 1000000\nall_inodes 1310720\n")))
                 .isEmpty();
-        assertThat(RULES.of("a", seen(HEALTHY + "type btrfs\ninodes 0\nall_inodes 0\n")))
+        assertThat(CHECKS.of("a", inspect(HEALTHY + "type btrfs\ninodes 0\nall_inodes 0\n")))
                 .isEmpty();
         for (String type : List.of("nfs4", "cifs", "xfs ftype=0")) {
-            assertThat(RULES.grave("a", seen(HEALTHY + "type " + type + "\n")))
-                    .extracting(Finding::what)
+            assertThat(CHECKS.errors("a", inspect(HEALTHY + "type " + type + "\n")))
+                    .extracting(Finding::message)
                     .containsExactly("the engine's data root would be on " + type + ", which overlay2 does not support");
         }
-        assertThat(RULES.of("a", seen(HEALTHY + "inodes 900\nall_inodes 65536\n")))
+        assertThat(CHECKS.of("a", inspect(HEALTHY + "inodes 900\nall_inodes 65536\n")))
                 .singleElement()
-                .satisfies(found -> {
-                    assertThat(found.fatal()).isFalse();
-                    assertThat(found.what()).startsWith("only 900 inodes are free");
-                    assertThat(found.remedy()).contains("a file system that allocates inodes dynamically, such as XFS");
+                .satisfies(finding -> {
+                    assertThat(finding.fatal()).isFalse();
+                    assertThat(finding.message()).startsWith("only 900 inodes are free");
+                    assertThat(finding.remedy()).contains("a file system that allocates inodes dynamically, such as XFS");
                 });
     }
 
     @Test
     void checks_the_default_pool_unless_a_pool_is_configured() throws Exception {
-        HostInspection sight = seen(HEALTHY);
+        HostInspection inspection = inspect(HEALTHY);
 
-        assertThat(HostChecks.of(List.of(), List.of("10.20.4.0/24")).of("a", sight))
+        assertThat(HostChecks.of(List.of(), List.of("10.20.4.0/24")).of("a", inspection))
                 .singleElement()
-                .satisfies(found -> {
-                    assertThat(found.fatal()).isFalse();
-                    assertThat(found.what()).contains("10.9.0.0/24 overlaps 10.0.0.0/8");
+                .satisfies(finding -> {
+                    assertThat(finding.fatal()).isFalse();
+                    assertThat(finding.message()).contains("10.9.0.0/24 overlaps 10.0.0.0/8");
                 });
-        assertThat(HostChecks.of(List.of(), List.of("10.9.0.0/16")).of("a", sight))
+        assertThat(HostChecks.of(List.of(), List.of("10.9.0.0/16")).of("a", inspection))
                 .extracting(Finding::fatal)
                 .containsExactly(true, false);
         assertThat(HostChecks.of(List.of("10.20.0.0/16"), List.of("10.30.0.0/24"))
-                        .of("a", sight))
+                        .of("a", inspection))
                 .isEmpty();
     }
 
     @Test
     void reports_a_locked_swarm_missing_kernel_modules_and_dns_failure() throws Exception {
-        HostInspection sight =
-                seen(HEALTHY.replace("swarm active", "swarm locked Swarm is encrypted") + "missing ip_vs\nnames no\n");
+        HostInspection inspection =
+                inspect(HEALTHY.replace("swarm active", "swarm locked Swarm is encrypted") + "missing ip_vs\nnames no\n");
 
-        assertThat(RULES.of("a", sight)).extracting(Finding::check).containsExactly("swarm", "kernel", "dns");
-        assertThat(RULES.of("a", sight).getFirst().what()).contains("locked Swarm is encrypted");
+        assertThat(CHECKS.of("a", inspection)).extracting(Finding::check).containsExactly("swarm", "kernel", "dns");
+        assertThat(CHECKS.of("a", inspection).getFirst().message()).contains("locked Swarm is encrypted");
     }
 
     @Test
     void reports_engine_version_and_mtu_differences_between_hosts() throws Exception {
-        TreeMap<String, HostInspection> both = new TreeMap<>(Map.of(
+        TreeMap<String, HostInspection> inspections = new TreeMap<>(Map.of(
                 "a",
-                seen(HEALTHY),
+                inspect(HEALTHY),
                 "b",
-                seen(HEALTHY.replace("28.5.2", "20.10.24").replace("1500", "1400"))));
+                inspect(HEALTHY.replace("28.5.2", "20.10.24").replace("1500", "1400"))));
 
-        assertThat(RULES.ofAll(both)).extracting(Finding::check).containsExactly("engine", "mtu");
+        assertThat(CHECKS.compareHosts(inspections)).extracting(Finding::check).containsExactly("engine", "mtu");
     }
 
     @Test
     void a_port_is_open_if_the_probe_arrives_and_blocked_otherwise() throws Exception {
-        FakeHost one = new FakeHost().answers("use Socket", 0, "watching\nudp 7946 two\n");
-        FakeHost two = new FakeHost().answers("use Socket", 0, "watching\ntcp 7946 10.9.0.1\n");
-        one.answers("/dev/tcp/", 0, "knocking\n");
-        two.answers("/dev/tcp/", 0, "knocking\nopen tcp/10.9.0.1/2377\n");
+        FakeHost one = new FakeHost().stub("use Socket", 0, "watching\nudp 7946 two\n");
+        FakeHost two = new FakeHost().stub("use Socket", 0, "watching\ntcp 7946 10.9.0.1\n");
+        one.stub("/dev/tcp/", 0, "knocking\n");
+        two.stub("/dev/tcp/", 0, "knocking\nopen tcp/10.9.0.1/2377\n");
         List<SwarmPort> ports =
                 List.of(new SwarmPort("tcp", 2377, true), new SwarmPort("tcp", 7946, false), new SwarmPort("udp", 7946, false));
 
-        List<Wire> wires = PortProbe.between(
+        List<PortProbeResult> results = PortProbe.probeAll(
                 List.of(
                         new ProbeEndpoint("one", one, "10.9.0.1", List.of("10.9.0.1"), true),
                         new ProbeEndpoint("two", two, "10.9.0.2", List.of("10.9.0.2"), false)),
                 ports,
                 "word");
 
-        assertThat(wires)
-                .extracting(wire -> wire.from() + " " + wire.to() + " " + wire.port() + " " + wire.state())
+        assertThat(results)
+                .extracting(result -> result.from() + " " + result.to() + " " + result.port() + " " + result.state())
                 .containsExactly(
                         "one two 7946/tcp OPEN",
                         "one two 7946/udp BLOCKED",
@@ -158,52 +158,52 @@ class DoctorTest {
 
     @Test
     void a_port_is_unknown_if_a_connection_comes_from_an_unknown_address() throws Exception {
-        FakeHost one = new FakeHost().answers("use Socket", 0, "watching\ntcp 2377 172.30.0.1\n");
-        List<Wire> wires = PortProbe.between(
+        FakeHost one = new FakeHost().stub("use Socket", 0, "watching\ntcp 2377 172.30.0.1\n");
+        List<PortProbeResult> results = PortProbe.probeAll(
                 List.of(
                         new ProbeEndpoint("one", one, "10.9.0.1", List.of("10.9.0.1"), true),
                         new ProbeEndpoint(
                                 "two",
-                                new FakeHost().answers("/dev/tcp/", 0, "knocking\n"),
+                                new FakeHost().stub("/dev/tcp/", 0, "knocking\n"),
                                 "10.9.0.2",
                                 List.of("10.9.0.2"),
                                 false)),
                 List.of(new SwarmPort("tcp", 2377, true)),
                 "word");
 
-        assertThat(wires).extracting(Wire::state).containsExactly(Wire.State.UNKNOWN);
+        assertThat(results).extracting(PortProbeResult::state).containsExactly(PortProbeResult.State.UNKNOWN);
     }
 
     @Test
     void a_port_is_unknown_if_the_receiver_cannot_run() throws Exception {
-        FakeHost silent = new FakeHost().answers("use Socket", 1, "");
-        List<Wire> wires = PortProbe.between(
+        FakeHost withoutReceiver = new FakeHost().stub("use Socket", 1, "");
+        List<PortProbeResult> results = PortProbe.probeAll(
                 List.of(
                         new ProbeEndpoint("one", new FakeHost(), "10.9.0.1", List.of(), true),
-                        new ProbeEndpoint("two", silent, "10.9.0.2", List.of(), true)),
+                        new ProbeEndpoint("two", withoutReceiver, "10.9.0.2", List.of(), true)),
                 List.of(new SwarmPort("udp", 4789, false)),
                 "word");
 
-        assertThat(wires).extracting(Wire::state).containsOnly(Wire.State.UNKNOWN);
+        assertThat(results).extracting(PortProbeResult::state).containsOnly(PortProbeResult.State.UNKNOWN);
     }
 
     @Test
     void a_port_is_unknown_if_the_sender_cannot_run() throws Exception {
-        FakeHost watching = new FakeHost().answers("use Socket", 0, "watching\n");
-        FakeHost shellless =
-                new FakeHost().answers("use Socket", 0, "watching\n").answers("/dev/tcp/", 127, "");
-        FakeHost lost = new FakeHost();
-        lost.silence("the connection was lost");
-        List<Wire> wires = PortProbe.between(
+        FakeHost receiver = new FakeHost().stub("use Socket", 0, "watching\n");
+        FakeHost withoutBash =
+                new FakeHost().stub("use Socket", 0, "watching\n").stub("/dev/tcp/", 127, "");
+        FakeHost disconnected = new FakeHost();
+        disconnected.setUnreachable("the connection was lost");
+        List<PortProbeResult> results = PortProbe.probeAll(
                 List.of(
-                        new ProbeEndpoint("one", watching.answers("/dev/tcp/", 0, "knocking\n"), "10.9.0.1", List.of(), true),
-                        new ProbeEndpoint("two", shellless, "10.9.0.2", List.of(), true),
-                        new ProbeEndpoint("three", lost, "10.9.0.3", List.of(), true)),
+                        new ProbeEndpoint("one", receiver.stub("/dev/tcp/", 0, "knocking\n"), "10.9.0.1", List.of(), true),
+                        new ProbeEndpoint("two", withoutBash, "10.9.0.2", List.of(), true),
+                        new ProbeEndpoint("three", disconnected, "10.9.0.3", List.of(), true)),
                 List.of(new SwarmPort("udp", 4789, false)),
                 "word");
 
-        assertThat(wires)
-                .extracting(wire -> wire.from() + " " + wire.to() + " " + wire.state())
+        assertThat(results)
+                .extracting(result -> result.from() + " " + result.to() + " " + result.state())
                 .containsExactly(
                         "one two BLOCKED",
                         "one three UNKNOWN",
@@ -215,23 +215,23 @@ class DoctorTest {
 
     @Test
     void probe_commands_pass_their_arguments_in_order() {
-        assertThat(PortScripts.watch("word", 3, List.of("2377", "7946")).line())
+        assertThat(PortScripts.receiver("word", 3, List.of("2377", "7946")).line())
                 .startsWith(
                         "sh -c 'if [ \"$(id -u)\" = 0 ]; then exec \"$@\"; else exec sudo -n \"$@\"; fi' sh timeout 17 perl -e")
                 .endsWith("12 word 3 2377 7946");
-        assertThat(PortScripts.knock("word", "one", List.of("udp/10.9.0.2/7946"))
+        assertThat(PortScripts.sender("word", "one", List.of("udp/10.9.0.2/7946"))
                         .line())
                 .startsWith("bash -c ")
                 .endsWith("bash word one udp/10.9.0.2/7946");
-        assertThat(HostInspector.COMMAND.changes()).isFalse();
+        assertThat(HostInspector.COMMAND.mutates()).isFalse();
     }
 
-    private static HostInspection seen(String printed) throws Exception {
-        return HostInspector.at(new FakeHost().answers("clock", 0, printed), () -> NOW);
+    private static HostInspection inspect(String output) throws Exception {
+        return HostInspector.inspect(new FakeHost().stub("clock", 0, output), () -> NOW);
     }
 
     @Test
     void a_clock_reading_within_the_round_trip_has_no_skew() throws Exception {
-        assertThat(seen(HEALTHY).skew()).isEqualTo(Duration.ZERO);
+        assertThat(inspect(HEALTHY).clockSkew()).isEqualTo(Duration.ZERO);
     }
 }

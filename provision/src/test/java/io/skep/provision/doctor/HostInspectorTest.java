@@ -18,8 +18,8 @@ class HostInspectorTest {
     private Path root;
 
     @BeforeEach
-    void programs() throws IOException {
-        program("docker", """
+    void installStubs() throws IOException {
+        stubProgram("docker", """
                 echo "$1" >> %s
                 printf 'root /\\nengine 28.5.2\\nnode 10.9.0.5\\nswarm error x509: certificate expired\\nclock 1\\n'
                 """.formatted(root.resolve("asked")));
@@ -27,83 +27,83 @@ class HostInspectorTest {
 
     @Test
     void does_not_query_a_stopped_engine() throws Exception {
-        program("systemctl", "exit 3");
+        stubProgram("systemctl", "exit 3");
 
-        HostInspection sight = look();
+        HostInspection inspection = inspect();
 
         assertThat(root.resolve("asked")).doesNotExist();
-        assertThat(sight.engine()).isEmpty();
-        assertThat(sight.swarm()).isEmpty();
-        assertThat(sight.freeKilobytes()).isPositive();
+        assertThat(inspection.engineVersion()).isEmpty();
+        assertThat(inspection.swarmState()).isEmpty();
+        assertThat(inspection.freeKilobytes()).isPositive();
     }
 
     @Test
     void queries_a_running_engine_once() throws Exception {
-        program("systemctl", "[ \"$1 $3\" = 'is-active docker' ]");
+        stubProgram("systemctl", "[ \"$1 $3\" = 'is-active docker' ]");
 
-        HostInspection sight = look();
+        HostInspection inspection = inspect();
 
         assertThat(root.resolve("asked")).hasContent("info");
-        assertThat(sight.engine()).isEqualTo("28.5.2");
-        assertThat(sight.node()).isEqualTo("10.9.0.5");
-        assertThat(sight.swarm()).isEqualTo("error");
-        assertThat(sight.trouble()).isEqualTo("x509: certificate expired");
-        assertThat(sight.freeKilobytes()).isPositive();
-        assertThat(sight.kernel()).isNotEmpty();
+        assertThat(inspection.engineVersion()).isEqualTo("28.5.2");
+        assertThat(inspection.advertiseAddress()).isEqualTo("10.9.0.5");
+        assertThat(inspection.swarmState()).isEqualTo("error");
+        assertThat(inspection.swarmError()).isEqualTo("x509: certificate expired");
+        assertThat(inspection.freeKilobytes()).isPositive();
+        assertThat(inspection.kernel()).isNotEmpty();
     }
 
     @Test
     void queries_the_engine_on_a_host_without_systemd() throws Exception {
-        program("systemctl", "exit 3");
+        stubProgram("systemctl", "exit 3");
 
-        assertThat(look("/nowhere").engine()).isEqualTo("28.5.2");
+        assertThat(inspect("/nowhere").engineVersion()).isEqualTo("28.5.2");
     }
 
     @Test
     void measures_the_disk_of_a_data_root_that_does_not_exist_yet()
             throws Exception {
-        program("systemctl", "exit 3");
-        program("df", """
+        stubProgram("systemctl", "exit 3");
+        stubProgram("df", """
                 echo "$2" > %s
                 printf 'heading\\n/dev/x 9 5 4242 1%%%% /mnt/data\\n'
                 """.formatted(root.resolve("measured")));
-        program("stat", "case $3 in %d) echo 7 ;; %c) echo 100 ;; esac");
-        program("xfs_info", "echo 'naming =version 2 bsize=4096 ascii-ci=0, ftype=0'");
+        stubProgram("stat", "case $3 in %d) echo 7 ;; %c) echo 100 ;; esac");
+        stubProgram("xfs_info", "echo 'naming =version 2 bsize=4096 ascii-ci=0, ftype=0'");
         Path mounts = Files.writeString(
                 root.resolve("mounts"), "/dev/sda1 / ext4 rw 0 0\n/dev/x /mnt/data xfs rw,relatime 0 0\n");
 
-        HostInspection sight = look(
+        HostInspection inspection = inspect(
                 HostInspector.command(root.resolve("not/yet").toString()).line().replace("/proc/mounts", mounts.toString()),
                 root.toString());
 
         assertThat(root.resolve("measured")).hasContent(root.toString());
-        assertThat(sight.freeKilobytes()).isEqualTo(4242);
-        assertThat(sight.disk()).isEqualTo(new EngineDisk("xfs ftype=0", 7, 100));
+        assertThat(inspection.freeKilobytes()).isEqualTo(4242);
+        assertThat(inspection.disk()).isEqualTo(new EngineDisk("xfs ftype=0", 7, 100));
     }
 
-    private void program(String name, String script) throws IOException {
+    private void stubProgram(String name, String script) throws IOException {
         Path file = Files.createDirectories(root.resolve("bin")).resolve(name);
         Files.writeString(file, "#!/bin/sh\n" + script + "\n");
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
-    private HostInspection look() throws IOException, InterruptedException {
-        return look(root.toString());
+    private HostInspection inspect() throws IOException, InterruptedException {
+        return inspect(root.toString());
     }
 
-    private HostInspection look(String systemd) throws IOException, InterruptedException {
-        return look(HostInspector.COMMAND.line(), systemd);
+    private HostInspection inspect(String systemdDirectory) throws IOException, InterruptedException {
+        return inspect(HostInspector.COMMAND.line(), systemdDirectory);
     }
 
     /** Runs the script with {@code systemdDirectory} as the marker directory that exists only on systemd hosts. */
-    private HostInspection look(String line, String systemd) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", line.replace("/run/systemd/system", systemd));
-        builder.environment().merge("PATH", root.resolve("bin").toString(), (path, own) -> own + ":" + path);
+    private HostInspection inspect(String line, String systemdDirectory) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", line.replace("/run/systemd/system", systemdDirectory));
+        builder.environment().merge("PATH", root.resolve("bin").toString(), (path, stubDirectory) -> stubDirectory + ":" + path);
         Process process = builder.redirectErrorStream(true).start();
         process.getOutputStream().close();
-        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(printed).isZero();
-        assertThat(printed).startsWith("clock ").doesNotContain("syntax error", "clock 1\n");
-        return HostInspection.parse(printed, Duration.ZERO);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(output).startsWith("clock ").doesNotContain("syntax error", "clock 1\n");
+        return HostInspection.parse(output, Duration.ZERO);
     }
 }

@@ -41,21 +41,21 @@ class HostPreflightTest {
             packages=apt-get
             """;
 
-    private final FakeHostContext world = new FakeHostContext(Path.of("/nowhere"));
-    private final TreeMap<Address, Resource> wanted = new TreeMap<>();
+    private final FakeHostContext context = new FakeHostContext(Path.of("/nowhere"));
+    private final TreeMap<Address, Resource> desired = new TreeMap<>();
     private final List<Change> changes = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
-    private final List<Finding> found = new ArrayList<>();
+    private final List<Finding> reported = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
 
     @Test
     void contacts_no_host_if_the_plan_changes_no_engine_or_node() throws Exception {
-        FakeHost host = host("a", "10.9.0.1", HEALTHY);
-        host.silence("nobody may ask");
-        is("a");
+        FakeHost host = addHost("a", "10.9.0.1", HEALTHY);
+        host.setUnreachable("nobody may ask");
+        addMember("a");
         changes.add(new Change.Create(Address.of("service", "web"), Entries.NONE, false));
 
-        preflight();
+        runPreflight();
 
         assertThat(lines).isEmpty();
         assertThat(events).isEmpty();
@@ -63,78 +63,78 @@ class HostPreflightTest {
 
     @Test
     void skips_hosts_that_do_not_exist_yet_or_were_unreachable() throws Exception {
-        host("made", "10.9.0.1", HEALTHY).silence("nobody may ask");
-        joins("made", "worker");
-        world.sees(Address.of("host", "made"), new Observed.Absent());
-        host("silent", "10.9.0.2", HEALTHY).silence("nobody may ask");
-        joins("silent", "worker");
-        world.sees(Address.of("engine", "silent"), new Observed.Unreachable("connection refused"));
+        addHost("made", "10.9.0.1", HEALTHY).setUnreachable("nobody may ask");
+        planJoin("made", "worker");
+        context.setObserved(Address.of("host", "made"), new Observed.Absent());
+        addHost("silent", "10.9.0.2", HEALTHY).setUnreachable("nobody may ask");
+        planJoin("silent", "worker");
+        context.setObserved(Address.of("engine", "silent"), new Observed.Unreachable("connection refused"));
 
-        preflight();
+        runPreflight();
 
         assertThat(lines).isEmpty();
     }
 
     @Test
     void clock_skew_between_nodes_is_an_error_but_skew_from_the_local_clock_is_not() {
-        host("a", "10.9.0.1", HEALTHY.replace("1700000000500", "1700007200500"));
-        is("a");
-        host("b", "10.9.0.2", HEALTHY.replace("1700000000500", "1700007200500"));
-        joins("b", "worker");
-        host("c", "10.9.0.3", HEALTHY);
-        joins("c", "worker");
+        addHost("a", "10.9.0.1", HEALTHY.replace("1700000000500", "1700007200500"));
+        addMember("a");
+        addHost("b", "10.9.0.2", HEALTHY.replace("1700000000500", "1700007200500"));
+        planJoin("b", "worker");
+        addHost("c", "10.9.0.3", HEALTHY);
+        planJoin("c", "worker");
 
-        assertThatThrownBy(this::preflight)
+        assertThatThrownBy(this::runPreflight)
                 .isInstanceOf(PreflightFailure.class)
                 .hasMessageContaining("for the reason above. Nothing was changed.");
-        assertThat(graveWords()).containsExactly("c: its clock is 7200 s behind that of a");
-        assertThat(found)
-                .filteredOn(each -> !each.fatal())
-                .extracting(Finding::what)
+        assertThat(errorMessages()).containsExactly("c: its clock is 7200 s behind that of a");
+        assertThat(reported)
+                .filteredOn(finding -> !finding.fatal())
+                .extracting(Finding::message)
                 .contains("its clock is 7200 s ahead of this machine's");
     }
 
     @Test
     void a_route_that_overlaps_the_address_pool_is_an_error_only_for_a_joining_host()
             throws Exception {
-        wanted.put(
+        desired.put(
                 Address.of("swarm", "cluster"),
                 resource(
                         "swarm.cluster", Entries.NONE.with("default_addr_pool", Values.texts(List.of("10.9.0.0/16")))));
-        host("a", "10.9.0.1", HEALTHY);
-        installs("a");
-        preflight();
-        assertThat(found).isEmpty();
+        addHost("a", "10.9.0.1", HEALTHY);
+        planInstall("a");
+        runPreflight();
+        assertThat(reported).isEmpty();
 
-        joins("a", "manager");
-        assertThatThrownBy(this::preflight).isInstanceOf(PreflightFailure.class);
-        assertThat(graveWords())
+        planJoin("a", "manager");
+        assertThatThrownBy(this::runPreflight).isInstanceOf(PreflightFailure.class);
+        assertThat(errorMessages())
                 .containsExactly("a: its route to 10.9.0.0/24 overlaps 10.9.0.0/16, which overlays get addresses from");
         assertThat(lines).noneMatch(line -> line.startsWith("Testing"));
     }
 
     @Test
     void checks_disk_space_at_the_configured_data_root() throws Exception {
-        host("a", "10.9.0.1", HEALTHY.replace("20971520", "1000")).answers("sh /data", 0, HEALTHY);
-        installs("a");
-        assertThatThrownBy(this::preflight).isInstanceOf(PreflightFailure.class);
-        assertThat(graveWords()).containsExactly("a: only 0 MB of disk space is free in the engine's data root");
+        addHost("a", "10.9.0.1", HEALTHY.replace("20971520", "1000")).stub("sh /data", 0, HEALTHY);
+        planInstall("a");
+        assertThatThrownBy(this::runPreflight).isInstanceOf(PreflightFailure.class);
+        assertThat(errorMessages()).containsExactly("a: only 0 MB of disk space is free in the engine's data root");
 
-        wanted.put(
+        desired.put(
                 Address.of("engine", "a"), resource("engine.a", Entries.NONE.with("data_root", Values.text("/data"))));
-        preflight();
-        assertThat(found).isEmpty();
+        runPreflight();
+        assertThat(reported).isEmpty();
     }
 
     @Test
     void an_unsupported_system_and_unresolvable_package_servers_are_errors() {
-        host("a", "10.9.0.1", HEALTHY).answers(HostFacts.READING, 0, "system=plan9\nversion=4\n");
-        installs("a");
-        host("b", "10.9.0.2", HEALTHY).answers("indextargets", 0, "deb.example.org security.example.org\n");
-        installs("b");
+        addHost("a", "10.9.0.1", HEALTHY).stub(HostFacts.COMMAND, 0, "system=plan9\nversion=4\n");
+        planInstall("a");
+        addHost("b", "10.9.0.2", HEALTHY).stub("indextargets", 0, "deb.example.org security.example.org\n");
+        planInstall("b");
 
-        assertThatThrownBy(this::preflight).isInstanceOf(PreflightFailure.class).hasMessageContaining("the 2 reasons");
-        assertThat(graveWords())
+        assertThatThrownBy(this::runPreflight).isInstanceOf(PreflightFailure.class).hasMessageContaining("the 2 reasons");
+        assertThat(errorMessages())
                 .containsExactly(
                         "a: skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora, Amazon Linux, SUSE, Alpine and Arch;" + " this host runs plan9 4 with an unknown init system and no known package manager",
                         "b: cannot resolve any package server: deb.example.org, security.example.org");
@@ -142,33 +142,33 @@ class HostPreflightTest {
 
     @Test
     void probes_only_the_ports_of_joining_hosts_with_known_addresses() {
-        String knocks = "/dev/tcp/";
-        host("a", "10.9.0.1", HEALTHY + "node 10.9.0.1\naddress 10.9.0.1/24\n")
-                .answers("use Socket", 0, "watching\nudp 7946 b\nudp 4789 b\ntcp 2377 10.9.0.2\ntcp 7946 10.9.0.2\n")
-                .answers(knocks, 0, "knocking\n");
-        is("a");
-        host("b", "10.9.0.2", HEALTHY + "address 10.9.0.2/24\n")
-                .answers("use Socket", 0, "watching\nudp 7946 a\ntcp 7946 10.9.0.1\n")
-                .answers(knocks, 0, "knocking\n");
-        joins("b", "worker");
-        host("translated", "192.0.2.1", HEALTHY + "address 10.9.0.3/24\n")
-                .answers("use Socket", 0, "watching\n")
-                .answers(knocks, 0, "knocking\n");
-        joins("translated", "worker");
+        String senderCommand = "/dev/tcp/";
+        addHost("a", "10.9.0.1", HEALTHY + "node 10.9.0.1\naddress 10.9.0.1/24\n")
+                .stub("use Socket", 0, "watching\nudp 7946 b\nudp 4789 b\ntcp 2377 10.9.0.2\ntcp 7946 10.9.0.2\n")
+                .stub(senderCommand, 0, "knocking\n");
+        addMember("a");
+        addHost("b", "10.9.0.2", HEALTHY + "address 10.9.0.2/24\n")
+                .stub("use Socket", 0, "watching\nudp 7946 a\ntcp 7946 10.9.0.1\n")
+                .stub(senderCommand, 0, "knocking\n");
+        planJoin("b", "worker");
+        addHost("translated", "192.0.2.1", HEALTHY + "address 10.9.0.3/24\n")
+                .stub("use Socket", 0, "watching\n")
+                .stub(senderCommand, 0, "knocking\n");
+        planJoin("translated", "worker");
 
-        assertThatThrownBy(this::preflight).isInstanceOf(PreflightFailure.class);
-        assertThat(graveWords()).containsExactly("b: 4789/udp is unreachable from a");
+        assertThatThrownBy(this::runPreflight).isInstanceOf(PreflightFailure.class);
+        assertThat(errorMessages()).containsExactly("b: 4789/udp is unreachable from a");
         assertThat(lines)
                 .containsExactly(
                         "Looking over before anything is changed: b, translated",
                         "Testing ports between 2 of 3 hosts (`skep doctor` tests all of them): 2377/tcp, 7946/tcp, 7946/udp, 4789/udp");
-        assertThat(events).filteredOn(Event.LookStarted.class::isInstance).hasSize(3);
-        assertThat(events).filteredOn(Event.LookEnded.class::isInstance).hasSize(3);
+        assertThat(events).filteredOn(Event.RefreshStarted.class::isInstance).hasSize(3);
+        assertThat(events).filteredOn(Event.RefreshFinished.class::isInstance).hasSize(3);
     }
 
     @Test
     void skips_ports_that_nodes_serve_on_other_addresses() {
-        wanted.put(
+        desired.put(
                 Address.of("node", "a"),
                 resource(
                         "node.a",
@@ -176,25 +176,25 @@ class HostPreflightTest {
                                 .with("listen_addr", Values.text("eth1:2378"))
                                 .with("data_path_addr", Values.text("eth2"))));
 
-        assertThat(new HostRequirements(wanted).certainPorts())
+        assertThat(new HostRequirements(desired).probeablePorts())
                 .extracting(SwarmPort::toString)
                 .containsExactly("7946/tcp", "7946/udp");
-        assertThat(new HostRequirements(wanted).ports()).hasSize(4);
+        assertThat(new HostRequirements(desired).ports()).hasSize(4);
     }
 
-    private List<String> graveWords() {
-        return found.stream()
+    private List<String> errorMessages() {
+        return reported.stream()
                 .filter(Finding::fatal)
-                .map(each -> each.host() + ": " + each.what())
+                .map(finding -> finding.host() + ": " + finding.message())
                 .toList();
     }
 
     /** Adds an existing host that has no engine. */
-    private FakeHost host(String name, String address, String sight) {
-        FakeHost host = new FakeHost().answers("echo \"clock", 0, sight).answers(HostFacts.READING, 0, DEBIAN);
-        world.host(name, host);
-        wanted.put(Address.of("host", name), resource("host." + name, Entries.NONE));
-        wanted.put(
+    private FakeHost addHost(String name, String address, String inspectionOutput) {
+        FakeHost host = new FakeHost().stub("echo \"clock", 0, inspectionOutput).stub(HostFacts.COMMAND, 0, DEBIAN);
+        context.withHost(name, host);
+        desired.put(Address.of("host", name), resource("host." + name, Entries.NONE));
+        desired.put(
                 Address.of("node", name),
                 resource(
                         "node." + name,
@@ -204,36 +204,36 @@ class HostPreflightTest {
         return host;
     }
 
-    private void is(String name) {
+    private void addMember(String name) {
         Address node = Address.of("node", name);
-        world.sees(node, new Observed.Present(Entries.NONE, Entries.NONE));
+        context.setObserved(node, new Observed.Present(Entries.NONE, Entries.NONE));
         changes.add(new Change.NoOp(node));
     }
 
-    private void installs(String name) {
+    private void planInstall(String name) {
         changes.add(new Change.Create(Address.of("engine", name), Entries.NONE, false));
     }
 
-    private void joins(String name, String role) {
+    private void planJoin(String name, String role) {
         Address node = Address.of("node", name);
-        wanted.computeIfPresent(
-                node, (_, there) -> resource(node.toString(), there.spec().with("role", Values.text(role))));
+        desired.computeIfPresent(
+                node, (_, existing) -> resource(node.toString(), existing.spec().with("role", Values.text(role))));
         changes.add(new Change.Create(node, Entries.NONE, false));
     }
 
     private static Resource resource(String address, Entries spec) {
-        String[] words = address.split("\\.", 2);
-        return new Resource(Address.of(words[0], words[1]), spec, new TreeSet<>(), "main.hcl:1:1");
+        String[] parts = address.split("\\.", 2);
+        return new Resource(Address.of(parts[0], parts[1]), spec, new TreeSet<>(), "main.hcl:1:1");
     }
 
-    private void preflight() throws InterruptedException {
-        found.clear();
+    private void runPreflight() throws InterruptedException {
+        reported.clear();
         Plan plan = new Plan(
                 "test",
                 "",
                 "lineage",
                 1,
-                wanted,
+                desired,
                 List.of(),
                 changes,
                 List.of(),
@@ -242,17 +242,17 @@ class HostPreflightTest {
                 new TreeMap<>(Map.of()),
                 new TreeMap<>(),
                 List.of());
-        new HostPreflight(() -> NOW, events::add, new HostPreflight.Told() {
+        new HostPreflight(() -> NOW, events::add, new HostPreflight.Reporter() {
                     @Override
-                    public void line(String text) {
+                    public void progress(String text) {
                         lines.add(text);
                     }
 
                     @Override
-                    public void findings(List<Finding> findings) {
-                        found.addAll(findings);
+                    public void report(List<Finding> findings) {
+                        reported.addAll(findings);
                     }
                 })
-                .over(plan, world);
+                .check(plan, context);
     }
 }

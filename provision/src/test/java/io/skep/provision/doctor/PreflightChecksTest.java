@@ -20,27 +20,27 @@ class PreflightChecksTest {
 
     @Test
     void a_file_system_is_an_error_only_if_the_storage_driver_does_not_support_it() {
-        assertThat(found(Entries.NONE))
-                .extracting(Finding::what)
+        assertThat(findings(Entries.NONE))
+                .extracting(Finding::message)
                 .containsExactly("the engine's data root would be on nfs4, which overlay2 does not support");
-        assertThat(found(storage("overlay2"))).hasSize(1).allMatch(Finding::fatal);
-        assertThat(found(storage("vfs"))).isEmpty();
+        assertThat(findings(withStorageDriver("overlay2"))).hasSize(1).allMatch(Finding::fatal);
+        assertThat(findings(withStorageDriver("vfs"))).isEmpty();
     }
 
     /** Returns the findings for a host that gets its first engine, with the data root on NFS. */
-    private static List<Finding> found(Entries engine) {
+    private static List<Finding> findings(Entries engine) {
         Address address = HOST.as("engine");
         Resource resource = new Resource(address, engine, new TreeSet<>(), "main.hcl:1:1");
         TreeSet<Address> hosts = new TreeSet<>(List.of(HOST));
-        CheckedHost look = new CheckedHost("a", new FakeHost(), HostInspection.parse("type nfs4\n", Duration.ZERO), List.of());
+        CheckedHost checked = new CheckedHost("a", new FakeHost(), HostInspection.parse("type nfs4\n", Duration.ZERO), List.of());
         return new PreflightChecks(
                         new HostRequirements(new TreeMap<>(Map.of(address, resource))),
                         new AffectedHosts(hosts, hosts, new TreeSet<>(), new TreeSet<>()),
-                        new TreeMap<>(Map.of(HOST, look)))
-                .ofEach();
+                        new TreeMap<>(Map.of(HOST, checked)))
+                .checkEachHost();
     }
 
-    private static Entries storage(String driver) {
+    private static Entries withStorageDriver(String driver) {
         return Entries.NONE.with("storage_driver", Values.text(driver));
     }
 }

@@ -9,7 +9,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineFiles;
-import io.skep.provision.engine.daemon.PlayedEngine;
+import io.skep.provision.engine.daemon.FakeEngineHost;
 import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
@@ -30,9 +30,9 @@ class EngineRefresherTest {
             "environment", Values.textEntries(Map.of("TMPDIR", "/big")))));
 
     @TempDir
-    Path folder;
+    Path directory;
 
-    private final PlayedEngine engine = PlayedEngine.runs("20.10.24+dfsg1").uses("overlay2", "/opt/docker");
+    private final FakeEngineHost engine = FakeEngineHost.runningVersion("20.10.24+dfsg1").withStorage("overlay2", "/opt/docker");
 
     @AfterEach
     void assertHostIsUnchanged() {
@@ -41,23 +41,23 @@ class EngineRefresherTest {
 
     @Test
     void observes_an_engine_that_matches_its_spec() throws Exception {
-        written();
+        writeEngineFiles();
 
-        assertThat(look(SPEC, Entries.NONE)).isInstanceOfSatisfying(Observed.Present.class, seen -> {
-            assertThat(seen.values()).isEqualTo(SPEC);
-            assertThat(Values.textOf(seen.outputs(), "version")).hasValue("20.10.24+dfsg1");
-            assertThat(seen.outputs().entries().keySet())
-                    .containsExactlyInAnyOrderElementsOf(new EngineType().outputs());
+        assertThat(refresh(SPEC, Entries.NONE)).isInstanceOfSatisfying(Observed.Present.class, observed -> {
+            assertThat(observed.values()).isEqualTo(SPEC);
+            assertThat(Values.textOf(observed.outputs(), "version")).hasValue("20.10.24+dfsg1");
+            assertThat(observed.outputs().entries().keySet())
+                    .containsExactlyInAnyOrderElementsOf(new EngineType().outputNames());
         });
     }
 
     @Test
     void observes_settings_that_are_only_in_the_state() throws Exception {
-        written();
-        Entries recorded = SPEC.with("log_driver", Values.text("local"));
-        engine.host.file(EngineFiles.DAEMON, "{\"log-driver\":\"local\",\"mtu\":1400}");
+        writeEngineFiles();
+        Entries stored = SPEC.with("log_driver", Values.text("local"));
+        engine.host.file(EngineFiles.DAEMON_JSON, "{\"log-driver\":\"local\",\"mtu\":1400}");
 
-        assertThat(values(Entries.of(Map.of("running", Values.bool(true))), recorded)
+        assertThat(observedValues(Entries.of(Map.of("running", Values.bool(true))), stored)
                         .entries())
                 .containsEntry("log_driver", Values.text("local"))
                 .containsEntry("data_root", Values.text("/opt/docker"))
@@ -66,13 +66,13 @@ class EngineRefresherTest {
 
     @Test
     void takes_version_and_data_root_from_the_running_engine() throws Exception {
-        written();
-        engine.binary("28.5.2").uses("overlay2", "/var/lib/docker");
+        writeEngineFiles();
+        engine.withBinary("28.5.2").withStorage("overlay2", "/var/lib/docker");
 
-        Entries values = values(SPEC.with("version", Values.text("28.5")), SPEC);
+        Entries values = observedValues(SPEC.with("version", Values.text("28.5")), SPEC);
 
         assertThat(values.get("version")).as("the stored constraint, because it matches").isEqualTo(Values.text("20.10"));
-        assertThat(values(SPEC.with("version", Values.text("28.5")), SPEC.with("version", Values.text("27")))
+        assertThat(observedValues(SPEC.with("version", Values.text("28.5")), SPEC.with("version", Values.text("27")))
                         .get("version"))
                 .isEqualTo(Values.text("20.10.24+dfsg1"));
         assertThat(values.get("data_root")).isEqualTo(Values.text("/var/lib/docker"));
@@ -80,31 +80,31 @@ class EngineRefresherTest {
 
     @Test
     void reports_absent_if_the_engine_or_its_host_is_missing() throws Exception {
-        engine.binary("");
-        assertThat(look(SPEC, SPEC)).isInstanceOf(Observed.Absent.class);
+        engine.withBinary("");
+        assertThat(refresh(SPEC, SPEC)).isInstanceOf(Observed.Absent.class);
 
-        FakeHostContext world = new FakeHostContext(folder);
-        assertThat(look(world, SPEC, SPEC)).isInstanceOf(Observed.Absent.class);
+        FakeHostContext context = new FakeHostContext(directory);
+        assertThat(refresh(context, SPEC, SPEC)).isInstanceOf(Observed.Absent.class);
     }
 
     @Test
     void never_reports_a_failed_refresh_as_absent() throws Exception {
-        engine.host.silence("alpha (10.0.0.5:22) does not answer");
-        assertThat(look(SPEC, SPEC)).isEqualTo(new Observed.Unreachable("alpha (10.0.0.5:22) does not answer"));
+        engine.host.setUnreachable("alpha (10.0.0.5:22) does not answer");
+        assertThat(refresh(SPEC, SPEC)).isEqualTo(new Observed.Unreachable("alpha (10.0.0.5:22) does not answer"));
 
-        FakeHostContext world = new FakeHostContext(folder);
-        world.sees(ENGINE.as("host"), new Observed.Unreachable("no route to alpha"));
-        assertThat(look(world, SPEC, SPEC)).isEqualTo(new Observed.Unreachable("no route to alpha"));
+        FakeHostContext context = new FakeHostContext(directory);
+        context.setObserved(ENGINE.as("host"), new Observed.Unreachable("no route to alpha"));
+        assertThat(refresh(context, SPEC, SPEC)).isEqualTo(new Observed.Unreachable("no route to alpha"));
     }
 
     @Test
     void reports_not_running_if_the_engine_is_stopped_or_lacks_runc() throws Exception {
-        written();
+        writeEngineFiles();
         engine.withoutRunc();
-        assertThat(values(SPEC, SPEC).get("running")).isEqualTo(Values.bool(false));
+        assertThat(observedValues(SPEC, SPEC).get("running")).isEqualTo(Values.bool(false));
 
         engine.stopped();
-        Entries values = values(SPEC, SPEC);
+        Entries values = observedValues(SPEC, SPEC);
         assertThat(values.get("running")).isEqualTo(Values.bool(false));
         assertThat(values.get("labels")).isEqualTo(SPEC.get("labels"));
         assertThat(values.get("version")).isEqualTo(Values.text("20.10"));
@@ -112,48 +112,48 @@ class EngineRefresherTest {
 
     @Test
     void reports_an_invalid_daemon_json_as_unreachable_instead_of_failing() throws Exception {
-        engine.host.file(EngineFiles.DAEMON, "{oops");
+        engine.host.file(EngineFiles.DAEMON_JSON, "{oops");
 
-        assertThat(look(SPEC, SPEC))
+        assertThat(refresh(SPEC, SPEC))
                 .isInstanceOfSatisfying(
                         Observed.Unreachable.class,
-                        seen -> assertThat(seen.why()).contains("alpha: /etc/docker/daemon.json is not a JSON object"));
+                        observed -> assertThat(observed.reason()).contains("alpha: /etc/docker/daemon.json is not a JSON object"));
     }
 
     @Test
     void counts_an_archive_as_loaded_if_its_images_exist_or_it_is_in_the_state_and_deleted() throws Exception {
-        String id = SmallArchive.write(folder.resolve("a.tar"), "a:1", "a");
-        SmallArchive.write(folder.resolve("b.tar"), "b:1", "b");
-        engine.host.answers(PresentImages.COMMAND, 0, id + " a:1\n");
-        Entries spec = preloading("a.tar", "b.tar", "cleaned.tar", "never.tar");
+        String id = SmallArchive.write(directory.resolve("a.tar"), "a:1", "a");
+        SmallArchive.write(directory.resolve("b.tar"), "b:1", "b");
+        engine.host.stub(PresentImages.COMMAND, 0, id + " a:1\n");
+        Entries spec = specWithPreload("a.tar", "b.tar", "cleaned.tar", "never.tar");
 
-        assertThat(values(spec, preloading("cleaned.tar")).get("preload"))
+        assertThat(observedValues(spec, specWithPreload("cleaned.tar")).get("preload"))
                 .isEqualTo(Values.texts(List.of("a.tar", "cleaned.tar")));
     }
 
-    private void written() {
+    private void writeEngineFiles() {
         engine.host
                 .file(
-                        EngineFiles.DAEMON,
+                        EngineFiles.DAEMON_JSON,
                         "{\"data-root\":\"/opt/docker\",\"labels\":[\"size=small\",\"z=9\"],\"mtu\":1400}")
                 .file(EngineFiles.DROP_IN, "[Service]\nEnvironment=\"TMPDIR=/big\"\n");
     }
 
-    private static Entries preloading(String... archives) {
+    private static Entries specWithPreload(String... archives) {
         return Entries.of(Map.of("preload", Values.texts(List.of(archives)), "running", Values.bool(true)));
     }
 
-    private Entries values(Entries wanted, Entries recorded) throws InterruptedException {
-        return ((Observed.Present) look(wanted, recorded)).values();
+    private Entries observedValues(Entries desired, Entries stored) throws InterruptedException {
+        return ((Observed.Present) refresh(desired, stored)).values();
     }
 
-    private Observed look(Entries wanted, Entries recorded) throws InterruptedException {
-        return look(new FakeHostContext(folder).host("alpha", engine.host), wanted, recorded);
+    private Observed refresh(Entries desired, Entries stored) throws InterruptedException {
+        return refresh(new FakeHostContext(directory).withHost("alpha", engine.host), desired, stored);
     }
 
-    private static Observed look(FakeHostContext world, Entries wanted, Entries recorded) throws InterruptedException {
+    private static Observed refresh(FakeHostContext context, Entries desired, Entries stored) throws InterruptedException {
         Value none = Entries.NONE;
-        Optional<Entries> before = recorded.equals(none) ? Optional.empty() : Optional.of(recorded);
-        return new EngineType().look(world, new RefreshTarget(ENGINE, Optional.of(wanted), before, Entries.NONE));
+        Optional<Entries> before = stored.equals(none) ? Optional.empty() : Optional.of(stored);
+        return new EngineType().read(context, new RefreshTarget(ENGINE, Optional.of(desired), before, Entries.NONE));
     }
 }

@@ -38,7 +38,7 @@ class EngineTypeTest {
 
     @Test
     void create_installs_configures_and_loads_images() {
-        List<Step> steps = type.steps(new Change.Create(ENGINE, SPEC, false), new NothingElse());
+        List<Step> steps = type.planSteps(new Change.Create(ENGINE, SPEC, false), new StubPlanContext());
 
         assertThat(steps)
                 .containsExactly(
@@ -53,39 +53,39 @@ class EngineTypeTest {
                         "Load image archives on delta");
         assertThat(steps)
                 .allMatch(step -> step.target().equals(HOST) && step.address().equals(ENGINE));
-        assertThat(type.acts().values())
+        assertThat(type.stepClasses().values())
                 .containsAll(steps.stream().map(Step::getClass).toList());
     }
 
     @Test
     void reloads_images_when_the_plan_rebuilds_their_archive() {
         Address archive = Address.of("archive", "web");
-        Entries made = Entries.NONE.with("file", Values.text("web.tar"));
-        Entries other = Entries.NONE.with("file", Values.text("other.tar"));
-        Change.Update rebuilt = new Change.Update(archive, made, made, List.of());
+        Entries archiveSpec = Entries.NONE.with("file", Values.text("web.tar"));
+        Entries otherArchiveSpec = Entries.NONE.with("file", Values.text("other.tar"));
+        Change.Update rebuilt = new Change.Update(archive, archiveSpec, archiveSpec, List.of());
 
-        List<Difference> differences = type.following(SPEC, rebuilt);
+        List<Difference> differences = type.inducedDifferences(SPEC, rebuilt);
 
         assertThat(differences)
                 .containsExactly(
                         new Difference("preload", Values.text("web.tar"), Values.text("web.tar, made anew"), false));
-        assertThat(type.steps(new Change.Update(ENGINE, SPEC, SPEC, differences), new NothingElse()))
+        assertThat(type.planSteps(new Change.Update(ENGINE, SPEC, SPEC, differences), new StubPlanContext()))
                 .containsExactly(new PreloadImages(ENGINE, SPEC));
-        assertThat(type.following(SPEC, new Change.Create(archive, made, false)))
+        assertThat(type.inducedDifferences(SPEC, new Change.Create(archive, archiveSpec, false)))
                 .hasSize(1);
-        assertThat(type.following(SPEC, new Change.NoOp(archive))).isEmpty();
-        assertThat(type.following(SPEC, new Change.Update(archive, other, other, List.of())))
+        assertThat(type.inducedDifferences(SPEC, new Change.NoOp(archive))).isEmpty();
+        assertThat(type.inducedDifferences(SPEC, new Change.Update(archive, otherArchiveSpec, otherArchiveSpec, List.of())))
                 .isEmpty();
-        assertThat(type.following(SPEC, new Change.Update(HOST, made, made, List.of())))
+        assertThat(type.inducedDifferences(SPEC, new Change.Update(HOST, archiveSpec, archiveSpec, List.of())))
                 .isEmpty();
     }
 
     @Test
     void resumed_create_removes_settings_that_are_no_longer_configured() {
-        Entries seen = SPEC.with("log_driver", Values.text("local"));
-        NothingElse planned = new NothingElse().sees(ENGINE, new Observed.Present(seen, Entries.NONE));
+        Entries observed = SPEC.with("log_driver", Values.text("local"));
+        StubPlanContext context = new StubPlanContext().withObserved(ENGINE, new Observed.Present(observed, Entries.NONE));
 
-        assertThat(type.steps(new Change.Create(ENGINE, SPEC, true), planned))
+        assertThat(type.planSteps(new Change.Create(ENGINE, SPEC, true), context))
                 .contains(new ConfigureEngine(ENGINE, SPEC, Entries.NONE.with("log_driver", Values.text("local"))));
     }
 
@@ -99,64 +99,64 @@ class EngineTypeTest {
         "'version labels preload', InstallEngine ConfigureEngine PreloadImages",
         "'',                      InstallEngine ConfigureEngine PreloadImages",
     })
-    void update_plans_only_the_steps_that_its_differences_require(String paths, String acts) {
+    void update_plans_only_the_steps_that_its_differences_require(String paths, String expectedSteps) {
         List<Difference> differences = paths.isEmpty()
                 ? List.of()
                 : List.of(paths.split(" ")).stream()
                         .map(path -> new Difference(path, Value.NOTHING, Value.NOTHING, false))
                         .toList();
 
-        List<Step> steps = type.steps(new Change.Update(ENGINE, SPEC, SPEC, differences), new NothingElse());
+        List<Step> steps = type.planSteps(new Change.Update(ENGINE, SPEC, SPEC, differences), new StubPlanContext());
 
-        assertThat(steps.stream().map(step -> step.getClass().getSimpleName())).containsExactly(acts.split(" "));
+        assertThat(steps.stream().map(step -> step.getClass().getSimpleName())).containsExactly(expectedSteps.split(" "));
     }
 
     @Test
     void plans_the_rollback_version_even_after_an_interrupted_upgrade() {
-        Entries wanted = SPEC.with("on_failure", Values.text("rollback"));
-        Entries older = wanted.with("version", Values.text("19.03"));
-        Entries dead = wanted.with("running", Values.bool(false));
+        Entries desired = SPEC.with("on_failure", Values.text("rollback"));
+        Entries older = desired.with("version", Values.text("19.03"));
+        Entries stopped = desired.with("running", Values.bool(false));
         Difference version = new Difference("version", Values.text("19.03"), Values.text("20.10"), false);
         Difference running = new Difference("running", Values.bool(false), Values.bool(true), false);
-        NothingElse fresh = new NothingElse()
-                .sees(ENGINE, new Observed.Present(older, Entries.NONE.with("version", Values.text("19.03.1"))));
-        NothingElse resumed = new NothingElse()
-                .began(ENGINE)
-                .sees(ENGINE, new Observed.Present(dead, Entries.NONE.with("former_version", Values.text("19.03.1"))));
+        StubPlanContext fresh = new StubPlanContext()
+                .withObserved(ENGINE, new Observed.Present(older, Entries.NONE.with("version", Values.text("19.03.1"))));
+        StubPlanContext resumed = new StubPlanContext()
+                .withInterrupted(ENGINE)
+                .withObserved(ENGINE, new Observed.Present(stopped, Entries.NONE.with("former_version", Values.text("19.03.1"))));
 
-        assertThat(type.steps(new Change.Update(ENGINE, older, wanted, List.of(version)), fresh))
-                .containsExactly(new InstallEngine(ENGINE, wanted, "", "19.03.1"));
-        assertThat(type.steps(new Change.Update(ENGINE, dead, wanted, List.of(running)), resumed))
+        assertThat(type.planSteps(new Change.Update(ENGINE, older, desired, List.of(version)), fresh))
+                .containsExactly(new InstallEngine(ENGINE, desired, "", "19.03.1"));
+        assertThat(type.planSteps(new Change.Update(ENGINE, stopped, desired, List.of(running)), resumed))
                 .containsExactly(
-                        new InstallEngine(ENGINE, wanted, "", "19.03.1"),
-                        new ConfigureEngine(ENGINE, wanted, Entries.NONE));
+                        new InstallEngine(ENGINE, desired, "", "19.03.1"),
+                        new ConfigureEngine(ENGINE, desired, Entries.NONE));
     }
 
     @Test
     void updates_users_in_a_separate_step_that_knows_the_previous_users() {
-        Value both = Values.texts(List.of("ann", "bob"));
-        Value one = Values.texts(List.of("ann"));
-        Difference fewer = new Difference("users", both, one, false);
+        Value twoUsers = Values.texts(List.of("ann", "bob"));
+        Value oneUser = Values.texts(List.of("ann"));
+        Difference userRemoved = new Difference("users", twoUsers, oneUser, false);
         Change.Update update =
-                new Change.Update(ENGINE, SPEC.with("users", both), SPEC.with("users", one), List.of(fewer));
+                new Change.Update(ENGINE, SPEC.with("users", twoUsers), SPEC.with("users", oneUser), List.of(userRemoved));
 
-        assertThat(type.steps(update, new NothingElse()))
+        assertThat(type.planSteps(update, new StubPlanContext()))
                 .containsExactly(
-                        new UpdateDockerGroup(ENGINE, Entries.NONE.with("users", one), Entries.NONE.with("users", both)));
-        assertThat(type.steps(new Change.Create(ENGINE, SPEC.with("users", one), false), new NothingElse()))
+                        new UpdateDockerGroup(ENGINE, Entries.NONE.with("users", oneUser), Entries.NONE.with("users", twoUsers)));
+        assertThat(type.planSteps(new Change.Create(ENGINE, SPEC.with("users", oneUser), false), new StubPlanContext()))
                 .last()
-                .isEqualTo(new UpdateDockerGroup(ENGINE, Entries.NONE.with("users", one), Entries.NONE));
+                .isEqualTo(new UpdateDockerGroup(ENGINE, Entries.NONE.with("users", oneUser), Entries.NONE));
     }
 
     @Test
     void rejects_live_restore_on_a_swarm_member() {
-        Entries on = Entries.of(Map.of("options", Entries.of(Map.of("live-restore", Values.bool(true)))));
+        Entries liveRestoreEnabled = Entries.of(Map.of("options", Entries.of(Map.of("live-restore", Values.bool(true)))));
         Diagnostics problems = new Diagnostics();
 
-        EngineType.checkMember(Specs.resource(Entries.NONE, new TreeSet<>()), Specs.PLACE, problems);
+        EngineType.validateSwarmMember(Specs.resource(Entries.NONE, new TreeSet<>()), Specs.RANGE, problems);
         assertThat(problems.isEmpty()).isTrue();
 
-        EngineType.checkMember(Specs.resource(on, new TreeSet<>()), Specs.PLACE, problems);
+        EngineType.validateSwarmMember(Specs.resource(liveRestoreEnabled, new TreeSet<>()), Specs.RANGE, problems);
         assertThat(problems.hasErrors()).isTrue();
         assertThat(problems.list())
                 .extracting(Diagnostic::detail)
@@ -165,20 +165,20 @@ class EngineTypeTest {
 
     @Test
     void keeps_images_that_are_no_longer_configured() {
-        Entries without = SPEC.with("preload", Value.NOTHING);
-        Difference gone = new Difference("preload", SPEC.get("preload"), Value.NOTHING, false);
+        Entries withoutPreload = SPEC.with("preload", Value.NOTHING);
+        Difference preloadRemoved = new Difference("preload", SPEC.get("preload"), Value.NOTHING, false);
 
-        assertThat(type.steps(new Change.Update(ENGINE, SPEC, without, List.of(gone)), new NothingElse()))
+        assertThat(type.planSteps(new Change.Update(ENGINE, SPEC, withoutPreload, List.of(preloadRemoved)), new StubPlanContext()))
                 .isEmpty();
     }
 
     @Test
     void delete_removes_the_settings_from_a_host_that_remains() {
-        NothingElse planned = present().changes(new Change.Delete(HOST, driver("generic"), "gone"));
+        StubPlanContext context = contextWithHost().withChange(new Change.Delete(HOST, hostSpec("generic"), "gone"));
 
-        assertThat(type.steps(new Change.Delete(ENGINE, SPEC, "gone"), planned))
+        assertThat(type.planSteps(new Change.Delete(ENGINE, SPEC, "gone"), context))
                 .containsExactly(new UnconfigureEngine(ENGINE, SPEC));
-        assertThat(type.steps(new Change.Delete(ENGINE, SPEC, "gone"), present()))
+        assertThat(type.planSteps(new Change.Delete(ENGINE, SPEC, "gone"), contextWithHost()))
                 .containsExactly(new UnconfigureEngine(ENGINE, SPEC));
     }
 
@@ -186,33 +186,33 @@ class EngineTypeTest {
     void delete_has_no_steps_if_the_host_is_destroyed_absent_or_unreachable() {
         Change.Delete delete = new Change.Delete(ENGINE, SPEC, "gone");
 
-        assertThat(type.steps(delete, present().changes(new Change.Delete(HOST, driver("lab"), "gone"))))
+        assertThat(type.planSteps(delete, contextWithHost().withChange(new Change.Delete(HOST, hostSpec("lab"), "gone"))))
                 .isEmpty();
-        assertThat(type.steps(
-                        delete, present().changes(new Change.Replace(HOST, driver("lab"), driver("lab"), List.of()))))
+        assertThat(type.planSteps(
+                        delete, contextWithHost().withChange(new Change.Replace(HOST, hostSpec("lab"), hostSpec("lab"), List.of()))))
                 .isEmpty();
-        assertThat(type.steps(delete, new NothingElse())).isEmpty();
-        assertThat(type.steps(delete, new NothingElse().sees(HOST, new Observed.Unreachable("no route"))))
+        assertThat(type.planSteps(delete, new StubPlanContext())).isEmpty();
+        assertThat(type.planSteps(delete, new StubPlanContext().withObserved(HOST, new Observed.Unreachable("no route"))))
                 .isEmpty();
-        assertThat(type.steps(delete, present().sees(ENGINE, new Observed.Unreachable("no route"))))
+        assertThat(type.planSteps(delete, contextWithHost().withObserved(ENGINE, new Observed.Unreachable("no route"))))
                 .isEmpty();
     }
 
     @Test
     void no_op_and_forget_have_no_steps() {
-        assertThat(type.steps(new Change.NoOp(ENGINE), new NothingElse())).isEmpty();
-        assertThat(type.steps(new Change.Forget(ENGINE, "gone"), new NothingElse()))
+        assertThat(type.planSteps(new Change.NoOp(ENGINE), new StubPlanContext())).isEmpty();
+        assertThat(type.planSteps(new Change.Forget(ENGINE, "gone"), new StubPlanContext()))
                 .isEmpty();
         assertThat(type.kind()).isEqualTo("engine");
         assertThat(type.schema().attribute("running")).isPresent();
         assertThat(type.schema().attribute("profile")).isEmpty();
     }
 
-    private static NothingElse present() {
-        return new NothingElse().sees(HOST, new Observed.Present(driver("generic"), Entries.NONE));
+    private static StubPlanContext contextWithHost() {
+        return new StubPlanContext().withObserved(HOST, new Observed.Present(hostSpec("generic"), Entries.NONE));
     }
 
-    private static Entries driver(String name) {
+    private static Entries hostSpec(String name) {
         return Entries.of(Map.of("driver", Values.text(name)));
     }
 }

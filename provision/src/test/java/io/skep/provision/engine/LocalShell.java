@@ -10,30 +10,30 @@ import java.nio.file.attribute.PosixFilePermissions;
 /**
  * Runs host commands in a real local shell, with stub programs in place of the machine's own.
  *
- * @param folder the working directory, which also holds the stubs
+ * @param directory the working directory, which also holds the stubs
  */
-public record LocalShell(Path folder) {
+public record LocalShell(Path directory) {
 
     /** The result of a command. Standard error is merged into the output. */
-    public record Ended(int exit, String printed) {}
+    public record Result(int exit, String output) {}
 
     /** Installs a stub program that runs a shell script. */
-    public void program(String name, String script) throws IOException {
-        Path file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + script + "\n");
+    public void stub(String name, String script) throws IOException {
+        Path file = Files.writeString(directory.resolve(name), "#!/bin/sh\n" + script + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    public Ended run(Command command) throws IOException, InterruptedException {
+    public Result run(Command command) throws IOException, InterruptedException {
         return run(command.line());
     }
 
     /** Runs a command line. Tests use this for commands whose host paths they had to rewrite. */
-    public Ended run(String line) throws IOException, InterruptedException {
+    public Result run(String line) throws IOException, InterruptedException {
         ProcessBuilder shell =
-                new ProcessBuilder("sh", "-c", line).directory(folder.toFile()).redirectErrorStream(true);
-        shell.environment().merge("PATH", folder.toString(), (old, mine) -> mine + ":" + old);
+                new ProcessBuilder("sh", "-c", line).directory(directory.toFile()).redirectErrorStream(true);
+        shell.environment().merge("PATH", directory.toString(), (path, stubDirectory) -> stubDirectory + ":" + path);
         Process process = shell.start();
-        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Ended(process.waitFor(), printed);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Result(process.waitFor(), output);
     }
 }

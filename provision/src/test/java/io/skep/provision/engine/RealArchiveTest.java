@@ -37,25 +37,25 @@ class RealArchiveTest {
 
     private static final Address ENGINE = Address.of("engine", "real");
     private static final String VERSION = "docker version -f '{{.Server.Version}}'";
-    private static final String ALIVE = "docker run --rm --network none alive:1 /busybox echo alive";
+    private static final String RUN_CONTAINER = "docker run --rm --network none alive:1 /busybox echo alive";
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
     private static LabHost host;
     private static SshConnections connections;
-    private static FakeHostContext world;
+    private static FakeHostContext context;
 
     @BeforeAll
     static void start() throws Exception {
-        host = LabHost.start("engine", folder);
-        host.inside(RealRepositoryTest.script("docker-archives.sh"));
-        Path key = host.allowedKey("key", "-t", "ed25519");
+        host = LabHost.start("engine", directory);
+        host.exec(RealRepositoryTest.readScript("docker-archives.sh"));
+        Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         connections = new SshConnections(Optional.empty());
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
-        world = new FakeHostContext(folder).host("real", connection);
+        context = new FakeHostContext(directory).withHost("real", connection);
         Files.write(
-                folder.resolve("old.tgz"), connection.download("/srv/old.tgz").orElseThrow());
+                directory.resolve("old.tgz"), connection.download("/srv/old.tgz").orElseThrow());
     }
 
     @AfterAll
@@ -72,9 +72,9 @@ class RealArchiveTest {
                 .hasMessageContaining("real: old.tgz is not the file that is asked for");
         assertThatThrownBy(() -> install(spec("url", "file:///srv/new.tgz", "0".repeat(64))))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("is not the file that is asked for", sum("new"));
+                .hasMessageContainingAll("is not the file that is asked for", checksum("new"));
 
-        assertThat(host.inside(
+        assertThat(host.exec(
                         "ls -A /usr/local/libexec/skep-docker /var/lib/skep/archives /etc/docker 2> /dev/null || true"))
                 .doesNotContain("daemon.json", "tgz", "0000");
     }
@@ -82,66 +82,66 @@ class RealArchiveTest {
     @Test
     @Order(2)
     void uploads_a_local_archive_and_runs_containers() throws Exception {
-        Entries spec = spec("file", "old.tgz", sum("old")).with("labels", Values.textEntries(Map.of("size", "small")));
+        Entries spec = spec("file", "old.tgz", checksum("old")).with("labels", Values.textEntries(Map.of("size", "small")));
 
         install(spec);
 
-        assertThat(host.inside(VERSION)).startsWith("20.10.");
-        assertThat(host.inside("docker info -f '{{json .Labels}}'; systemctl is-enabled docker.service docker.socket"))
+        assertThat(host.exec(VERSION)).startsWith("20.10.");
+        assertThat(host.exec("docker info -f '{{json .Labels}}'; systemctl is-enabled docker.service docker.socket"))
                 .isEqualTo("[\"size=small\"]\nenabled\nenabled");
-        host.inside("docker import /srv/busybox.tar alive:1");
-        assertThat(host.inside(ALIVE)).isEqualTo("alive");
-        assertThat(present(spec).values()).isEqualTo(spec);
-        assertThat(host.inside("ls -A /var/lib/skep/archives")).isEmpty();
+        host.exec("docker import /srv/busybox.tar alive:1");
+        assertThat(host.exec(RUN_CONTAINER)).isEqualTo("alive");
+        assertThat(refresh(spec).values()).isEqualTo(spec);
+        assertThat(host.exec("ls -A /var/lib/skep/archives")).isEmpty();
     }
 
     @Test
     @Order(3)
     void detects_a_different_archive_and_replaces_the_engine() throws Exception {
-        Entries spec = spec("url", "file:///srv/new.tgz", sum("new"));
-        assertThat(Values.entriesOf(present(spec).values(), "archive").get("sha256"))
+        Entries spec = spec("url", "file:///srv/new.tgz", checksum("new"));
+        assertThat(Values.entriesOf(refresh(spec).values(), "archive").get("sha256"))
                 .isEqualTo(Values.text("another"));
 
         install(spec);
 
-        assertThat(host.inside(VERSION)).startsWith("26.1.");
-        assertThat(host.inside(ALIVE)).isEqualTo("alive");
-        assertThat(present(spec).values()).isEqualTo(spec);
+        assertThat(host.exec(VERSION)).startsWith("26.1.");
+        assertThat(host.exec(RUN_CONTAINER)).isEqualTo("alive");
+        assertThat(refresh(spec).values()).isEqualTo(spec);
     }
 
     @Test
     @Order(4)
     void uninstalling_twice_leaves_only_the_data() throws Exception {
         for (int times = 0; times < 2; times++) {
-            world.nextAct();
-            new UninstallEngine(ENGINE, spec("url", "file:///srv/new.tgz", sum("new"))).run(world);
+            context.nextStep();
+            new UninstallEngine(ENGINE, spec("url", "file:///srv/new.tgz", checksum("new"))).run(context);
         }
 
         assertThat(
-                        host.inside(
+                        host.exec(
                                 "pidof dockerd; find /usr/bin /usr/local /etc/systemd -name '*docker*'; ls -d /var/lib/docker/image"))
                 .isEqualTo("/var/lib/docker/image");
     }
 
-    private static Entries spec(String way, String location, String sum) {
+    private static Entries spec(String attribute, String location, String checksum) {
         return Specs.of(Entries.of(Map.of(
                 "source",
                 Values.text("archive"),
                 "archive",
-                Values.textEntries(Map.of(way, location, "sha256", sum)))));
+                Values.textEntries(Map.of(attribute, location, "sha256", checksum)))));
     }
 
-    private static String sum(String name) {
-        return host.inside("sha256sum < /srv/" + name + ".tgz | cut -d ' ' -f 1");
+    private static String checksum(String name) {
+        return host.exec("sha256sum < /srv/" + name + ".tgz | cut -d ' ' -f 1");
     }
 
-    private static Observed.Present present(Entries spec) throws Exception {
+    private static Observed.Present refresh(Entries spec) throws Exception {
         return (Observed.Present)
-                new EngineType().look(world, new RefreshTarget(ENGINE, Optional.of(spec), Optional.empty(), Entries.NONE));
+                new EngineType().read(context, new RefreshTarget(ENGINE, Optional.of(spec), Optional.empty(), Entries.NONE));
     }
 
     private static void install(Entries spec) throws Exception {
-        world.nextAct();
-        new InstallEngine(ENGINE, spec).run(world);
+        context.nextStep();
+        new InstallEngine(ENGINE, spec).run(context);
     }
 }

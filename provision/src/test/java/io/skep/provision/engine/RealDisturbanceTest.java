@@ -29,7 +29,7 @@ class RealDisturbanceTest {
     private static final Address ENGINE = Address.of("engine", "real");
 
     /** Takes a record lock as apt and dpkg do, and holds it until apt reports that it could not get the lock. */
-    private static final String HOLDER = """
+    private static final String HOLD_LOCK = """
             cat > /root/holder <<'END'
             use Fcntl;
             open(F, ">", "LOCK") or die;
@@ -42,7 +42,7 @@ class RealDisturbanceTest {
             """;
 
     /** Kills all SSH sessions once, when the packages are unpacked but not yet configured. */
-    private static final String CUTTER = """
+    private static final String DROP_CONNECTIONS = """
             cat > /root/cutter <<'END'
             [ "$DPKG_HOOK_ACTION" = configure ] && [ -e /usr/sbin/dockerd ] && [ ! -e /run/cut ] && pkill -9 -f 'sshd: admi[n]' && touch /run/cut
             exit 0
@@ -51,7 +51,7 @@ class RealDisturbanceTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(
@@ -62,37 +62,37 @@ class RealDisturbanceTest {
                 "/var/lib/dpkg/lock"
             })
     void waits_for_each_apt_lock(String lock) throws Exception {
-        String lists = lock.contains("lists") ? "touch -d '2 days ago' /var/lib/apt/lists/partial\n" : "";
+        String expireIndex = lock.contains("lists") ? "touch -d '2 days ago' /var/lib/apt/lists/partial\n" : "";
 
-        assertThat(installed(lists + HOLDER.replace("LOCK", lock), "/run/missed"))
+        assertThat(installWith(expireIndex + HOLD_LOCK.replace("LOCK", lock), "/run/missed"))
                 .anyMatch(line -> line.toLowerCase(Locale.ROOT).startsWith("waiting for"));
     }
 
     @Test
     void reconnects_if_the_connection_drops_during_the_installation() throws Exception {
-        assertThat(installed(CUTTER, "/run/cut")).anyMatch(line -> line.startsWith("Setting up docker.io"));
+        assertThat(installWith(DROP_CONNECTIONS, "/run/cut")).anyMatch(line -> line.startsWith("Setting up docker.io"));
     }
 
     /**
      * Installs an engine and returns the progress messages. The file {@code markerFile} proves that the disturbance
      * occurred.
      */
-    private List<String> installed(String disturbance, String proof) throws Exception {
-        try (LabHost host = LabHost.start("disturbed", folder);
+    private List<String> installWith(String disturbance, String markerFile) throws Exception {
+        try (LabHost host = LabHost.start("disturbed", directory);
                 SshConnections connections = new SshConnections(Optional.empty())) {
-            Path key = host.allowedKey("key", "-t", "ed25519");
-            FakeHostContext world = new FakeHostContext(folder)
-                    .host("real", connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)));
-            host.inside(disturbance);
+            Path key = host.newAuthorizedKey("key", "-t", "ed25519");
+            FakeHostContext context = new FakeHostContext(directory)
+                    .withHost("real", connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)));
+            host.exec(disturbance);
 
-            new InstallEngine(ENGINE, Specs.of(Entries.NONE)).run(world);
+            new InstallEngine(ENGINE, Specs.of(Entries.NONE)).run(context);
 
             assertThat(
-                            host.inside(
-                                    "ls " + proof
+                            host.exec(
+                                    "ls " + markerFile
                                             + "; dpkg --audit; systemctl is-active docker; grep -c ' install docker.io' /var/log/dpkg.log"))
-                    .isEqualTo(proof + "\nactive\n1");
-            return world.said();
+                    .isEqualTo(markerFile + "\nactive\n1");
+            return context.progressLines();
         }
     }
 }

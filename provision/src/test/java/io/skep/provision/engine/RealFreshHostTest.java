@@ -38,7 +38,7 @@ class RealFreshHostTest {
             Entries.of(Map.of("version", Values.text("20.10"), "labels", Values.textEntries(Map.of("size", "small")))));
 
     /** Answers every request with 404. */
-    private static final String MIRROR = """
+    private static final String BROKEN_MIRROR = """
             cat > /root/mirror <<'END'
             use IO::Socket::INET;
             my $server = IO::Socket::INET->new(LocalAddr => "127.0.0.1", LocalPort => 8404, Listen => 9, ReuseAddr => 1) or die;
@@ -66,7 +66,7 @@ class RealFreshHostTest {
             """;
 
     /** Simulates a running cloud-init, which leaves packages half installed until it finishes. */
-    private static final String AT_WORK = """
+    private static final String CLOUD_INIT_RUNNING = """
             rm -r /etc/apt/apt.conf.d/99mirror /var/cache/apt/archives
             mv /root/archives /var/cache/apt/archives
             rm /run/set-up
@@ -75,20 +75,20 @@ class RealFreshHostTest {
             """;
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
     private static LabHost host;
     private static SshConnections connections;
-    private static FakeHostContext world;
+    private static FakeHostContext context;
 
     @BeforeAll
     static void start() throws Exception {
-        host = LabHost.start("engine", folder);
-        host.inside(CLOUD_INIT);
-        Path key = host.allowedKey("key", "-t", "ed25519");
+        host = LabHost.start("engine", directory);
+        host.exec(CLOUD_INIT);
+        Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         connections = new SshConnections(Optional.empty());
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
-        world = new FakeHostContext(folder).host("real", connection);
+        context = new FakeHostContext(directory).withHost("real", connection);
     }
 
     @AfterAll
@@ -100,12 +100,12 @@ class RealFreshHostTest {
     @Test
     @Order(1)
     void reports_a_404_from_the_mirror_and_leaves_nothing_on_the_host() {
-        host.inside(MIRROR);
+        host.exec(BROKEN_MIRROR);
 
         assertThatThrownBy(RealFreshHostTest::install)
                 .hasMessageContainingAll("real: Docker Engine could not be installed", "404");
 
-        assertThat(host.inside(
+        assertThat(host.exec(
                         "dpkg --audit; find /etc/docker /var/lib/skep/engine-before -type f 2> /dev/null || true"))
                 .isEmpty();
     }
@@ -113,17 +113,17 @@ class RealFreshHostTest {
     @Test
     @Order(2)
     void waits_for_cloud_init_and_succeeds_in_one_run() throws Exception {
-        host.inside(AT_WORK);
+        host.exec(CLOUD_INIT_RUNNING);
 
         install();
 
-        assertThat(world.said()).contains("waiting for cloud-init");
-        assertThat(host.inside("dpkg --audit; ls /run/set-up; docker info -f '{{json .Labels}}'"))
+        assertThat(context.progressLines()).contains("waiting for cloud-init");
+        assertThat(host.exec("dpkg --audit; ls /run/set-up; docker info -f '{{json .Labels}}'"))
                 .isEqualTo("/run/set-up\n[\"size=small\"]");
     }
 
     private static void install() throws Exception {
-        world.nextAct();
-        new InstallEngine(ENGINE, SPEC).run(world);
+        context.nextStep();
+        new InstallEngine(ENGINE, SPEC).run(context);
     }
 }

@@ -43,29 +43,29 @@ import org.junit.jupiter.api.io.TempDir;
 class RealRepositoryTest {
 
     private static final Address ENGINE = Address.of("engine", "real");
-    private static final String LEFT =
+    private static final String LIST_LEFTOVERS =
             "ls -d /etc/apt/sources.list.d/skep-docker.sources /etc/apt/keyrings/skep-docker.gpg"
                     + " /etc/docker/daemon.json /var/lib/skep/engine-before 2> /dev/null || true;"
                     + " dpkg-query -W -f '${Package} ${db:Status-Status}\\n' docker-ce docker-ce-cli containerd.io 2> /dev/null || true";
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
     private static LabHost repository;
     private static LabHost host;
     private static SshConnections connections;
-    private static FakeHostContext world;
+    private static FakeHostContext context;
     private static String fingerprint = "";
 
     @BeforeAll
     static void start() throws Exception {
-        repository = LabHost.start("repository", folder);
-        fingerprint = repository.inside(script("docker-repository.sh"));
-        host = LabHost.start("engine", folder);
-        Path key = host.allowedKey("key", "-t", "ed25519");
+        repository = LabHost.start("repository", directory);
+        fingerprint = repository.exec(readScript("docker-repository.sh"));
+        host = LabHost.start("engine", directory);
+        Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         connections = new SshConnections(Optional.empty());
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
-        world = new FakeHostContext(folder).host("real", connection);
+        context = new FakeHostContext(directory).withHost("real", connection);
     }
 
     @AfterAll
@@ -78,47 +78,47 @@ class RealRepositoryTest {
     @Test
     @Order(1)
     void rejects_a_key_with_a_different_fingerprint() throws Exception {
-        String other = "0".repeat(40);
+        String wrongFingerprint = "0".repeat(40);
 
-        assertThatThrownBy(() -> install(spec("20.10", other)))
+        assertThatThrownBy(() -> install(spec("20.10", wrongFingerprint)))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("real: Docker Engine is not available", "is not trusted", fingerprint, other);
+                .hasMessageContainingAll("real: Docker Engine is not available", "is not trusted", fingerprint, wrongFingerprint);
 
-        assertThat(host.inside(LEFT)).isEmpty();
+        assertThat(host.exec(LIST_LEFTOVERS)).isEmpty();
     }
 
     @Test
     @Order(2)
     void rejects_an_index_signed_by_another_key_and_restores_apt_sources() throws Exception {
-        repository.inside("/srv/make/sign stranger@example.org");
+        repository.exec("/srv/make/sign stranger@example.org");
 
         assertThatThrownBy(() -> install(spec("20.10", fingerprint)))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll("is not signed", "was refused, and apt's sources are as they were");
 
-        assertThat(host.inside(LEFT)).isEmpty();
+        assertThat(host.exec(LIST_LEFTOVERS)).isEmpty();
     }
 
     @Test
     @Order(3)
     void rejects_an_expired_index() throws Exception {
-        repository.inside("/srv/make/sign docker@example.org \"Valid-Until: $(date -Rud '2 days ago')\"");
+        repository.exec("/srv/make/sign docker@example.org \"Valid-Until: $(date -Rud '2 days ago')\"");
 
         assertThatThrownBy(() -> install(spec("20.10", fingerprint)))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("is expired");
 
-        assertThat(host.inside(LEFT)).isEmpty();
+        assertThat(host.exec(LIST_LEFTOVERS)).isEmpty();
     }
 
     @Test
     @Order(4)
     void tampered_package_leaves_the_existing_engine_unchanged() throws Exception {
         install(Entries.of(Map.of("version", Values.text("20.10"))));
-        SmallArchive.write(folder.resolve("small.tar"), "small:1", "one");
-        new PreloadImages(ENGINE, Entries.of(Map.of("preload", Values.texts(List.of("small.tar"))))).run(world);
-        host.inside("docker create --name kept small:1 /x");
-        repository.inside(
+        SmallArchive.write(directory.resolve("small.tar"), "small:1", "one");
+        new PreloadImages(ENGINE, Entries.of(Map.of("preload", Values.texts(List.of("small.tar"))))).run(context);
+        host.exec("docker create --name kept small:1 /x");
+        repository.exec(
                 "/srv/make/sign docker@example.org; cd /srv/www/docker/dists/bookworm/pool;"
                         + " cp docker-ce_5_20*.deb /srv/make/whole; printf X | dd conv=notrunc bs=1 seek=5000000 of=$(ls docker-ce_5_20*.deb)");
 
@@ -126,37 +126,37 @@ class RealRepositoryTest {
                 .hasMessageContaining("real: Docker Engine could not be installed: ")
                 .hasMessageContaining("Hash Sum mismatch");
 
-        assertThat(host.inside("docker version -f '{{.Server.Version}}'; docker ps -a --format '{{.Names}}'"))
+        assertThat(host.exec("docker version -f '{{.Server.Version}}'; docker ps -a --format '{{.Names}}'"))
                 .startsWith("20.10.")
                 .endsWith("kept");
-        assertThat(host.inside("apt-mark showhold")).contains("docker.io").doesNotContain("docker-ce");
-        repository.inside("cp /srv/make/whole $(ls /srv/www/docker/dists/bookworm/pool/docker-ce_5_20*.deb)");
+        assertThat(host.exec("apt-mark showhold")).contains("docker.io").doesNotContain("docker-ce");
+        repository.exec("cp /srv/make/whole $(ls /srv/www/docker/dists/bookworm/pool/docker-ce_5_20*.deb)");
     }
 
     @Test
     @Order(5)
     void docker_packages_replace_distribution_packages_and_keep_containers() throws Exception {
         Entries spec = spec("20.10", fingerprint);
-        assertThat(present(spec).values().get("source")).isEqualTo(Values.text("distribution"));
+        assertThat(refresh(spec).values().get("source")).isEqualTo(Values.text("distribution"));
 
         install(spec);
 
-        assertThat(host.inside("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
-        assertThat(host.inside("apt-mark showhold")).isEqualTo("containerd.io\ndocker-ce\ndocker-ce-cli");
-        assertThat(host.inside("dpkg-query -W -f '${db:Status-Status}' docker.io"))
+        assertThat(host.exec("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
+        assertThat(host.exec("apt-mark showhold")).isEqualTo("containerd.io\ndocker-ce\ndocker-ce-cli");
+        assertThat(host.exec("dpkg-query -W -f '${db:Status-Status}' docker.io"))
                 .isNotEqualTo("installed");
-        assertThat(present(spec).values()).isEqualTo(spec);
+        assertThat(refresh(spec).values()).isEqualTo(spec);
     }
 
     @Test
     @Order(6)
     void upgrades_within_a_range_and_downgrades_again() throws Exception {
         install(spec("~> 26.0", fingerprint));
-        assertThat(host.inside("docker version -f '{{.Server.Version}}'")).startsWith("26.1.");
+        assertThat(host.exec("docker version -f '{{.Server.Version}}'")).startsWith("26.1.");
 
         install(spec("20.10", fingerprint));
-        assertThat(host.inside("docker version -f '{{.Server.Version}}'")).startsWith("20.10.");
-        assertThat(host.inside("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
+        assertThat(host.exec("docker version -f '{{.Server.Version}}'")).startsWith("20.10.");
+        assertThat(host.exec("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
     }
 
     @Test
@@ -164,21 +164,21 @@ class RealRepositoryTest {
     void switches_back_to_distribution_packages_when_configured() throws Exception {
         install(Entries.of(Map.of("version", Values.text("20.10"), "source", Values.text("distribution"))));
 
-        assertThat(host.inside("apt-mark showhold")).contains("docker.io").doesNotContain("docker-ce");
-        assertThat(host.inside("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
+        assertThat(host.exec("apt-mark showhold")).contains("docker.io").doesNotContain("docker-ce");
+        assertThat(host.exec("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
     }
 
     @Test
     @Order(8)
     void does_not_uninstall_an_engine_from_a_different_source() throws Exception {
-        world.nextAct();
-        new UninstallEngine(ENGINE, spec("20.10", fingerprint)).run(world);
+        context.nextStep();
+        new UninstallEngine(ENGINE, spec("20.10", fingerprint)).run(context);
 
-        assertThat(world.said().getLast()).startsWith("warning: the engine on real was not uninstalled");
-        assertThat(host.inside("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
+        assertThat(context.progressLines().getLast()).startsWith("warning: the engine on real was not uninstalled");
+        assertThat(host.exec("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
     }
 
-    private static Entries spec(String version, String pinned) {
+    private static Entries spec(String version, String expectedFingerprint) {
         return Specs.of(Entries.of(Map.of(
                 "source",
                 Values.text("docker"),
@@ -186,20 +186,20 @@ class RealRepositoryTest {
                 Values.text(version),
                 "repository",
                 Values.textEntries(
-                        Map.of("url", "http://" + repository.address() + "/docker", "fingerprint", pinned)))));
+                        Map.of("url", "http://" + repository.address() + "/docker", "fingerprint", expectedFingerprint)))));
     }
 
-    private static Observed.Present present(Entries spec) throws Exception {
+    private static Observed.Present refresh(Entries spec) throws Exception {
         return (Observed.Present)
-                new EngineType().look(world, new RefreshTarget(ENGINE, Optional.of(spec), Optional.empty(), Entries.NONE));
+                new EngineType().read(context, new RefreshTarget(ENGINE, Optional.of(spec), Optional.empty(), Entries.NONE));
     }
 
     private static void install(Entries spec) throws Exception {
-        world.nextAct();
-        new InstallEngine(ENGINE, spec).run(world);
+        context.nextStep();
+        new InstallEngine(ENGINE, spec).run(context);
     }
 
-    static String script(String name) throws Exception {
+    static String readScript(String name) throws Exception {
         try (InputStream stream = RealRepositoryTest.class.getResourceAsStream(name)) {
             return new String(Objects.requireNonNull(stream).readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -15,7 +15,7 @@ import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
-import io.skep.provision.lab.Local;
+import io.skep.provision.lab.LocalCommands;
 import io.skep.provision.ssh.SshConnections;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,11 +39,11 @@ class RealSystemsTest {
     private static final EngineType TYPE = new EngineType();
 
     /** Builds an image from the host's {@code echo} and runs a container that prints a message. */
-    private static final String GREETING = "tar -chf - /bin/echo $(ldd /bin/echo | grep -o '/[^ ]*') 2> /dev/null |"
+    private static final String RUN_CONTAINER = "tar -chf - /bin/echo $(ldd /bin/echo | grep -o '/[^ ]*') 2> /dev/null |"
             + " docker import - greeting:1 > /dev/null && docker run --rm greeting:1 /bin/echo it runs";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @ParameterizedTest(name = "{0} with {2}")
     @CsvSource({
@@ -51,36 +51,36 @@ class RealSystemsTest {
         "trixie, lab-image.sh, systemd, 26.1.5",
         "sid, scripted-image.sh, sysvinit, 2"
     })
-    void installs_reconfigures_and_unconfigures_an_engine(String suite, String recipe, String init, String version)
+    void installs_reconfigures_and_unconfigures_an_engine(String suite, String buildScript, String init, String version)
             throws Exception {
         Entries spec = spec("small");
-        try (LabHost host = LabHost.start(image(suite, recipe), "real", folder);
+        try (LabHost host = LabHost.start(image(suite, buildScript), "real", directory);
                 SshConnections connections = new SshConnections(Optional.empty())) {
-            Path key = host.allowedKey("key", "-t", "ed25519");
+            Path key = host.newAuthorizedKey("key", "-t", "ed25519");
             Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
-            FakeHostContext world = new FakeHostContext(folder).host("real", connection);
+            FakeHostContext context = new FakeHostContext(directory).withHost("real", connection);
             assertThat(HostFacts.of(connection).init()).isEqualTo(init);
 
-            run(world, TYPE.steps(new Change.Create(ENGINE, spec, false), new NothingElse()));
+            run(context, TYPE.planSteps(new Change.Create(ENGINE, spec, false), new StubPlanContext()));
 
-            assertThat(host.inside(GREETING)).isEqualTo("it runs");
-            assertThat(host.inside("tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ"))
+            assertThat(host.exec(RUN_CONTAINER)).isEqualTo("it runs");
+            assertThat(host.exec("tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ"))
                     .contains("CANARY=it's \"quoted\"");
-            Observed.Present seen = (Observed.Present)
-                    TYPE.look(world, new RefreshTarget(ENGINE, Optional.of(spec), Optional.of(spec), Entries.NONE));
-            assertThat(seen.values()).isEqualTo(spec);
-            assertThat(Values.textOf(seen.outputs(), "version").orElseThrow()).startsWith(version);
+            Observed.Present observed = (Observed.Present)
+                    TYPE.read(context, new RefreshTarget(ENGINE, Optional.of(spec), Optional.of(spec), Entries.NONE));
+            assertThat(observed.values()).isEqualTo(spec);
+            assertThat(Values.textOf(observed.outputs(), "version").orElseThrow()).startsWith(version);
 
-            String process = host.inside("pidof dockerd");
-            run(world, List.of(new ConfigureEngine(ENGINE, spec("large"), spec)));
-            assertThat(host.inside("docker info -f '{{json .Labels}}'")).isEqualTo("[\"size=large\"]");
-            assertThat(host.inside("pidof dockerd")).isEqualTo(process);
+            String pid = host.exec("pidof dockerd");
+            run(context, List.of(new ConfigureEngine(ENGINE, spec("large"), spec)));
+            assertThat(host.exec("docker info -f '{{json .Labels}}'")).isEqualTo("[\"size=large\"]");
+            assertThat(host.exec("pidof dockerd")).isEqualTo(pid);
 
-            run(world, List.of(new UnconfigureEngine(ENGINE, spec("large"))));
-            assertThat(host.inside("docker info -f '{{json .Labels}}'")).isEqualTo("[]");
-            assertThat(host.inside("tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ"))
+            run(context, List.of(new UnconfigureEngine(ENGINE, spec("large"))));
+            assertThat(host.exec("docker info -f '{{json .Labels}}'")).isEqualTo("[]");
+            assertThat(host.exec("tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ"))
                     .doesNotContain("CANARY");
-            assertThat(host.inside("grep -rl skep /etc/default /etc/docker /etc/systemd/system || true"))
+            assertThat(host.exec("grep -rl skep /etc/default /etc/docker /etc/systemd/system || true"))
                     .isEmpty();
         }
     }
@@ -95,15 +95,15 @@ class RealSystemsTest {
      * Returns the image's name, which is the last line that the build script prints. Builds the image unless {@code
      * ./dev} did so before the tests.
      */
-    private static String image(String suite, String recipe) {
-        String printed = Local.run("bash", System.getProperty("skep.home") + "/bin/" + recipe, suite);
-        return printed.lines().reduce("", (_, line) -> line);
+    private static String image(String suite, String buildScript) {
+        String output = LocalCommands.run("bash", System.getProperty("skep.home") + "/bin/" + buildScript, suite);
+        return output.lines().reduce("", (_, line) -> line);
     }
 
-    private static void run(FakeHostContext world, List<Step> steps) throws Exception {
-        world.nextAct();
+    private static void run(FakeHostContext context, List<Step> steps) throws Exception {
+        context.nextStep();
         for (Step step : steps) {
-            step.run(world);
+            step.run(context);
         }
     }
 }

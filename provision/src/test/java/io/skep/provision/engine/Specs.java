@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /** Builds engine specs and diagnostics the same way a host block does. */
 public final class Specs {
 
-    static final SourceRange PLACE = new SourceRange("main.hcl", new SourcePosition(7, 3, 0), new SourcePosition(7, 9, 6));
+    static final SourceRange RANGE = new SourceRange("main.hcl", new SourcePosition(7, 3, 0), new SourcePosition(7, 9, 6));
 
     private Specs() {}
 
@@ -26,21 +26,21 @@ public final class Specs {
         return resource(body, new TreeSet<>()).spec();
     }
 
-    public static Resource resource(Entries body, SortedSet<Address> needs) {
-        return EngineType.resource(Address.of("host", "real"), body, needs, PLACE, PLACE, new Diagnostics());
+    public static Resource resource(Entries body, SortedSet<Address> dependencies) {
+        return EngineType.resource(Address.of("host", "real"), body, dependencies, RANGE, RANGE, new Diagnostics());
     }
 
     /** Returns the details of a block's diagnostics. */
     public static List<String> problems(Entries body) {
         Diagnostics problems = new Diagnostics();
-        EngineType.resource(Address.of("host", "real"), body, new TreeSet<>(), PLACE, PLACE, problems);
+        EngineType.resource(Address.of("host", "real"), body, new TreeSet<>(), RANGE, RANGE, problems);
         return problems.list().stream().map(Diagnostic::detail).toList();
     }
 
     /** Returns a block's warnings, asserting that it has no errors. */
     public static List<Diagnostic> warnings(Entries body) {
         Diagnostics problems = new Diagnostics();
-        EngineType.resource(Address.of("host", "real"), body, new TreeSet<>(), PLACE, PLACE, problems);
+        EngineType.resource(Address.of("host", "real"), body, new TreeSet<>(), RANGE, RANGE, problems);
         assertThat(problems.hasErrors()).isFalse();
         return problems.list();
     }

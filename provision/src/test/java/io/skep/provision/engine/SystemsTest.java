@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SystemsTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @ParameterizedTest
     @CsvSource(
@@ -43,18 +43,18 @@ class SystemsTest {
                 "NAME=\"Arch Linux\";ID=arch;BUILD_ID=rolling | systemd | pacman | arch | Arch's own packages, which keep one version at a time",
                 "NAME=\"Flatcar Container Linux by Kinvolk\";ID=flatcar;ID_LIKE=coreos;VERSION_ID=4230.2.1 | systemd | '' | flatcar 4230.2.1 | packages: on Flatcar it is a part of the system",
             })
-    void selects_the_installer_for_each_system(String release, String init, String tool, String shown, String source)
+    void selects_the_installer_for_each_system(String release, String init, String packageManager, String displayName, String source)
             throws Exception {
-        HostFacts facts = facts(release, init, tool);
+        HostFacts facts = facts(release, init, packageManager);
 
-        assertThat(facts.shown()).isEqualTo(shown);
+        assertThat(facts.displayName()).isEqualTo(displayName);
         assertThat(Installers.find(facts).orElseThrow().source()).isEqualTo(source);
     }
 
     @ParameterizedTest
     @CsvSource({"raspbian, systemd, apt-get", "fedora, systemd, ''", "alpine, busybox, apk", "rocky, sysvinit, yum"})
-    void finds_no_installer_for_unsupported_systems(String system, String init, String tool) throws Exception {
-        assertThat(Installers.find(facts("ID=" + system, init, tool))).isEmpty();
+    void finds_no_installer_for_unsupported_systems(String system, String init, String packageManager) throws Exception {
+        assertThat(Installers.find(facts("ID=" + system, init, packageManager))).isEmpty();
     }
 
     @Test
@@ -62,18 +62,18 @@ class SystemsTest {
         EngineInstaller flatcar =
                 Installers.find(facts("ID=flatcar", "systemd", "")).orElseThrow();
 
-        assertThat(flatcar.came().line()).isEqualTo("false");
-        assertThat(flatcar.versions("")).isEmpty();
+        assertThat(flatcar.checkOrigin().line()).isEqualTo("false");
+        assertThat(flatcar.parseVersions("")).isEmpty();
     }
 
     /** Returns the facts of a system. The test's values come last, so that they override those of this machine. */
-    private HostFacts facts(String release, String init, String tool) throws IOException, InterruptedException {
-        Path file = Files.writeString(folder.resolve("os-release"), release.replace(';', '\n') + "\n");
+    private HostFacts facts(String release, String init, String packageManager) throws IOException, InterruptedException {
+        Path file = Files.writeString(directory.resolve("os-release"), release.replace(';', '\n') + "\n");
         Process shell = new ProcessBuilder(
-                        "sh", "-c", HostFacts.READING.line().replace("/etc/os-release", file.toString()))
+                        "sh", "-c", HostFacts.COMMAND.line().replace("/etc/os-release", file.toString()))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        String printed = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return HostFacts.parse(printed + "\ninit=" + init + "\npackages=" + tool + "\n");
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return HostFacts.parse(output + "\ninit=" + init + "\npackages=" + packageManager + "\n");
     }
 }

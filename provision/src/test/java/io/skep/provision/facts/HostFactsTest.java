@@ -28,7 +28,7 @@ class HostFactsTest {
 
     @Test
     void reads_all_facts_with_one_read_only_command() throws Exception {
-        FakeHost host = new FakeHost().answers("os-release", 0, DEBIAN);
+        FakeHost host = new FakeHost().stub("os-release", 0, DEBIAN);
 
         HostFacts facts = HostFacts.of(host);
 
@@ -46,34 +46,34 @@ class HostFactsTest {
                         2,
                         true,
                         true));
-        assertThat(facts.shown()).isEqualTo("debian 12");
+        assertThat(facts.displayName()).isEqualTo("debian 12");
         assertThat(host.changes()).isEmpty();
-        assertThat(FactsReader.COMMAND.changes()).isFalse();
+        assertThat(FactsReader.COMMAND.mutates()).isFalse();
     }
 
     @Test
     void caches_facts_until_they_are_invalidated() throws Exception {
-        AtomicInteger readings = new AtomicInteger();
+        AtomicInteger readCount = new AtomicInteger();
         FakeHost host = new FakeHost()
-                .answers(
+                .stub(
                         "os-release",
                         () -> new CommandResult(
-                                0, readings.incrementAndGet() == 1 ? DEBIAN : DEBIAN.replace("ip_vs=yes\n", ""), ""));
+                                0, readCount.incrementAndGet() == 1 ? DEBIAN : DEBIAN.replace("ip_vs=yes\n", ""), ""));
 
         HostFacts first = HostFacts.of(host);
         assertThat(HostFacts.of(host)).isSameAs(first);
         assertThat(first.ipVs()).isTrue();
-        assertThat(readings).hasValue(1);
+        assertThat(readCount).hasValue(1);
 
-        HostFacts.changed(host);
+        HostFacts.invalidate(host);
         assertThat(HostFacts.of(host).ipVs()).isFalse();
-        assertThat(readings).hasValue(2);
+        assertThat(readCount).hasValue(2);
     }
 
     @Test
     void caches_facts_separately_for_each_host() throws Exception {
-        FakeHost old = new FakeHost().answers("os-release", 0, DEBIAN);
-        FakeHost other = new FakeHost().answers("os-release", 0, DEBIAN.replace("version=12", "version=13"));
+        FakeHost old = new FakeHost().stub("os-release", 0, DEBIAN);
+        FakeHost other = new FakeHost().stub("os-release", 0, DEBIAN.replace("version=12", "version=13"));
 
         assertThat(HostFacts.of(old).version()).isEqualTo("12");
         assertThat(HostFacts.of(other).version()).isEqualTo("13");
@@ -81,10 +81,10 @@ class HostFactsTest {
 
     @Test
     void does_not_cache_a_failed_read() throws Exception {
-        FakeHost host = new FakeHost().answers("os-release", 2, "");
+        FakeHost host = new FakeHost().stub("os-release", 2, "");
         assertThatThrownBy(() -> HostFacts.of(host)).isInstanceOf(RemoteException.class);
 
-        host.answers("os-release", 0, DEBIAN);
+        host.stub("os-release", 0, DEBIAN);
         assertThat(HostFacts.of(host).system()).isEqualTo("debian");
     }
 
@@ -93,8 +93,8 @@ class HostFactsTest {
         HostFacts facts = FactsReader.parse("system=\nversion=\ncgroups=1\nmemory=\nnoise\n=odd\n");
 
         assertThat(facts).isEqualTo(new HostFacts("", "", "", "", "", 1, "", "", 0, 0, false, false));
-        assertThat(facts.shown()).isEqualTo("an unknown system");
-        assertThat(facts.systemd()).isFalse();
+        assertThat(facts.displayName()).isEqualTo("an unknown system");
+        assertThat(facts.usesSystemd()).isFalse();
     }
 
     @Test
@@ -112,7 +112,7 @@ class HostFactsTest {
 
     @Test
     void throws_if_the_command_fails() {
-        FakeHost host = new FakeHost().answers("os-release", 2, "");
+        FakeHost host = new FakeHost().stub("os-release", 2, "");
 
         assertThatThrownBy(() -> HostFacts.of(host))
                 .isInstanceOf(RemoteException.class)

@@ -25,33 +25,33 @@ import java.util.function.Supplier;
  */
 public final class FakeHost implements Connection {
 
-    private final List<Answer> answers = new CopyOnWriteArrayList<>();
+    private final List<Stub> stubs = new CopyOnWriteArrayList<>();
     private final List<String> changes = Collections.synchronizedList(new ArrayList<>());
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();
     private final Map<String, CommandResult> detached = new ConcurrentHashMap<>();
-    private volatile String silence = "";
+    private volatile String unreachableReason = "";
 
-    private record Answer(String fragment, Supplier<CommandResult> output) {}
+    private record Stub(String fragment, Supplier<CommandResult> output) {}
 
     /** Stubs the result of commands whose line contains the fragment. The most recent matching stub wins. */
-    public FakeHost answers(String fragment, int exit, String printed) {
-        return answers(fragment, () -> new CommandResult(exit, printed, ""));
+    public FakeHost stub(String fragment, int exit, String stdout) {
+        return stub(fragment, () -> new CommandResult(exit, stdout, ""));
     }
 
     /** Stubs commands whose line contains the fragment with a result that is computed on each call. */
-    public FakeHost answers(String fragment, Supplier<CommandResult> output) {
-        answers.addFirst(new Answer(fragment, output));
+    public FakeHost stub(String fragment, Supplier<CommandResult> output) {
+        stubs.addFirst(new Stub(fragment, output));
         return this;
     }
 
     /** Stubs the result of a specific command. */
-    public FakeHost answers(Command command, int exit, String printed) {
-        return answers(command.line(), exit, printed);
+    public FakeHost stub(Command command, int exit, String stdout) {
+        return stub(command.line(), exit, stdout);
     }
 
     /** Makes the host unreachable with the error {@code reason}. An empty string makes it reachable again. */
-    public void silence(String why) {
-        silence = why;
+    public void setUnreachable(String reason) {
+        unreachableReason = reason;
     }
 
     /** Adds a file to the host. */
@@ -80,42 +80,42 @@ public final class FakeHost implements Connection {
 
     @Override
     public CommandResult look(Command command) throws RemoteException {
-        if (command.changes()) {
+        if (command.mutates()) {
             throw new IllegalArgumentException("not a read-only command: " + command);
         }
-        return answer(command);
+        return respond(command);
     }
 
     @Override
     public CommandResult run(Command command) throws RemoteException {
-        if (command.changes()) {
+        if (command.mutates()) {
             changes.add(command.line());
         }
-        return answer(command);
+        return respond(command);
     }
 
     @Override
     public CommandResult runDetached(String id, Command command, Consumer<String> lines) throws RemoteException {
-        CommandResult kept = detached.get(id);
-        if (kept != null) {
-            return kept;
+        CommandResult previous = detached.get(id);
+        if (previous != null) {
+            return previous;
         }
         changes.add("detached " + id + ": " + command.line());
-        CommandResult output = answer(command);
+        CommandResult output = respond(command);
         detached.put(id, output);
-        output.out().lines().forEach(lines);
+        output.stdout().lines().forEach(lines);
         return output;
     }
 
     @Override
     public Optional<byte[]> download(String path) throws RemoteException {
-        checkSilence();
+        checkReachable();
         return Optional.ofNullable(files.get(path)).map(byte[]::clone);
     }
 
     @Override
     public void upload(byte[] content, String path, String mode) throws RemoteException {
-        checkSilence();
+        checkReachable();
         changes.add("write " + path + " " + mode);
         files.put(path, content.clone());
     }
@@ -124,8 +124,8 @@ public final class FakeHost implements Connection {
     public void upload(Path file, String path) throws RemoteException {
         try {
             upload(Files.readAllBytes(file), path, "0600");
-        } catch (IOException unreadable) {
-            throw new RemoteException("cannot read " + file, false, unreadable);
+        } catch (IOException e) {
+            throw new RemoteException("cannot read " + file, false, e);
         }
     }
 
@@ -134,18 +134,18 @@ public final class FakeHost implements Connection {
         throw new UnsupportedOperationException("this host has no sockets");
     }
 
-    private CommandResult answer(Command command) throws RemoteException {
-        checkSilence();
-        return answers.stream()
-                .filter(answer -> command.line().contains(answer.fragment()))
+    private CommandResult respond(Command command) throws RemoteException {
+        checkReachable();
+        return stubs.stream()
+                .filter(stub -> command.line().contains(stub.fragment()))
                 .findFirst()
-                .map(answer -> answer.output().get())
+                .map(stub -> stub.output().get())
                 .orElseGet(() -> new CommandResult(0, "", ""));
     }
 
-    private void checkSilence() throws RemoteException {
-        if (!silence.isEmpty()) {
-            throw new RemoteException(silence, true);
+    private void checkReachable() throws RemoteException {
+        if (!unreachableReason.isEmpty()) {
+            throw new RemoteException(unreachableReason, true);
         }
     }
 }

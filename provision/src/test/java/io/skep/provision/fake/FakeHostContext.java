@@ -22,39 +22,39 @@ import java.util.TreeMap;
 /** A context for the hosts that a test registers. Its clock advances only when a caller sleeps. */
 public final class FakeHostContext implements PreflightContext {
 
-    private final Path folder;
+    private final Path directory;
     private final TreeMap<Address, Connection> hosts = new TreeMap<>();
-    private final TreeMap<Address, Observed> seen = new TreeMap<>();
-    private final List<String> said = Collections.synchronizedList(new ArrayList<>());
+    private final TreeMap<Address, Observed> observed = new TreeMap<>();
+    private final List<String> progressLines = Collections.synchronizedList(new ArrayList<>());
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private int act = 1;
+    private int stepNumber = 1;
 
     /** Creates a context for the topology in a directory. */
-    public FakeHostContext(Path folder) {
-        this.folder = folder;
+    public FakeHostContext(Path directory) {
+        this.directory = directory;
     }
 
     /** Registers a host at the address {@code host.NAME}. */
-    public FakeHostContext host(String name, Connection connection) {
+    public FakeHostContext withHost(String name, Connection connection) {
         Address address = Address.of("host", name);
         hosts.put(address, connection);
-        seen.put(address, new Observed.Present(Entries.NONE, outputs(address)));
+        observed.put(address, new Observed.Present(Entries.NONE, outputs(address)));
         return this;
     }
 
     /** Sets the observed state of a resource. */
-    public void sees(Address address, Observed what) {
-        seen.put(address, what);
+    public void setObserved(Address address, Observed state) {
+        observed.put(address, state);
     }
 
     /** Changes the step ID, as a new apply would. */
-    public void nextAct() {
-        act++;
+    public void nextStep() {
+        stepNumber++;
     }
 
     /** Returns the progress lines that steps have reported. */
-    public List<String> said() {
-        return List.copyOf(said);
+    public List<String> progressLines() {
+        return List.copyOf(progressLines);
     }
 
     @Override
@@ -67,24 +67,24 @@ public final class FakeHostContext implements PreflightContext {
     }
 
     @Override
-    public ReadOnlyConnection look(Address host) throws RemoteException {
+    public ReadOnlyConnection connectReadOnly(Address host) throws RemoteException {
         return connect(host);
     }
 
     /** Returns the entries unchanged, because this context has no deferred values. */
     @Override
-    public Entries known(Entries entries) {
+    public Entries resolveDeferred(Entries entries) {
         return entries;
     }
 
     @Override
     public Entries resolve(Entries entries) {
-        TreeMap<String, Value> clear = new TreeMap<>();
+        TreeMap<String, Value> revealed = new TreeMap<>();
         entries.entries().forEach((key, value) -> {
             Value inner = Values.revealed(value);
-            clear.put(key, inner instanceof Entries nested ? resolve(nested) : inner);
+            revealed.put(key, inner instanceof Entries nested ? resolve(nested) : inner);
         });
-        return new Entries(clear);
+        return new Entries(revealed);
     }
 
     @Override
@@ -100,12 +100,12 @@ public final class FakeHostContext implements PreflightContext {
 
     @Override
     public String stepId() {
-        return "act-" + act;
+        return "act-" + stepNumber;
     }
 
     @Override
-    public void say(String line) {
-        said.add(line);
+    public void progress(String line) {
+        progressLines.add(line);
     }
 
     @Override
@@ -114,7 +114,7 @@ public final class FakeHostContext implements PreflightContext {
     }
 
     @Override
-    public void pause(Duration duration) {
+    public void sleep(Duration duration) {
         now = now.plus(duration);
     }
 
@@ -124,18 +124,18 @@ public final class FakeHostContext implements PreflightContext {
     }
 
     @Override
-    public Path folder() {
-        return folder;
+    public Path directory() {
+        return directory;
     }
 
     @Override
-    public Path ownFolder() {
-        return folder.resolve(".skep");
+    public Path dataDirectory() {
+        return directory.resolve(".skep");
     }
 
     @Override
-    public Observed seen(Address address) {
-        return seen.getOrDefault(address, new Observed.Absent());
+    public Observed observed(Address address) {
+        return observed.getOrDefault(address, new Observed.Absent());
     }
 
     @Override

@@ -33,10 +33,10 @@ final class HostContainer extends GenericContainer<HostContainer> {
 
     HostContainer(String image, String hostname) {
         super(DockerImageName.parse(image));
-        withImagePullPolicy(local -> false);
+        withImagePullPolicy(imageName -> false);
         withLabel("io.skep.test", "provision");
         withCommand("/bin/sh", "-c", INIT);
-        withCreateContainerCmdModifier(command -> shape(command, hostname));
+        withCreateContainerCmdModifier(command -> configure(command, hostname));
     }
 
     /** Returns the image that {@code ./dev test} prepares. */
@@ -61,13 +61,13 @@ final class HostContainer extends GenericContainer<HostContainer> {
                 "the container has no IP address");
     }
 
-    private static void shape(CreateContainerCmd command, String hostname) {
+    private static void configure(CreateContainerCmd command, String hostname) {
         List<Volume> volumes =
                 List.of(new Volume("/var/lib/docker"), new Volume("/opt"), new Volume("/var/lib/containerd"));
         command.withHostName(hostname)
                 .withStopSignal("SIGRTMIN+3")
                 .withVolumes(volumes)
-                .withHostConfig(new Unmasked()
+                .withHostConfig(new UnmaskedHostConfig()
                         .withCapAdd(capabilities())
                         .withSecurityOpts(List.of("seccomp=unconfined", "apparmor=unconfined"))
                         .withDeviceCgroupRules(List.of("a *:* rwm"))
@@ -85,16 +85,16 @@ final class HostContainer extends GenericContainer<HostContainer> {
 
     private static Capability[] capabilities() {
         try {
-            return LinuxCapabilities.ofThisMachine().stream()
+            return LinuxCapabilities.boundingSet().stream()
                     .map(Capability::valueOf)
                     .toArray(Capability[]::new);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     /** The equivalent of {@code --security-opt systempaths=unconfined}, which docker-java has no API for. */
-    private static final class Unmasked extends HostConfig {
+    private static final class UnmaskedHostConfig extends HostConfig {
         private static final long serialVersionUID = 1L;
 
         @JsonProperty("MaskedPaths")

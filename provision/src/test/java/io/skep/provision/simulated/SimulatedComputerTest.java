@@ -14,28 +14,28 @@ class SimulatedComputerTest {
 
     @Test
     void reports_the_facts_of_its_image() {
-        String printed = computer.answer(HostFacts.READING).orElseThrow().out();
+        String output = computer.respond(HostFacts.COMMAND).orElseThrow().stdout();
 
-        assertThat(HostFacts.parse(printed).shown()).isEqualTo("ubuntu 24.04");
-        assertThat(HostFacts.parse(printed).systemd()).isTrue();
+        assertThat(HostFacts.parse(output).displayName()).isEqualTo("ubuntu 24.04");
+        assertThat(HostFacts.parse(output).usesSystemd()).isTrue();
     }
 
     @Test
     void does_not_recognize_a_command_from_outside_the_module() {
-        assertThat(computer.answer(Command.changing("rm", "-rf", "/"))).isEmpty();
+        assertThat(computer.respond(Command.mutating("rm", "-rf", "/"))).isEmpty();
     }
 
     @Test
     void survives_a_serialization_round_trip() {
-        computer.write("/etc/x", "ä\n".getBytes(StandardCharsets.UTF_8));
-        computer.leave("step-1", new CommandResult(3, "out", ""));
-        SimulatedComputer again = new SimulatedComputer("ubuntu-24.04", () -> "inactive");
+        computer.writeFile("/etc/x", "ä\n".getBytes(StandardCharsets.UTF_8));
+        computer.storeDetachedResult("step-1", new CommandResult(3, "out", ""));
+        SimulatedComputer restored = new SimulatedComputer("ubuntu-24.04", () -> "inactive");
 
-        again.read(computer.text());
+        restored.restore(computer.toJson());
 
-        assertThat(again.text()).isEqualTo(computer.text());
-        assertThat(again.file("/etc/x")).contains("ä\n".getBytes(StandardCharsets.UTF_8));
-        assertThat(again.left("step-1")).map(CommandResult::exit).contains(3);
-        assertThat(again.engineRuns()).isFalse();
+        assertThat(restored.toJson()).isEqualTo(computer.toJson());
+        assertThat(restored.readFile("/etc/x")).contains("ä\n".getBytes(StandardCharsets.UTF_8));
+        assertThat(restored.detachedResult("step-1")).map(CommandResult::exitCode).contains(3);
+        assertThat(restored.isEngineRunning()).isFalse();
     }
 }

@@ -30,7 +30,7 @@ class AlgorithmsTest {
 
     @Test
     void offers_strict_key_exchange_and_no_weak_algorithms() throws Exception {
-        List<List<String>> offered = offered(false);
+        List<List<String>> offered = offeredAlgorithms(false);
 
         assertThat(offered.getFirst()).contains("curve25519-sha256", "kex-strict-c-v00@openssh.com");
         assertThat(offered.stream().flatMap(List::stream))
@@ -41,7 +41,7 @@ class AlgorithmsTest {
 
     @Test
     void offers_weak_algorithms_last_when_legacy_algorithms_are_allowed() throws Exception {
-        List<List<String>> offered = offered(true);
+        List<List<String>> offered = offeredAlgorithms(true);
 
         assertThat(offered.getFirst())
                 .containsSubsequence("curve25519-sha256", "diffie-hellman-group14-sha1")
@@ -55,11 +55,11 @@ class AlgorithmsTest {
      * Returns the name lists of the client's first packet: key exchange, host keys, then ciphers, MACs and compression
      * for each direction.
      */
-    private static List<List<String>> offered(boolean legacy) throws Exception {
+    private static List<List<String>> offeredAlgorithms(boolean legacy) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 SshConnections connections = new SshConnections(Optional.empty())) {
-            CompletableFuture<List<List<String>>> read = new CompletableFuture<>();
-            Thread.ofVirtual().start(() -> read.complete(firstPacket(server)));
+            CompletableFuture<List<List<String>>> received = new CompletableFuture<>();
+            Thread.ofVirtual().start(() -> received.complete(readKexInit(server)));
             Endpoint endpoint = new Endpoint(
                     "127.0.0.1",
                     server.getLocalPort(),
@@ -70,11 +70,11 @@ class AlgorithmsTest {
                     legacy);
             assertThatThrownBy(() -> connections.connect("alpha", endpoint, Duration.ZERO))
                     .isInstanceOf(RemoteException.class);
-            return read.get();
+            return received.get();
         }
     }
 
-    private static List<List<String>> firstPacket(ServerSocket server) {
+    private static List<List<String>> readKexInit(ServerSocket server) {
         try (Socket socket = server.accept()) {
             socket.getOutputStream().write("SSH-2.0-test\r\n".getBytes(StandardCharsets.US_ASCII));
             DataInputStream in = new DataInputStream(socket.getInputStream());
@@ -91,8 +91,8 @@ class AlgorithmsTest {
                 names.add(List.of(new String(text, StandardCharsets.US_ASCII).split(",")));
             }
             return names;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -9,7 +9,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.provision.lab.LabHost;
-import io.skep.provision.lab.Local;
+import io.skep.provision.lab.LocalCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommandsTest {
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
     private static LabHost host;
     private static SshConnections connections;
@@ -46,8 +46,8 @@ class CommandsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        host = LabHost.start("commands", folder);
-        key = host.allowedKey("key", "-t", "ed25519");
+        host = LabHost.start("commands", directory);
+        key = host.newAuthorizedKey("key", "-t", "ed25519");
         connections = new SshConnections(Optional.empty());
     }
 
@@ -62,10 +62,10 @@ class CommandsTest {
     void every_command_runs_as_root(String user) throws Exception {
         Connection connection = connect(user);
 
-        assertThat(connection.look(Command.reading("id", "-un")).out()).isEqualTo("root\n");
+        assertThat(connection.look(Command.readOnly("id", "-un")).stdout()).isEqualTo("root\n");
         assertThat(connection
-                        .run(Command.changing("id", "-u").and(Command.changing("echo", "$HOME; `id`'")))
-                        .out())
+                        .run(Command.mutating("id", "-u").and(Command.mutating("echo", "$HOME; `id`'")))
+                        .stdout())
                 .isEqualTo("0\n$HOME; `id`'\n");
     }
 
@@ -73,33 +73,33 @@ class CommandsTest {
     void returns_a_failure_as_a_result_and_rejects_a_mutating_command_as_a_read() throws Exception {
         Connection connection = connect("root");
 
-        CommandResult output = connection.run(Command.changing("sh", "-c", "echo out; echo err >&2; exit 3"));
+        CommandResult output = connection.run(Command.mutating("sh", "-c", "echo out; echo err >&2; exit 3"));
 
         assertThat(output).isEqualTo(new CommandResult(3, "out\n", "err\n"));
-        assertThat(connection.run(Command.changing("sh", "-c", "kill -9 $$")).exit())
+        assertThat(connection.run(Command.mutating("sh", "-c", "kill -9 $$")).exitCode())
                 .isEqualTo(137);
-        assertThatThrownBy(() -> connection.look(Command.changing("true")))
+        assertThatThrownBy(() -> connection.look(Command.mutating("true")))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void sends_input_and_tolerates_a_command_that_ignores_it() throws Exception {
         Connection connection = connect("admin");
-        byte[] much = new byte[3_000_000];
+        byte[] largeInput = new byte[3_000_000];
 
-        assertThat(connection.run(Command.changing("wc", "-c").fed(much)).out().strip())
+        assertThat(connection.run(Command.mutating("wc", "-c").withInput(largeInput)).stdout().strip())
                 .isEqualTo("3000000");
-        assertThat(connection.run(Command.changing("true").fed(much)).ok()).isTrue();
+        assertThat(connection.run(Command.mutating("true").withInput(largeInput)).isSuccess()).isTrue();
     }
 
     @Test
     void delivers_all_input_to_a_command_that_reads_late() throws Exception {
         Connection connection = connect("root");
-        int atOnce = 2 * 1024 * 1024; // how much OpenSSH buffers before the command reads
+        int windowSize = 2 * 1024 * 1024; // how much OpenSSH buffers before the command reads
 
         assertThat(connection
-                        .run(Command.changing("sh", "-c", "sleep 0.5; wc -c").fed(new byte[atOnce + 1000]))
-                        .out()
+                        .run(Command.mutating("sh", "-c", "sleep 0.5; wc -c").withInput(new byte[windowSize + 1000]))
+                        .stdout()
                         .strip())
                 .isEqualTo("2098152");
     }
@@ -109,11 +109,11 @@ class CommandsTest {
         Connection connection = connect("root");
 
         assertThatThrownBy(
-                        () -> connection.run(Command.changing("sleep", "4321").within(Duration.ofMillis(300))))
+                        () -> connection.run(Command.mutating("sleep", "4321").withTimeout(Duration.ofMillis(300))))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("commands")
                 .hasMessageContaining("sleep 4321");
-        assertThat(connection.run(Command.changing("true")).ok()).isTrue();
+        assertThat(connection.run(Command.mutating("true")).isSuccess()).isTrue();
     }
 
     @Test
@@ -122,16 +122,16 @@ class CommandsTest {
         List<Future<CommandResult>> outputs = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int index = 0; index < 50; index++) {
-                Command command = Command.reading("echo", Integer.toString(index));
+                Command command = Command.readOnly("echo", Integer.toString(index));
                 outputs.add(threads.submit(() -> connection.look(command)));
             }
         }
         for (int index = 0; index < 50; index++) {
-            assertThat(outputs.get(index).get().out()).isEqualTo(index + "\n");
+            assertThat(outputs.get(index).get().stdout()).isEqualTo(index + "\n");
         }
         assertThat(connection
-                        .look(Command.reading("sh", "-c", "pgrep -c -f '^sshd: root@'"))
-                        .out()
+                        .look(Command.readOnly("sh", "-c", "pgrep -c -f '^sshd: root@'"))
+                        .stdout()
                         .strip())
                 .isEqualTo("1");
     }
@@ -147,29 +147,29 @@ class CommandsTest {
 
         assertThat(connection.download(path)).hasValue(content);
         assertThat(connection
-                        .look(Command.reading("stat", "-c", "%U %G %a", path))
-                        .out())
+                        .look(Command.readOnly("stat", "-c", "%U %G %a", path))
+                        .stdout())
                 .isEqualTo("root root 640\n");
         assertThat(connection
-                        .look(Command.reading("ls", "-A", "/etc/skep test/" + user))
-                        .out())
+                        .look(Command.readOnly("ls", "-A", "/etc/skep test/" + user))
+                        .stdout())
                 .isEqualTo("it's.conf\n");
         assertThat(connection.download("/etc/skep test/none")).isEmpty();
     }
 
     @Test
     void transfers_a_large_file_intact() throws Exception {
-        Path large = folder.resolve("large");
+        Path large = directory.resolve("large");
         byte[] content = new byte[60_000_000];
         new Random(1).nextBytes(content);
         Files.write(large, content);
 
         connect("admin").upload(large, "/var/tmp/large");
 
-        String local = Local.run("sha256sum", large.toString()).split(" ", -1)[0];
+        String local = LocalCommands.run("sha256sum", large.toString()).split(" ", -1)[0];
         assertThat(connect("root")
-                        .look(Command.reading("sha256sum", "/var/tmp/large"))
-                        .out())
+                        .look(Command.readOnly("sha256sum", "/var/tmp/large"))
+                        .stdout())
                 .startsWith(local);
         assertThat(connect("root").download("/var/tmp/large").orElseThrow()).isEqualTo(content);
     }
@@ -177,34 +177,34 @@ class CommandsTest {
     @Test
     void retries_a_read_but_not_a_mutation_after_a_lost_connection() throws Exception {
         Connection connection = connect("root");
-        connection.look(Command.reading("true"));
-        String cut =
+        connection.look(Command.readOnly("true"));
+        String dropConnection =
                 "n=$(cat /var/tmp/count 2>/dev/null || echo 0); echo $((n+1)) > /var/tmp/count; [ $n -gt 0 ] && exit 0;"
                         + " kill -9 $(ps -o ppid= -p $PPID); sleep 5";
 
-        host.inside("rm -f /var/tmp/count");
-        CommandResult looked = connection.look(Command.reading("sh", "-c", cut));
-        String afterLook = host.inside("cat /var/tmp/count");
-        host.inside("rm -f /var/tmp/count");
-        assertThatThrownBy(() -> connection.run(Command.changing("sh", "-c", cut)))
+        host.exec("rm -f /var/tmp/count");
+        CommandResult readResult = connection.look(Command.readOnly("sh", "-c", dropConnection));
+        String runsAfterRead = host.exec("cat /var/tmp/count");
+        host.exec("rm -f /var/tmp/count");
+        assertThatThrownBy(() -> connection.run(Command.mutating("sh", "-c", dropConnection)))
                 .isInstanceOfSatisfying(
                         RemoteException.class,
                         lost -> assertThat(lost.retryable()).isTrue())
                 .hasMessageContaining("connection to commands was lost");
 
-        assertThat(looked.ok()).isTrue();
-        assertThat(afterLook).isEqualTo("2");
-        assertThat(host.inside("cat /var/tmp/count")).isEqualTo("1");
-        assertThat(connection.run(Command.changing("true")).ok()).isTrue();
+        assertThat(readResult.isSuccess()).isTrue();
+        assertThat(runsAfterRead).isEqualTo("2");
+        assertThat(host.exec("cat /var/tmp/count")).isEqualTo("1");
+        assertThat(connection.run(Command.mutating("true")).isSuccess()).isTrue();
     }
 
     @Test
     void explains_what_to_do_when_sudo_requires_a_password() throws Exception {
-        host.inside("useradd -m guest; mkdir -m 700 /home/guest/.ssh; cp /root/.ssh/authorized_keys /home/guest/.ssh/;"
+        host.exec("useradd -m guest; mkdir -m 700 /home/guest/.ssh; cp /root/.ssh/authorized_keys /home/guest/.ssh/;"
                 + " chown -R guest: /home/guest");
         Connection connection = connect("guest");
 
-        assertThatThrownBy(() -> connection.look(Command.reading("true")))
+        assertThatThrownBy(() -> connection.look(Command.readOnly("true")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("guest on commands may not become root without a password")
                 .hasMessageContaining("/etc/sudoers.d/skep");
@@ -212,7 +212,7 @@ class CommandsTest {
 
     @Test
     void a_unix_socket_of_the_host_is_reached_through_the_connection() throws Exception {
-        host.inside("mkdir -p /etc/systemd/system; printf '[Socket]\\nListenStream=/run/echo.sock\\nAccept=yes\\n'"
+        host.exec("mkdir -p /etc/systemd/system; printf '[Socket]\\nListenStream=/run/echo.sock\\nAccept=yes\\n'"
                 + " > /etc/systemd/system/echo.socket; printf '[Service]\\nExecStart=/bin/cat\\nStandardInput=socket\\nStandardOutput=socket\\n'"
                 + " > /etc/systemd/system/echo@.service; systemctl daemon-reload; systemctl start echo.socket");
         Connection connection = connect("root");
@@ -224,7 +224,7 @@ class CommandsTest {
                     .asString(StandardCharsets.US_ASCII)
                     .isEqualTo("hello\n");
         }
-        assertThat(connection.look(Command.reading("echo", "still")).out()).isEqualTo("still\n");
+        assertThat(connection.look(Command.readOnly("echo", "still")).stdout()).isEqualTo("still\n");
         assertThatThrownBy(() -> connection.dial("/run/none.sock"))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("socket /run/none.sock does not exist on commands");

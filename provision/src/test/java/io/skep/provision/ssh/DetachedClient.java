@@ -12,13 +12,13 @@ final class DetachedClient {
 
     private DetachedClient() {}
 
-    public static void main(String[] words) throws Exception {
-        HostTrust trust = new HostTrust.PublicKey(words[2]);
-        Endpoint endpoint = new Endpoint(words[0], 22, "root", Optional.of(Path.of(words[1])), trust);
+    public static void main(String[] args) throws Exception {
+        HostTrust trust = new HostTrust.PublicKey(args[2]);
+        Endpoint endpoint = new Endpoint(args[0], 22, "root", Optional.of(Path.of(args[1])), trust);
         try (SshConnections connections = new SshConnections(Optional.empty())) {
             connections
                     .connect("detached", endpoint, Duration.ofSeconds(30))
-                    .runDetached(words[3], Command.changing("sh", "-c", words[4]), System.out::println);
+                    .runDetached(args[3], Command.mutating("sh", "-c", args[4]), System.out::println);
         }
     }
 }

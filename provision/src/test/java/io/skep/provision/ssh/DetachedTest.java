@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DetachedTest {
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
     private static LabHost host;
     private static SshConnections connections;
@@ -44,8 +44,8 @@ class DetachedTest {
 
     @BeforeAll
     static void start() throws IOException {
-        host = LabHost.start("detached", folder);
-        key = host.allowedKey("key", "-t", "ed25519");
+        host = LabHost.start("detached", directory);
+        key = host.newAuthorizedKey("key", "-t", "ed25519");
         connections = new SshConnections(Optional.empty());
     }
 
@@ -62,11 +62,11 @@ class DetachedTest {
         Command command = script("echo one; sleep 1; echo two >&2; printf three; date +%N");
 
         CommandResult first = connect(user).runDetached("kept-" + user, command, lines::add);
-        CommandResult again = connect(user).runDetached("kept-" + user, command, line -> {});
+        CommandResult second = connect(user).runDetached("kept-" + user, command, line -> {});
 
-        assertThat(first.out()).startsWith("one\ntwo\nthree");
+        assertThat(first.stdout()).startsWith("one\ntwo\nthree");
         assertThat(lines).hasSize(3).startsWith("one", "two");
-        assertThat(again).isEqualTo(first);
+        assertThat(second).isEqualTo(first);
     }
 
     @Test
@@ -74,10 +74,10 @@ class DetachedTest {
         Command command = script("[ -e /var/tmp/mended ] && exit 0; touch /var/tmp/mended; printf broken; exit 7");
 
         CommandResult first = connect("root").runDetached("failed", command, line -> {});
-        CommandResult again = connect("root").runDetached("failed", command, line -> {});
+        CommandResult second = connect("root").runDetached("failed", command, line -> {});
 
         assertThat(first).isEqualTo(new CommandResult(7, "broken", ""));
-        assertThat(again).isEqualTo(new CommandResult(0, "", ""));
+        assertThat(second).isEqualTo(new CommandResult(0, "", ""));
     }
 
     @Test
@@ -95,15 +95,15 @@ class DetachedTest {
                         script)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        try (BufferedReader printed = client.inputReader(StandardCharsets.UTF_8)) {
-            assertThat(printed.readLine()).isEqualTo("1");
+        try (BufferedReader stdout = client.inputReader(StandardCharsets.UTF_8)) {
+            assertThat(stdout.readLine()).isEqualTo("1");
             client.destroyForcibly().waitFor();
         }
 
         CommandResult output = connect("root").runDetached("killed", script(script), line -> {});
 
-        assertThat(output.out()).isEqualTo("1\n2\n3\n4\n5\n6\n7\n8\n");
-        assertThat(host.inside("cat /var/tmp/runs")).isEqualTo("run");
+        assertThat(output.stdout()).isEqualTo("1\n2\n3\n4\n5\n6\n7\n8\n");
+        assertThat(host.exec("cat /var/tmp/runs")).isEqualTo("run");
     }
 
     @Test
@@ -117,19 +117,19 @@ class DetachedTest {
         }
 
         for (Future<CommandResult> output : outputs) {
-            assertThat(output.get().out()).isEqualTo("done\n");
+            assertThat(output.get().stdout()).isEqualTo("done\n");
         }
-        assertThat(host.inside("cat /var/tmp/once")).isEqualTo("run");
+        assertThat(host.exec("cat /var/tmp/once")).isEqualTo("run");
     }
 
     @Test
     void loses_no_output_when_the_connection_drops() throws Exception {
         List<String> lines = new CopyOnWriteArrayList<>();
-        String cut = "for i in 1 2 3 4 5 6; do echo $i; [ $i = 3 ] && pkill -9 -f 'sshd: roo[t]@'; sleep 0.4; done";
+        String dropConnection = "for i in 1 2 3 4 5 6; do echo $i; [ $i = 3 ] && pkill -9 -f 'sshd: roo[t]@'; sleep 0.4; done";
 
-        CommandResult output = connect("root").runDetached("cut", script(cut), lines::add);
+        CommandResult output = connect("root").runDetached("cut", script(dropConnection), lines::add);
 
-        assertThat(output.out()).isEqualTo("1\n2\n3\n4\n5\n6\n");
+        assertThat(output.stdout()).isEqualTo("1\n2\n3\n4\n5\n6\n");
         assertThat(lines).containsExactly("1", "2", "3", "4", "5", "6");
     }
 
@@ -141,9 +141,9 @@ class DetachedTest {
         assertThatThrownBy(() -> connect("root").runDetached("died", command, line -> {}))
                 .isInstanceOfSatisfying(
                         RemoteException.class,
-                        broken -> assertThat(broken.retryable()).isTrue())
+                        error -> assertThat(error.retryable()).isTrue())
                 .hasMessageContaining("on detached was interrupted");
-        assertThat(connect("root").runDetached("died", command, line -> {}).ok())
+        assertThat(connect("root").runDetached("died", command, line -> {}).isSuccess())
                 .isTrue();
     }
 
@@ -152,11 +152,11 @@ class DetachedTest {
         String start = new DetachedScripts("no-systemd")
                 .start(script("echo alone; ps -o sid= -p $PPID"))
                 .replace("/run/systemd/system", "/none");
-        host.inside("sh -c '" + start.replace("'", "'\\''") + "'");
+        host.exec("sh -c '" + start.replace("'", "'\\''") + "'");
 
         CommandResult output = connect("root").runDetached("no-systemd", script("echo another"), line -> {});
 
-        assertThat(output.out()).startsWith("alone\n");
+        assertThat(output.stdout()).startsWith("alone\n");
     }
 
     @Test
@@ -164,17 +164,17 @@ class DetachedTest {
         Connection connection = connect("root");
         connection.runDetached("old", script("true"), line -> {});
         connection.runDetached("young", script("true"), line -> {});
-        host.inside("touch -d '2 days ago' /var/lib/skep/steps/old/rc");
+        host.exec("touch -d '2 days ago' /var/lib/skep/steps/old/rc");
 
         connection.runDetached("next", script("true"), line -> {});
 
-        assertThat(host.inside("ls /var/lib/skep/steps").lines())
+        assertThat(host.exec("ls /var/lib/skep/steps").lines())
                 .contains("young", "next")
                 .doesNotContain("old");
     }
 
     private static Command script(String script) {
-        return Command.changing("sh", "-c", script);
+        return Command.mutating("sh", "-c", script);
     }
 
     private static Connection connect(String user) throws RemoteException, InterruptedException {

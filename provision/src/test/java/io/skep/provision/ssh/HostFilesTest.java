@@ -25,15 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 class HostFilesTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final SshConnections connections = new SshConnections(Optional.empty());
-    private InnerServer server;
+    private EmbeddedSshServer server;
     private HostFiles files;
 
     @BeforeEach
     void start() throws Exception {
-        server = InnerServer.start(folder, "alpha");
+        server = EmbeddedSshServer.start(directory, "alpha");
         files = connections.files("alpha", server.endpoint(), Duration.ZERO);
     }
 
@@ -48,13 +48,13 @@ class HostFilesTest {
     void reads_back_written_content_and_permissions() throws IOException {
         byte[] content = new byte[3_000_001];
         new Random(7).nextBytes(content);
-        String path = folder.resolve("a file").toString();
+        String path = directory.resolve("a file").toString();
 
         try (OutputStream out = files.write(path, 0640)) {
             out.write(content);
         }
 
-        assertThat(files.at(path)).contains(new FileTree.Entry("a file", false, content.length, 0640));
+        assertThat(files.stat(path)).contains(new FileTree.Entry("a file", false, content.length, 0640));
         assertThat(Files.readAllBytes(Path.of(path))).isEqualTo(content);
         try (InputStream in = files.read(path)) {
             assertThat(in.readAllBytes()).isEqualTo(content);
@@ -67,30 +67,30 @@ class HostFilesTest {
 
     @Test
     void lists_a_directory_by_name_and_follows_links() throws IOException {
-        Path inner = folder.resolve("inner");
-        files.make(inner.toString(), 0750);
+        Path inner = directory.resolve("inner");
+        files.createDirectory(inner.toString(), 0750);
         Files.writeString(inner.resolve("b"), "bb");
         Files.createSymbolicLink(inner.resolve("a"), inner.resolve("b"));
         Files.createSymbolicLink(inner.resolve("c"), inner.resolve("nowhere"));
         Files.setPosixFilePermissions(inner.resolve("b"), PosixFilePermissions.fromString("rw-------"));
 
-        assertThat(files.at(inner.toString())).contains(new FileTree.Entry("inner", true, 0, 0750));
-        assertThat(files.in(inner.toString()))
+        assertThat(files.stat(inner.toString())).contains(new FileTree.Entry("inner", true, 0, 0750));
+        assertThat(files.list(inner.toString()))
                 .containsExactly(new FileTree.Entry("a", false, 2, 0600), new FileTree.Entry("b", false, 2, 0600));
     }
 
     @Test
     void stat_of_a_missing_file_is_empty_and_read_fails() throws IOException {
-        assertThat(files.at(folder.resolve("none").toString())).isEmpty();
-        assertThatThrownBy(() -> files.read(folder.resolve("none").toString())).isInstanceOf(IOException.class);
+        assertThat(files.stat(directory.resolve("none").toString())).isEmpty();
+        assertThatThrownBy(() -> files.read(directory.resolve("none").toString())).isInstanceOf(IOException.class);
     }
 
     @Test
     void shares_the_connection_with_commands() throws Exception {
         assertThat(connections
                         .connect("alpha", server.endpoint(), Duration.ZERO)
-                        .look(Command.reading("echo", "here"))
-                        .out())
+                        .look(Command.readOnly("echo", "here"))
+                        .stdout())
                 .isEqualTo("here\n");
         assertThat(server.logins()).isEqualTo(1);
     }

@@ -7,7 +7,7 @@ import io.skep.plans.remote.Credentials;
 import io.skep.plans.remote.Credentials.Fallback;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
-import io.skep.provision.lab.Local;
+import io.skep.provision.lab.LocalCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,14 +30,14 @@ class IdentitiesTest {
 
     private final List<Process> agents = new ArrayList<>();
     private SshConnections connections;
-    private InnerServer server;
-    private Path allowed;
+    private EmbeddedSshServer server;
+    private Path authorizedKey;
 
     @BeforeEach
     void start() throws IOException {
         connections = new SshConnections(Optional.of(home.resolve("agent")), Optional.of(home));
-        server = InnerServer.start(home, "alpha");
-        allowed = server.endpoint().credentials().key().orElseThrow();
+        server = EmbeddedSshServer.start(home, "alpha");
+        authorizedKey = server.endpoint().credentials().key().orElseThrow();
     }
 
     @AfterEach
@@ -49,60 +49,60 @@ class IdentitiesTest {
 
     @Test
     void later_keys_are_offered_after_refused_and_missing_ones() throws Exception {
-        connect(with(Fallback.NONE, key("other"), home.resolve("missing"), allowed));
+        connect(endpointWith(Fallback.NONE, generateKey("other"), home.resolve("missing"), authorizedKey));
 
         assertThat(server.logins()).isOne();
     }
 
     @Test
     void default_identity_files_are_offered_if_no_key_is_configured() throws Exception {
-        Files.copy(allowed, Files.createDirectory(home.resolve(".ssh")).resolve("id_ecdsa"));
+        Files.copy(authorizedKey, Files.createDirectory(home.resolve(".ssh")).resolve("id_ecdsa"));
 
-        assertThatThrownBy(() -> connect(with(Fallback.AGENT, key("other")))).hasMessageContaining("authorized_keys");
-        connect(with(Fallback.NONE));
+        assertThatThrownBy(() -> connect(endpointWith(Fallback.AGENT, generateKey("other")))).hasMessageContaining("authorized_keys");
+        connect(endpointWith(Fallback.NONE));
 
         assertThat(server.logins()).isOne();
     }
 
     @Test
     void a_locked_key_or_a_public_key_selects_its_key_in_the_agent() throws Exception {
-        Path locked = Files.copy(allowed, home.resolve("locked"));
-        Local.run("ssh-keygen", "-q", "-p", "-a", "1", "-P", "", "-N", "a long phrase", "-f", locked.toString());
-        Path pub = Path.of(allowed + ".pub");
+        Path locked = Files.copy(authorizedKey, home.resolve("locked"));
+        LocalCommands.run("ssh-keygen", "-q", "-p", "-a", "1", "-P", "", "-N", "a long phrase", "-f", locked.toString());
+        Path pub = Path.of(authorizedKey + ".pub");
 
-        assertThatThrownBy(() -> connect(with(Fallback.NONE, locked))).hasMessageContaining("ssh-add " + locked);
-        assertThatThrownBy(() -> connect(with(Fallback.NONE, pub))).hasMessageContaining("is a public key");
-        agent(key("other"), allowed);
-        connect(with(Fallback.NONE, locked));
-        connect(with(Fallback.NONE, pub));
+        assertThatThrownBy(() -> connect(endpointWith(Fallback.NONE, locked))).hasMessageContaining("ssh-add " + locked);
+        assertThatThrownBy(() -> connect(endpointWith(Fallback.NONE, pub))).hasMessageContaining("is a public key");
+        startAgent(generateKey("other"), authorizedKey);
+        connect(endpointWith(Fallback.NONE, locked));
+        connect(endpointWith(Fallback.NONE, pub));
 
         assertThat(server.logins()).isEqualTo(2);
     }
 
     @Test
     void other_keys_of_the_agent_are_offered_only_as_a_fallback() throws Exception {
-        Path other = key("other");
-        agent(allowed);
+        Path other = generateKey("other");
+        startAgent(authorizedKey);
 
-        assertThatThrownBy(() -> connect(with(Fallback.NONE, other))).hasMessageContaining("the key " + other);
-        connect(with(Fallback.AGENT, other));
+        assertThatThrownBy(() -> connect(endpointWith(Fallback.NONE, other))).hasMessageContaining("the key " + other);
+        connect(endpointWith(Fallback.AGENT, other));
 
         assertThat(server.logins()).isOne();
     }
 
     @Test
     void keys_beyond_the_servers_limit_are_offered_on_another_connection() throws Exception {
-        server.allowingTries(3);
+        server.limitAuthTries(3);
 
-        connect(with(Fallback.NONE, key("a"), key("b"), key("c"), key("d"), allowed));
+        connect(endpointWith(Fallback.NONE, generateKey("a"), generateKey("b"), generateKey("c"), generateKey("d"), authorizedKey));
 
         assertThat(server.connections()).isBetween(2, 4);
     }
 
     @Test
     void too_many_keys_for_the_servers_limit_are_reported_before_a_ban() throws Exception {
-        server.allowingTries(1);
-        Endpoint endpoint = with(Fallback.NONE, key("a"), key("b"), key("c"), key("d"), key("e"), key("f"), allowed);
+        server.limitAuthTries(1);
+        Endpoint endpoint = endpointWith(Fallback.NONE, generateKey("a"), generateKey("b"), generateKey("c"), generateKey("d"), generateKey("e"), generateKey("f"), authorizedKey);
 
         assertThatThrownBy(() -> connect(endpoint)).hasMessageContaining("MaxAuthTries");
         assertThatThrownBy(() -> connect(endpoint)).hasMessageContaining("MaxAuthTries");
@@ -111,11 +111,11 @@ class IdentitiesTest {
 
     @Test
     void limits_retries_after_a_rejected_login() throws Exception {
-        Endpoint endpoint = with(Fallback.NONE, key("other"));
+        Endpoint endpoint = endpointWith(Fallback.NONE, generateKey("other"));
 
         for (int attempt = 0; attempt < 6; attempt++) {
-            Duration patience = attempt < 3 ? Duration.ZERO : Duration.ofMinutes(1);
-            assertThatThrownBy(() -> connections.connect("alpha", endpoint, patience))
+            Duration timeout = attempt < 3 ? Duration.ZERO : Duration.ofMinutes(1);
+            assertThatThrownBy(() -> connections.connect("alpha", endpoint, timeout))
                     .hasMessageContaining("check user and key");
         }
         assertThat(server.connections()).isEqualTo(3);
@@ -123,7 +123,7 @@ class IdentitiesTest {
 
     @Test
     void a_dropped_login_counts_as_a_refusal_and_not_as_a_boot() {
-        server.droppingLogins();
+        server.dropLogins();
 
         for (int attempt = 0; attempt < 5; attempt++) {
             assertThatThrownBy(() -> connect(server.endpoint())).hasMessageContaining("denied by PAM");
@@ -136,17 +136,17 @@ class IdentitiesTest {
         assertThatThrownBy(() -> connect(server.endpointWithPassword("hush")))
                 .hasMessageContaining("does not accept passwords")
                 .hasMessageContaining("publickey");
-        server.askingForPassword();
+        server.requirePassword();
         assertThatThrownBy(() -> connect(server.endpoint())).hasMessageContaining("does not accept keys");
     }
 
     @Test
     void gives_actionable_advice_for_a_host_key_error() throws Exception {
-        HostTrust wrong = new HostTrust.PublicKey(Files.readString(Path.of(key("other") + ".pub")));
+        HostTrust wrongTrust = new HostTrust.PublicKey(Files.readString(Path.of(generateKey("other") + ".pub")));
         String fingerprint =
-                Local.run("ssh-keygen", "-lf", server.hostKey().toString()).split(" ", -1)[1];
+                LocalCommands.run("ssh-keygen", "-lf", server.hostKey().toString()).split(" ", -1)[1];
 
-        assertThatThrownBy(() -> connect(server.endpoint().with(wrong)))
+        assertThatThrownBy(() -> connect(server.endpoint().with(wrongTrust)))
                 .hasMessageContaining("correct host_key in the topology")
                 .hasMessageNotContaining("destroy");
         assertThatThrownBy(() -> connect(server.endpoint().with(new HostTrust.KnownHosts(Path.of("/dev/null")))))
@@ -158,7 +158,7 @@ class IdentitiesTest {
         connections.connect("alpha", endpoint, Duration.ZERO);
     }
 
-    private Endpoint with(Fallback fallback, Path... keys) throws IOException {
+    private Endpoint endpointWith(Fallback fallback, Path... keys) throws IOException {
         return server.endpoint()
                 .with(new Credentials(
                         Optional.empty(),
@@ -171,20 +171,20 @@ class IdentitiesTest {
                         fallback));
     }
 
-    private Path key(String name) {
+    private Path generateKey(String name) {
         Path file = home.resolve(name);
-        Local.run("ssh-keygen", "-q", "-t", "ecdsa", "-N", "", "-f", file.toString());
+        LocalCommands.run("ssh-keygen", "-q", "-t", "ecdsa", "-N", "", "-f", file.toString());
         return file;
     }
 
-    private void agent(Path... keys) throws IOException {
+    private void startAgent(Path... keys) throws IOException {
         Path socket = home.resolve("agent");
         Process agent = new ProcessBuilder("ssh-agent", "-D", "-s", "-a", socket.toString()).start();
         agents.add(agent);
         // The agent prints its address once it is listening.
         assertThat(agent.getInputStream().read()).isPositive();
         for (Path key : keys) {
-            Local.run("env", "SSH_AUTH_SOCK=" + socket, "ssh-add", "-q", key.toString());
+            LocalCommands.run("env", "SSH_AUTH_SOCK=" + socket, "ssh-add", "-q", key.toString());
         }
     }
 }

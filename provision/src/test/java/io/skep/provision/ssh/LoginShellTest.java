@@ -25,18 +25,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class LoginShellTest {
 
-    private static final String AWKWARD =
+    private static final String SPECIAL_CHARACTERS =
             "it's \"quoted\" \\\\ \\c \\0041 !! %s $HOME `id`\n\tgr\u00fc\u00df ".repeat(80);
 
     @TempDir
     private Path directory;
 
     private final SshConnections connections = new SshConnections(Optional.empty());
-    private InnerServer server;
+    private EmbeddedSshServer server;
 
     @BeforeEach
     void start() throws IOException {
-        server = InnerServer.start(directory, "alpha");
+        server = EmbeddedSshServer.start(directory, "alpha");
     }
 
     @AfterEach
@@ -47,16 +47,16 @@ class LoginShellTest {
 
     @Test
     void command_line_avoids_syntax_that_differs_between_shells() throws Exception {
-        Command command = Command.reading("printf", "%s", AWKWARD);
+        Command command = Command.readOnly("printf", "%s", SPECIAL_CHARACTERS);
 
         for (RootShell shell : List.of(
                 new RootShell("alpha", server.endpoint()),
                 new RootShell("alpha", server.endpointWithSudo("ann", "hush")))) {
-            assertThat(shell.line(command.line()))
+            assertThat(shell.commandLine(command.line()))
                     .matches("exec( [\\w/:=.-]+| '[ -&(-~]{0,1000}')+")
                     .doesNotContain("!", "\\\\", "\\'");
         }
-        assertThat(connect().look(command)).isEqualTo(new CommandResult(0, AWKWARD, ""));
+        assertThat(connect().look(command)).isEqualTo(new CommandResult(0, SPECIAL_CHARACTERS, ""));
     }
 
     @Test
@@ -64,7 +64,7 @@ class LoginShellTest {
         server.withLoginShell(
                 "sh", "-c", "seq 5000; printf Welcome; echo warning >&2; trap 'echo bye' EXIT; eval \"$0\"");
         Command command =
-                Command.changing("sh", "-c", "cat; echo err >&2; exit 3").fed("in\n".getBytes(UTF_8));
+                Command.mutating("sh", "-c", "cat; echo err >&2; exit 3").withInput("in\n".getBytes(UTF_8));
         List<String> lines = new CopyOnWriteArrayList<>();
 
         assertThat(connect().run(command)).isEqualTo(new CommandResult(3, "in\n", "err\n"));
@@ -77,7 +77,7 @@ class LoginShellTest {
         for (int exit : List.of(0, 1, 142)) {
             server.withLoginShell("sh", "-c", "echo Please log in as ubuntu.; exit " + exit);
 
-            assertThatThrownBy(() -> connect().look(Command.reading("true")))
+            assertThatThrownBy(() -> connect().look(Command.readOnly("true")))
                     .hasMessageContaining("cannot run commands")
                     .hasMessageEndingWith("Please log in as ubuntu.")
                     .isInstanceOfSatisfying(
@@ -97,9 +97,9 @@ class LoginShellTest {
 
     @Test
     void sftp_skips_text_before_its_first_packet_only() throws IOException {
-        byte[] printed = "Welcome\n\0\0\0\5text\0".getBytes(UTF_8);
+        byte[] output = "Welcome\n\0\0\0\5text\0".getBytes(UTF_8);
 
-        assertThat(new SftpSession.AfterText(new ByteArrayInputStream(printed)).readAllBytes())
+        assertThat(new SftpSession.TextSkippingInput(new ByteArrayInputStream(output)).readAllBytes())
                 .isEqualTo("\0\0\0\5text\0".getBytes(UTF_8));
     }
 

@@ -26,14 +26,14 @@ import org.junit.jupiter.api.io.TempDir;
 class PasswordsTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final SshConnections connections = new SshConnections(Optional.empty());
-    private InnerServer server;
+    private EmbeddedSshServer server;
 
     @BeforeEach
     void start() throws IOException {
-        server = InnerServer.start(folder, "alpha");
+        server = EmbeddedSshServer.start(directory, "alpha");
     }
 
     @AfterEach
@@ -44,74 +44,74 @@ class PasswordsTest {
 
     @Test
     void logs_in_with_a_password() throws Exception {
-        server.askingForPassword();
+        server.requirePassword();
 
-        assertThat(said(server.endpointWithPassword(InnerServer.PASSWORD))).isEqualTo("here");
+        assertThat(runEcho(server.endpointWithPassword(EmbeddedSshServer.PASSWORD))).isEqualTo("here");
     }
 
     @Test
     void logs_in_with_keyboard_interactive() throws Exception {
-        server.askingQuestions();
+        server.requireKeyboardInteractive();
 
-        assertThat(said(server.endpointWithPassword(InnerServer.PASSWORD))).isEqualTo("here");
+        assertThat(runEcho(server.endpointWithPassword(EmbeddedSshServer.PASSWORD))).isEqualTo("here");
     }
 
     @Test
     void reports_a_wrong_password_without_printing_it() throws Exception {
-        server.askingQuestions();
-        Endpoint wrong = server.endpointWithPassword("battery staple");
+        server.requireKeyboardInteractive();
+        Endpoint wrongPassword = server.endpointWithPassword("battery staple");
 
-        RemoteException refused = catchThrowableOfType(
-                RemoteException.class, () -> connections.connect("alpha", wrong, Duration.ofSeconds(10)));
+        RemoteException error = catchThrowableOfType(
+                RemoteException.class, () -> connections.connect("alpha", wrongPassword, Duration.ofSeconds(10)));
 
-        assertThat(refused)
+        assertThat(error)
                 .hasMessageContaining("authentication failed for root with the configured password")
                 .hasMessageNotContaining("battery");
         server.refuseConnections();
-        assertThat(catchThrowableOfType(RemoteException.class, () -> said(wrong)))
+        assertThat(catchThrowableOfType(RemoteException.class, () -> runEcho(wrongPassword)))
                 .as("the password is not retried")
-                .hasMessage(refused.getMessage());
+                .hasMessage(error.getMessage());
     }
 
     @Test
     void command_receives_its_input_whether_or_not_sudo_reads_the_password() throws Exception {
-        Path asking =
-                sudo("IFS= read -r given; [ \"$given\" = hush ] || { echo 'sudo: 1 incorrect password attempt' >&2;"
+        Path sudoDirectory =
+                installFakeSudo("IFS= read -r given; [ \"$given\" = hush ] || { echo 'sudo: 1 incorrect password attempt' >&2;"
                         + " exit 1; }");
-        Endpoint endpoint = server.runningWith(asking).endpointWithSudo("ann", "hush");
-        Command command = Command.changing("cat").fed("first\nlast".getBytes(StandardCharsets.UTF_8));
+        Endpoint endpoint = server.prependPath(sudoDirectory).endpointWithSudo("ann", "hush");
+        Command command = Command.mutating("cat").withInput("first\nlast".getBytes(StandardCharsets.UTF_8));
 
-        CommandResult asked = connections.connect("alpha", endpoint, Duration.ZERO).run(command);
+        CommandResult withPrompt = connections.connect("alpha", endpoint, Duration.ZERO).run(command);
         connections.close();
-        sudo(":");
-        CommandResult notAsked = connections.connect("alpha", endpoint, Duration.ZERO).run(command);
+        installFakeSudo(":");
+        CommandResult withoutPrompt = connections.connect("alpha", endpoint, Duration.ZERO).run(command);
 
-        assertThat(asked).isEqualTo(new CommandResult(0, "first\nlast", ""));
-        assertThat(notAsked).isEqualTo(asked);
+        assertThat(withPrompt).isEqualTo(new CommandResult(0, "first\nlast", ""));
+        assertThat(withoutPrompt).isEqualTo(withPrompt);
     }
 
     @Test
     void a_wrong_password_for_sudo_is_tried_once() throws Exception {
-        Path tries = folder.resolve("tries");
-        Path asking = sudo("echo try >> " + tries + "; echo 'sudo: 1 incorrect password attempt' >&2; exit 1");
-        Endpoint endpoint = server.runningWith(asking).endpointWithSudo("ann", "battery staple");
+        Path tries = directory.resolve("tries");
+        Path sudoDirectory = installFakeSudo("echo try >> " + tries + "; echo 'sudo: 1 incorrect password attempt' >&2; exit 1");
+        Endpoint endpoint = server.prependPath(sudoDirectory).endpointWithSudo("ann", "battery staple");
 
-        RemoteException refused = catchThrowableOfType(RemoteException.class, () -> said(endpoint));
+        RemoteException error = catchThrowableOfType(RemoteException.class, () -> runEcho(endpoint));
 
-        assertThat(catchThrowableOfType(RemoteException.class, () -> said(endpoint)))
-                .isSameAs(refused);
-        assertThat(refused).hasMessage("sudo on alpha rejected the sudo_password for ann");
+        assertThat(catchThrowableOfType(RemoteException.class, () -> runEcho(endpoint)))
+                .isSameAs(error);
+        assertThat(error).hasMessage("sudo on alpha rejected the sudo_password for ann");
         assertThat(Files.readAllLines(tries)).hasSize(1);
     }
 
     @Test
     void does_not_retry_sudo_after_an_unrecognized_error() throws Exception {
-        Path tries = folder.resolve("tries");
-        Path asking = sudo("echo try >> " + tries + "; echo 'Authentication failed' >&2; exit 1");
-        Endpoint endpoint = server.runningWith(asking).endpointWithSudo("ann", "battery staple");
+        Path tries = directory.resolve("tries");
+        Path sudoDirectory = installFakeSudo("echo try >> " + tries + "; echo 'Authentication failed' >&2; exit 1");
+        Endpoint endpoint = server.prependPath(sudoDirectory).endpointWithSudo("ann", "battery staple");
 
         for (int attempt = 0; attempt < 2; attempt++) {
-            assertThat(catchThrowableOfType(RemoteException.class, () -> said(endpoint)))
+            assertThat(catchThrowableOfType(RemoteException.class, () -> runEcho(endpoint)))
                     .hasMessage(
                             "sudo on alpha failed for ann with the configured sudo_password: Authentication failed");
         }
@@ -120,42 +120,42 @@ class PasswordsTest {
 
     @Test
     void retries_sudo_after_it_was_killed_by_a_signal() throws Exception {
-        Endpoint endpoint = server.runningWith(sudo("kill -TERM $$")).endpointWithSudo("ann", "hush");
+        Endpoint endpoint = server.prependPath(installFakeSudo("kill -TERM $$")).endpointWithSudo("ann", "hush");
 
-        assertThat(catchThrowableOfType(RemoteException.class, () -> said(endpoint))
+        assertThat(catchThrowableOfType(RemoteException.class, () -> runEcho(endpoint))
                         .retryable())
                 .isTrue();
-        sudo(":");
+        installFakeSudo(":");
 
-        assertThat(said(endpoint)).isEqualTo("here");
+        assertThat(runEcho(endpoint)).isEqualTo("here");
     }
 
     @Test
     void passes_the_sudo_password_for_a_command_with_streamed_output() throws Exception {
-        Endpoint endpoint = server.runningWith(sudo(":")).endpointWithSudo("ann", "hush");
-        Command command = Command.changing("cat").fed("first\nlast\n".getBytes(StandardCharsets.UTF_8));
-        List<String> heard = new CopyOnWriteArrayList<>();
+        Endpoint endpoint = server.prependPath(installFakeSudo(":")).endpointWithSudo("ann", "hush");
+        Command command = Command.mutating("cat").withInput("first\nlast\n".getBytes(StandardCharsets.UTF_8));
+        List<String> lines = new CopyOnWriteArrayList<>();
 
-        int exit = connections.connect("alpha", endpoint, Duration.ZERO).run(command, heard::add, heard::add);
+        int exit = connections.connect("alpha", endpoint, Duration.ZERO).run(command, lines::add, lines::add);
 
         assertThat(exit).isZero();
-        assertThat(heard).containsExactly("first", "last");
+        assertThat(lines).containsExactly("first", "last");
     }
 
-    private String said(Endpoint endpoint) throws Exception {
+    private String runEcho(Endpoint endpoint) throws Exception {
         return connections
                 .connect("alpha", endpoint, Duration.ZERO)
-                .look(Command.reading("echo", "here"))
-                .out()
+                .look(Command.readOnly("echo", "here"))
+                .stdout()
                 .strip();
     }
 
     /** Writes a fake sudo that runs {@code prelude} before the command, and returns its directory. */
-    private Path sudo(String first) throws IOException {
-        Path bin = Files.createDirectories(folder.resolve("bin"));
+    private Path installFakeSudo(String prelude) throws IOException {
+        Path bin = Files.createDirectories(directory.resolve("bin"));
         Path sudo = bin.resolve("sudo");
         Files.writeString(
-                sudo, "#!/bin/sh\n" + first + "\nwhile [ \"$1\" != -- ]; do shift; done\nshift\nexec \"$@\"\n");
+                sudo, "#!/bin/sh\n" + prelude + "\nwhile [ \"$1\" != -- ]; do shift; done\nshift\nexec \"$@\"\n");
         assertThat(sudo.toFile().setExecutable(true)).isTrue();
         return bin;
     }

@@ -29,8 +29,8 @@ class ScriptsTest {
         String tail = "env LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin sh -c '" + START
                 + "' sh 'echo \\0047a b\\0047'";
 
-        assertThat(shell("root").line("echo 'a b'")).isEqualTo("exec " + tail);
-        assertThat(shell("admin").line("echo 'a b'")).isEqualTo("exec env LC_ALL=C sudo -n -- " + tail);
+        assertThat(shell("root").commandLine("echo 'a b'")).isEqualTo("exec " + tail);
+        assertThat(shell("admin").commandLine("echo 'a b'")).isEqualTo("exec env LC_ALL=C sudo -n -- " + tail);
     }
 
     @ParameterizedTest
@@ -45,11 +45,11 @@ class ScriptsTest {
 
         assertThatThrownBy(() -> shell.checkStarted(notStarted(err)))
                 .hasMessageContaining("guest on alpha may not become root");
-        shell.checkStarted(new RemoteExec.Ended(1, err, Optional.empty(), Optional.empty()));
+        shell.checkStarted(new RemoteExec.Result(1, err, Optional.empty(), Optional.empty()));
     }
 
-    private static RemoteExec.Ended notStarted(String printed) {
-        return new RemoteExec.Ended(1, "", Optional.empty(), Optional.of(printed));
+    private static RemoteExec.Result notStarted(String output) {
+        return new RemoteExec.Result(1, "", Optional.empty(), Optional.of(output));
     }
 
     @Test
@@ -66,15 +66,15 @@ class ScriptsTest {
                                 Optional.empty(),
                                 Optional.of(secret))));
 
-        assertThat(shell.line("cat"))
+        assertThat(shell.commandLine("cat"))
                 .isEqualTo("exec env LC_ALL=C sudo -S -p '' -- env LC_ALL=C"
                         + " PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin sh -c 'while IFS= read -r line;"
                         + " do [ \"$line\" = \"skep begins here\" ] && { " + START + "; }; done; exit 71' sh cat");
         assertThat(new String(
-                        shell.fed(new ByteArrayInputStream(new byte[] {'x'})).readAllBytes(), UTF_8))
+                        shell.prefixInput(new ByteArrayInputStream(new byte[] {'x'})).readAllBytes(), UTF_8))
                 .isEqualTo("hush\nskep begins here\nx");
-        assertThat(shell.trial()).isEqualTo("exec env LC_ALL=C sudo -k -S -p '' -- sh -c '" + ANNOUNCE + "'");
-        assertThatThrownBy(() -> shell.checkTrial(notStarted("sudo: 1 incorrect password attempt")))
+        assertThat(shell.sudoCheckLine()).isEqualTo("exec env LC_ALL=C sudo -k -S -p '' -- sh -c '" + ANNOUNCE + "'");
+        assertThatThrownBy(() -> shell.checkSudoAccepted(notStarted("sudo: 1 incorrect password attempt")))
                 .hasMessage("sudo on alpha rejected the sudo_password for admin");
     }
 
@@ -110,7 +110,7 @@ class ScriptsTest {
     void claims_a_detached_command_before_running_it_and_writes_its_status_atomically() {
         DetachedScripts scripts = new DetachedScripts("step-1");
 
-        assertThat(scripts.start(Command.changing("echo", "it's")))
+        assertThat(scripts.start(Command.mutating("echo", "it's")))
                 .contains("ln -s \"$$\" /var/lib/skep/steps/step-1/begun || exit 0")
                 .contains("systemd-run --quiet --collect --unit=skep-step-1")
                 .contains("setsid sh /var/lib/skep/steps/step-1/run")
@@ -127,7 +127,7 @@ class ScriptsTest {
         try (LineSplitter splitter = new LineSplitter(lines::add)) {
             splitter.write("one\r\ntw\u00f6".getBytes(java.nio.charset.StandardCharsets.UTF_8));
             assertThat(lines).containsExactly("one");
-            assertThat(splitter.count()).isEqualTo(9);
+            assertThat(splitter.byteCount()).isEqualTo(9);
             splitter.write('\n');
             splitter.write('x');
         }

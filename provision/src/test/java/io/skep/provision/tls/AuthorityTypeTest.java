@@ -35,126 +35,126 @@ class AuthorityTypeTest {
     private static final ClientType CLIENT = new ClientType();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private FakeHostContext world = new FakeHostContext(Path.of(""));
+    private FakeHostContext context = new FakeHostContext(Path.of(""));
 
     @BeforeEach
     void createContext() {
-        world = new FakeHostContext(folder);
+        context = new FakeHostContext(directory);
     }
 
     @Test
     void stores_keys_with_owner_only_permissions_and_is_idempotent() throws Exception {
-        assertThat(TYPE.look(world, target(body(Map.of()), Entries.NONE))).isInstanceOf(Observed.Absent.class);
+        assertThat(TYPE.read(context, target(spec(Map.of()), Entries.NONE))).isInstanceOf(Observed.Absent.class);
 
-        Entries outputs = make(body(Map.of()));
+        Entries outputs = applyCa(spec(Map.of()));
         String first = Files.readString(file());
-        Entries again = make(body(Map.of()));
+        Entries secondOutputs = applyCa(spec(Map.of()));
 
-        assertThat(again).isEqualTo(outputs);
+        assertThat(secondOutputs).isEqualTo(outputs);
         assertThat(file()).hasContent(first);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
                 .isEqualTo("rw-------");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(".skep/tls"))))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(".skep/tls"))))
                 .isEqualTo("rwx------");
         assertThat(outputs.toString()).contains("BEGIN CERTIFICATE").doesNotContain("PRIVATE");
-        assertThat(differences(body(Map.of()), body(Map.of()), outputs)).isEmpty();
+        assertThat(differences(spec(Map.of()), spec(Map.of()), outputs)).isEmpty();
     }
 
     @Test
     void changing_rotate_rotates_the_ca_once() throws Exception {
-        Entries before = make(body(Map.of()));
-        Entries wanted = body(Map.of("rotate", Entries.of(Map.of("ca", Values.text("1")))));
+        Entries before = applyCa(spec(Map.of()));
+        Entries desired = spec(Map.of("rotate", Entries.of(Map.of("ca", Values.text("1")))));
 
-        assertThat(differences(wanted, body(Map.of()), before)).containsExactly("rotation");
-        Entries after = make(wanted);
+        assertThat(differences(desired, spec(Map.of()), before)).containsExactly("rotation");
+        Entries after = applyCa(desired);
 
         assertThat(after.get("certificate")).isNotEqualTo(before.get("certificate"));
         assertThat(after.get("bundle")).as("no overlap is configured").isEqualTo(after.get("certificate"));
         // Simulates a crash before the state was written: the state still holds the previous CA.
-        assertThat(differences(wanted, body(Map.of()), before)).isEmpty();
-        assertThat(make(wanted)).isEqualTo(after);
+        assertThat(differences(desired, spec(Map.of()), before)).isEmpty();
+        assertThat(applyCa(desired)).isEqualTo(after);
         // A machine that has only the previous CA uses the one in the state.
         Files.delete(file());
-        make(body(Map.of()));
-        assertThat(differences(wanted, wanted, after)).isEmpty();
+        applyCa(spec(Map.of()));
+        assertThat(differences(desired, desired, after)).isEmpty();
     }
 
     @Test
     void trusts_both_cas_until_the_overlap_ends() throws Exception {
-        make(body(Map.of()));
-        Entries wanted =
-                body(Map.of("overlap", Values.text("24h"), "rotate", Entries.of(Map.of("ca", Values.text("1")))));
-        Entries both = make(wanted);
-        assertThat(Pem.certificates(Values.textOf(both, "bundle").orElseThrow()))
+        applyCa(spec(Map.of()));
+        Entries desired =
+                spec(Map.of("overlap", Values.text("24h"), "rotate", Entries.of(Map.of("ca", Values.text("1")))));
+        Entries duringOverlap = applyCa(desired);
+        assertThat(Pem.parseCertificates(Values.textOf(duringOverlap, "bundle").orElseThrow()))
                 .hasSize(2);
-        assertThat(differences(wanted, wanted, both)).isEmpty();
+        assertThat(differences(desired, desired, duringOverlap)).isEmpty();
 
-        world.pause(Duration.ofHours(23));
-        assertThat(differences(wanted, wanted, both)).isEmpty();
-        world.pause(Duration.ofHours(1));
-        assertThat(differences(wanted, wanted, both)).containsExactly("certificate");
+        context.sleep(Duration.ofHours(23));
+        assertThat(differences(desired, desired, duringOverlap)).isEmpty();
+        context.sleep(Duration.ofHours(1));
+        assertThat(differences(desired, desired, duringOverlap)).containsExactly("certificate");
 
-        Entries one = make(wanted);
-        assertThat(Pem.certificates(Values.textOf(one, "bundle").orElseThrow())).hasSize(1);
-        assertThat(one.get("certificate")).isEqualTo(both.get("certificate"));
+        Entries afterOverlap = applyCa(desired);
+        assertThat(Pem.parseCertificates(Values.textOf(afterOverlap, "bundle").orElseThrow())).hasSize(1);
+        assertThat(afterOverlap.get("certificate")).isEqualTo(duringOverlap.get("certificate"));
         assertThat(Files.readString(file())).containsOnlyOnce("BEGIN PRIVATE KEY");
     }
 
     @Test
     void rotates_a_ca_that_expires_soon_or_has_another_key_type() throws Exception {
-        Entries short1 = body(Map.of("valid", Values.text("90h")));
-        Entries before = make(short1);
-        world.pause(Duration.ofHours(61));
+        Entries shortLived = spec(Map.of("valid", Values.text("90h")));
+        Entries before = applyCa(shortLived);
+        context.sleep(Duration.ofHours(61));
 
-        assertThat(differences(short1, short1, before)).containsExactly("certificate");
-        Entries after = make(short1);
+        assertThat(differences(shortLived, shortLived, before)).containsExactly("certificate");
+        Entries after = applyCa(shortLived);
         assertThat(after).isNotEqualTo(before);
-        Entries rsa = body(Map.of("key_type", Values.text("rsa")));
-        assertThat(differences(rsa, short1, after)).containsExactly("key_type");
-        make(rsa);
-        assertThat(KeyType.wordOf(kept().root().certificate().getPublicKey())).isEqualTo("rsa");
+        Entries rsa = spec(Map.of("key_type", Values.text("rsa")));
+        assertThat(differences(rsa, shortLived, after)).containsExactly("key_type");
+        applyCa(rsa);
+        assertThat(KeyType.configNameOf(storedCa().root().certificate().getPublicKey())).isEqualTo("rsa");
     }
 
     @Test
     void a_ca_without_a_local_key_is_present_but_cannot_sign() throws Exception {
-        Entries outputs = make(body(Map.of()));
+        Entries outputs = applyCa(spec(Map.of()));
         Files.delete(file());
 
-        assertThat(differences(body(Map.of()), body(Map.of()), outputs)).isEmpty();
-        Observed seen = TYPE.look(world, target(body(Map.of()), outputs));
-        assertThat(AuthorityType.signs(seen, new Change.NoOp(CertificateAuthority.ADDRESS)))
+        assertThat(differences(spec(Map.of()), spec(Map.of()), outputs)).isEmpty();
+        Observed observed = TYPE.read(context, target(spec(Map.of()), outputs));
+        assertThat(AuthorityType.canSignAfter(observed, new Change.NoOp(CertificateAuthority.ADDRESS)))
                 .isFalse();
         Change rotated = new Change.Update(
                 CertificateAuthority.ADDRESS,
                 Entries.NONE,
                 Entries.NONE,
                 List.of(new Difference("rotation", Value.NOTHING, Values.text("1"), false)));
-        assertThat(AuthorityType.signs(seen, rotated)).isTrue();
-        Change settled = new Change.Update(
+        assertThat(AuthorityType.canSignAfter(observed, rotated)).isTrue();
+        Change overlapEnded = new Change.Update(
                 CertificateAuthority.ADDRESS,
                 Entries.NONE,
                 Entries.NONE,
-                List.of(new Difference("certificate", ObservedAuthority.SETTLED, Values.text("valid"), false)));
-        assertThat(AuthorityType.signs(seen, settled)).isFalse();
-        assertThatThrownBy(() -> client(true))
+                List.of(new Difference("certificate", ObservedAuthority.OVERLAP_ENDED, Values.text("valid"), false)));
+        assertThat(AuthorityType.canSignAfter(observed, overlapEnded)).isFalse();
+        assertThatThrownBy(() -> issueClient(true))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll("there is no certificate authority yet");
     }
 
     @Test
     void adopts_a_custom_ca_and_requires_a_matching_key() throws Exception {
-        CaCertificate own = new CertificateIssuer(new SecureRandom(), world.now()).authority("own", KeyType.EC, Duration.ofDays(900));
-        CaCertificate other = new CertificateIssuer(new SecureRandom(), world.now()).authority("other", KeyType.EC, Duration.ofDays(900));
+        CaCertificate customCa = new CertificateIssuer(new SecureRandom(), context.now()).createCa("own", KeyType.EC, Duration.ofDays(900));
+        CaCertificate other = new CertificateIssuer(new SecureRandom(), context.now()).createCa("other", KeyType.EC, Duration.ofDays(900));
 
-        Entries outputs = make(own(own, own));
+        Entries outputs = applyCa(customCaSpec(customCa, customCa));
 
-        assertThat(outputs.get("certificate")).isEqualTo(Values.text(Pem.of(own.certificate())));
-        assertThat(differences(own(own, own), own(own, own), outputs)).isEmpty();
-        assertThat(differences(own(other, other), own(own, own), outputs)).contains("ca.certificate");
+        assertThat(outputs.get("certificate")).isEqualTo(Values.text(Pem.encode(customCa.certificate())));
+        assertThat(differences(customCaSpec(customCa, customCa), customCaSpec(customCa, customCa), outputs)).isEmpty();
+        assertThat(differences(customCaSpec(other, other), customCaSpec(customCa, customCa), outputs)).contains("ca.certificate");
         Files.delete(file());
-        assertThatThrownBy(() -> new CreateAuthority(CertificateAuthority.ADDRESS, own(own, other)).run(world))
+        assertThatThrownBy(() -> new CreateAuthority(CertificateAuthority.ADDRESS, customCaSpec(customCa, other)).run(context))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("\"ca.key\" does not match \"ca.certificate\"")
                 .hasMessageNotContaining("PRIVATE");
@@ -162,56 +162,56 @@ class AuthorityTypeTest {
 
     @Test
     void a_client_has_its_own_key_and_keeps_it_when_the_authority_changes() throws Exception {
-        make(body(Map.of()));
-        client(false);
-        Path files = folder.resolve(".skep/tls/alice");
+        applyCa(spec(Map.of()));
+        issueClient(false);
+        Path files = directory.resolve(".skep/tls/alice");
         String key = Files.readString(files.resolve("key.pem"));
         String certificate = Files.readString(files.resolve("cert.pem"));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.resolve("key.pem"))))
                 .isEqualTo("rw-------");
-        assertThat(standing()).isEqualTo("valid");
+        assertThat(clientStatus()).isEqualTo("valid");
 
-        make(body(Map.of("overlap", Values.text("1h"), "rotate", Entries.of(Map.of("ca", Values.text("1"))))));
-        assertThat(standing()).isEqualTo("of another authority");
-        client(false);
+        applyCa(spec(Map.of("overlap", Values.text("1h"), "rotate", Entries.of(Map.of("ca", Values.text("1"))))));
+        assertThat(clientStatus()).isEqualTo("of another authority");
+        issueClient(false);
 
-        assertThat(standing()).isEqualTo("valid");
+        assertThat(clientStatus()).isEqualTo("valid");
         assertThat(files.resolve("key.pem")).hasContent(key);
         assertThat(Files.readString(files.resolve("cert.pem"))).isNotEqualTo(certificate);
-        assertThat(Pem.certificates(Files.readString(files.resolve("ca.pem")))).hasSize(2);
+        assertThat(Pem.parseCertificates(Files.readString(files.resolve("ca.pem")))).hasSize(2);
 
-        client(true);
+        issueClient(true);
         assertThat(Files.readString(files.resolve("key.pem"))).isNotEqualTo(key);
-        new RemoveClient(ALICE).run(world);
+        new RemoveClient(ALICE).run(context);
         assertThat(files).doesNotExist();
-        new RemoveAuthority(CertificateAuthority.ADDRESS).run(world);
-        assertThat(folder.resolve(".skep/tls")).doesNotExist();
+        new RemoveAuthority(CertificateAuthority.ADDRESS).run(context);
+        assertThat(directory.resolve(".skep/tls")).doesNotExist();
     }
 
     @Test
     void reports_a_damaged_file_without_printing_its_content() throws Exception {
-        make(body(Map.of()));
+        applyCa(spec(Map.of()));
         Files.writeString(file(), "{\"key\": \"canary\"");
 
-        assertThatThrownBy(() -> TYPE.look(world, target(body(Map.of()), Entries.NONE)))
+        assertThatThrownBy(() -> TYPE.read(context, target(spec(Map.of()), Entries.NONE)))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("authority.json is damaged")
                 .hasMessageNotContaining("canary")
                 .hasNoCause();
     }
 
-    private Entries make(Entries spec) throws Exception {
-        return new CreateAuthority(CertificateAuthority.ADDRESS, spec).run(world);
+    private Entries applyCa(Entries spec) throws Exception {
+        return new CreateAuthority(CertificateAuthority.ADDRESS, spec).run(context);
     }
 
-    private void client(boolean anew) {
-        new IssueClientCertificate(ALICE, clientSpec(), anew).run(world);
+    private void issueClient(boolean replaceKey) {
+        new IssueClientCertificate(ALICE, clientSpec(), replaceKey).run(context);
     }
 
-    private String standing() throws Exception {
-        Observed seen = CLIENT.look(
-                world, new RefreshTarget(ALICE, Optional.of(clientSpec()), Optional.of(clientSpec()), Entries.NONE));
-        return seen instanceof Observed.Present(Entries values, Entries _)
+    private String clientStatus() throws Exception {
+        Observed observed = CLIENT.read(
+                context, new RefreshTarget(ALICE, Optional.of(clientSpec()), Optional.of(clientSpec()), Entries.NONE));
+        return observed instanceof Observed.Present(Entries values, Entries _)
                 ? Values.textOf(values, "certificate").orElseThrow()
                 : "absent";
     }
@@ -220,38 +220,38 @@ class AuthorityTypeTest {
         return Entries.of(Map.of("key_type", Values.text("ec"), "certificate", Values.text("valid")));
     }
 
-    private CertificateAuthority kept() {
-        return new AuthorityFile(world.ownFolder()).read().orElseThrow();
+    private CertificateAuthority storedCa() {
+        return new AuthorityFile(context.dataDirectory()).read().orElseThrow();
     }
 
-    private List<String> differences(Entries wanted, Entries recorded, Entries outputs) throws Exception {
-        Observed seen =
-                TYPE.look(world, new RefreshTarget(CertificateAuthority.ADDRESS, Optional.of(wanted), Optional.of(recorded), outputs));
-        return seen instanceof Observed.Present(Entries values, Entries _)
+    private List<String> differences(Entries desired, Entries prior, Entries outputs) throws Exception {
+        Observed observed =
+                TYPE.read(context, new RefreshTarget(CertificateAuthority.ADDRESS, Optional.of(desired), Optional.of(prior), outputs));
+        return observed instanceof Observed.Present(Entries values, Entries _)
                 ? new Differ(new SecretDigest("salt"))
-                        .differences(TYPE.schema(), wanted, recorded, values).stream()
+                        .differences(TYPE.schema(), desired, prior, values).stream()
                                 .map(Difference::path)
                                 .toList()
                 : List.of("absent");
     }
 
-    private static RefreshTarget target(Entries wanted, Entries outputs) {
-        return new RefreshTarget(CertificateAuthority.ADDRESS, Optional.of(wanted), Optional.empty(), outputs);
+    private static RefreshTarget target(Entries desired, Entries outputs) {
+        return new RefreshTarget(CertificateAuthority.ADDRESS, Optional.of(desired), Optional.empty(), outputs);
     }
 
-    private static Entries body(Map<String, Value> written) {
-        return AuthoritySpec.of(Entries.of(written));
+    private static Entries spec(Map<String, Value> attributes) {
+        return AuthoritySpec.of(Entries.of(attributes));
     }
 
-    private static Entries own(CaCertificate certificate, CaCertificate key) {
+    private static Entries customCaSpec(CaCertificate certificate, CaCertificate key) {
         Value secret = new Value.Secret(
-                Values.text(Pem.of(key.key().orElseThrow())), new Value.Source("var.key", Entries.NONE));
-        return body(Map.of(
+                Values.text(Pem.encode(key.key().orElseThrow())), new Value.Source("var.key", Entries.NONE));
+        return spec(Map.of(
                 "ca",
-                Entries.of(Map.of("certificate", Values.text(Pem.of(certificate.certificate())), "key", secret))));
+                Entries.of(Map.of("certificate", Values.text(Pem.encode(certificate.certificate())), "key", secret))));
     }
 
     private Path file() {
-        return folder.resolve(".skep/tls/authority.json");
+        return directory.resolve(".skep/tls/authority.json");
     }
 }

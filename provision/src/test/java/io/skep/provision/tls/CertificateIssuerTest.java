@@ -27,37 +27,37 @@ class CertificateIssuerTest {
 
     private static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");
     private static final Duration YEAR = Duration.ofDays(365);
-    private static final CertificateIssuer ISSUING = new CertificateIssuer(new SecureRandom(), NOW);
+    private static final CertificateIssuer ISSUER = new CertificateIssuer(new SecureRandom(), NOW);
 
     @ParameterizedTest
     @EnumSource(KeyType.class)
     void issues_server_and_client_certificates_that_the_jdk_accepts(KeyType type) throws Exception {
-        CaCertificate root = ISSUING.authority("shop", type, YEAR);
-        IssuedCertificate server = ISSUING.server(
-                root, "alpha", SubjectAltNames.of(List.of("alpha", "10.0.0.5", "FE80::1")), type, Duration.ofDays(90), false);
-        IssuedCertificate client = ISSUING.client(root, "alice", type, Duration.ofDays(30));
+        CaCertificate root = ISSUER.createCa("shop", type, YEAR);
+        IssuedCertificate server = ISSUER.issueServer(
+                root, "alpha", SubjectAltNames.normalize(List.of("alpha", "10.0.0.5", "FE80::1")), type, Duration.ofDays(90), false);
+        IssuedCertificate client = ISSUER.issueClient(root, "alice", type, Duration.ofDays(30));
 
-        X509Certificate read = Pem.certificates(Pem.of(server.certificate())).getFirst();
+        X509Certificate parsed = Pem.parseCertificates(Pem.encode(server.certificate())).getFirst();
 
-        assertThat(read).isEqualTo(server.certificate());
-        assertThat(SubjectAltNames.in(read)).containsExactly("10.0.0.5", "alpha", "fe80:0:0:0:0:0:0:1");
-        assertThat(read.getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.1");
+        assertThat(parsed).isEqualTo(server.certificate());
+        assertThat(SubjectAltNames.fromCertificate(parsed)).containsExactly("10.0.0.5", "alpha", "fe80:0:0:0:0:0:0:1");
+        assertThat(parsed.getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.1");
         assertThat(client.certificate().getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.2");
         assertThat(client.certificate().getSubjectX500Principal().getName()).isEqualTo("CN=alice");
         assertThat(root.certificate().getBasicConstraints()).isNotNegative();
-        assertThat(read.getBasicConstraints()).isNegative();
-        assertThat(read.getNotAfter()).isEqualTo(Date.from(NOW.plus(Duration.ofDays(90))));
-        assertThat(read.getNotBefore()).isBefore(Date.from(NOW));
-        assertThat(KeyType.wordOf(read.getPublicKey())).isEqualTo(type.word());
-        walk(read, root);
-        walk(client.certificate(), root);
-        assertThat(CaCertificate.fits(Pem.key(server.keyText()), read)).isTrue();
+        assertThat(parsed.getBasicConstraints()).isNegative();
+        assertThat(parsed.getNotAfter()).isEqualTo(Date.from(NOW.plus(Duration.ofDays(90))));
+        assertThat(parsed.getNotBefore()).isBefore(Date.from(NOW));
+        assertThat(KeyType.configNameOf(parsed.getPublicKey())).isEqualTo(type.configName());
+        validatePath(parsed, root);
+        validatePath(client.certificate(), root);
+        assertThat(CaCertificate.keyMatches(Pem.parsePrivateKey(server.keyPem()), parsed)).isTrue();
     }
 
     @Test
     void a_peer_certificate_has_both_usages_and_does_not_outlive_its_ca() throws Exception {
-        CaCertificate root = ISSUING.authority("shop", KeyType.EC, Duration.ofDays(10));
-        IssuedCertificate peer = ISSUING.server(root, "alpha", SubjectAltNames.of(List.of("alpha")), KeyType.EC, YEAR, true);
+        CaCertificate root = ISSUER.createCa("shop", KeyType.EC, Duration.ofDays(10));
+        IssuedCertificate peer = ISSUER.issueServer(root, "alpha", SubjectAltNames.normalize(List.of("alpha")), KeyType.EC, YEAR, true);
 
         assertThat(peer.certificate().getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
         assertThat(peer.certificate().getNotAfter())
@@ -66,30 +66,30 @@ class CertificateIssuerTest {
 
     @Test
     void cas_have_distinct_names_and_long_positive_serial_numbers() {
-        CaCertificate one = ISSUING.authority("shop", KeyType.EC, YEAR);
-        CaCertificate other = ISSUING.authority("shop", KeyType.EC, YEAR);
+        CaCertificate first = ISSUER.createCa("shop", KeyType.EC, YEAR);
+        CaCertificate other = ISSUER.createCa("shop", KeyType.EC, YEAR);
 
-        assertThat(one.certificate().getSubjectX500Principal())
+        assertThat(first.certificate().getSubjectX500Principal())
                 .isNotEqualTo(other.certificate().getSubjectX500Principal());
-        assertThat(one.certificate().getSerialNumber().bitLength()).isEqualTo(127);
-        assertThat(one.certificate().getSerialNumber().signum()).isOne();
+        assertThat(first.certificate().getSerialNumber().bitLength()).isEqualTo(127);
+        assertThat(first.certificate().getSerialNumber().signum()).isOne();
     }
 
     @Test
     void reissues_a_client_certificate_for_the_existing_key() {
-        CaCertificate root = ISSUING.authority("shop", KeyType.EC, YEAR);
-        IssuedCertificate first = ISSUING.client(root, "alice", KeyType.EC, YEAR);
-        IssuedCertificate second = ISSUING.client(root, "alice", first.certificate().getPublicKey(), YEAR);
+        CaCertificate root = ISSUER.createCa("shop", KeyType.EC, YEAR);
+        IssuedCertificate first = ISSUER.issueClient(root, "alice", KeyType.EC, YEAR);
+        IssuedCertificate second = ISSUER.issueClient(root, "alice", first.certificate().getPublicKey(), YEAR);
 
         assertThat(second.key()).isEmpty();
-        assertThat(CaCertificate.fits(first.key().orElseThrow(), second.certificate())).isTrue();
+        assertThat(CaCertificate.keyMatches(first.key().orElseThrow(), second.certificate())).isTrue();
     }
 
     @Test
     void does_not_register_the_bouncy_castle_provider() {
-        ISSUING.authority("shop", KeyType.EC, YEAR);
+        ISSUER.createCa("shop", KeyType.EC, YEAR);
 
-        assertThat(Arrays.stream(Security.getProviders()).map(each -> each.getName()))
+        assertThat(Arrays.stream(Security.getProviders()).map(provider -> provider.getName()))
                 .doesNotContain("BC");
     }
 
@@ -103,20 +103,20 @@ class CertificateIssuerTest {
                 -----END EC PRIVATE KEY-----
                 """;
 
-        assertThatThrownBy(() -> Pem.key(sec1))
+        assertThatThrownBy(() -> Pem.parsePrivateKey(sec1))
                 .isInstanceOf(IOException.class)
                 .hasMessageNotContaining("canary")
                 .hasNoCause();
-        assertThatThrownBy(() -> Pem.key("")).hasMessageContaining("no private key");
-        CaCertificate root = ISSUING.authority("shop", KeyType.EC, YEAR);
-        assertThat(Pem.key("words before\n" + Pem.of(root.key().orElseThrow())))
+        assertThatThrownBy(() -> Pem.parsePrivateKey("")).hasMessageContaining("no private key");
+        CaCertificate root = ISSUER.createCa("shop", KeyType.EC, YEAR);
+        assertThat(Pem.parsePrivateKey("words before\n" + Pem.encode(root.key().orElseThrow())))
                 .isEqualTo(root.key().orElseThrow());
         assertThat(root.toString()).isEqualTo(root.certificate().getSubjectX500Principal() + " with its key");
         assertThat(new IssuedCertificate(root.certificate(), Optional.of(root.key().orElseThrow())).toString())
                 .doesNotContain("PRIVATE");
     }
 
-    private static void walk(X509Certificate certificate, CaCertificate root) throws Exception {
+    private static void validatePath(X509Certificate certificate, CaCertificate root) throws Exception {
         PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(root.certificate(), null)));
         parameters.setRevocationEnabled(false);
         parameters.setDate(Date.from(NOW));

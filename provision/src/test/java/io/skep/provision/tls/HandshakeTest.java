@@ -39,14 +39,14 @@ class HandshakeTest {
 
     private static final Address ALICE = Address.of("client", "alice");
     private static final Entries TLS = Entries.of(Map.of("listen", Values.text("0.0.0.0")));
-    private static final char[] NONE = new char[0];
+    private static final char[] NO_PASSWORD = new char[0];
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private FakeHostContext world = new FakeHostContext(Path.of(""));
-    private final AtomicBoolean over = new AtomicBoolean();
-    private final List<AutoCloseable> open = Collections.synchronizedList(new ArrayList<>());
+    private FakeHostContext context = new FakeHostContext(Path.of(""));
+    private final AtomicBoolean stopped = new AtomicBoolean();
+    private final List<AutoCloseable> resources = Collections.synchronizedList(new ArrayList<>());
     private volatile SSLContext engine = SSLContext.getDefault();
     private String certificate = "";
 
@@ -54,19 +54,19 @@ class HandshakeTest {
 
     @BeforeEach
     void createCaServerAndClient() throws Exception {
-        world = new FakeHostContext(folder);
+        context = new FakeHostContext(directory);
         // The JDK validates certificates against the system clock.
-        world.pause(Duration.between(world.now(), java.time.Instant.now()));
-        authority("");
-        restart();
-        client();
+        context.sleep(Duration.between(context.now(), java.time.Instant.now()));
+        applyCa("");
+        restartEngine();
+        issueClient();
     }
 
     @AfterEach
     void stopServer() throws Exception {
-        over.set(true);
-        for (AutoCloseable each : open) {
-            each.close();
+        stopped.set(true);
+        for (AutoCloseable resource : resources) {
+            resource.close();
         }
     }
 
@@ -74,10 +74,10 @@ class HandshakeTest {
     void accepts_a_client_only_with_a_certificate() throws Exception {
         int port = listen();
 
-        assertThat(ask(port, context(files()))).isEqualTo("hello");
-        SSLContext nobody = SSLContext.getInstance("TLS");
-        nobody.init(null, trusting(Files.readString(files().resolve("ca.pem"))), null);
-        assertThat(asked(port, nobody)).isEmpty();
+        assertThat(request(port, clientContext(clientDirectory()))).isEqualTo("hello");
+        SSLContext anonymous = SSLContext.getInstance("TLS");
+        anonymous.init(null, trustManagers(Files.readString(clientDirectory().resolve("ca.pem"))), null);
+        assertThat(requestOrEmpty(port, anonymous)).isEmpty();
     }
 
     @Test
@@ -85,10 +85,10 @@ class HandshakeTest {
         int port = listen();
         AtomicInteger answered = new AtomicInteger();
         List<Throwable> refused = Collections.synchronizedList(new ArrayList<>());
-        Thread asking = Thread.ofVirtual().start(() -> {
-            while (!over.get()) {
+        Thread requester = Thread.ofVirtual().start(() -> {
+            while (!stopped.get()) {
                 try {
-                    ask(port, context(files()));
+                    request(port, clientContext(clientDirectory()));
                     answered.incrementAndGet();
                 } catch (Exception failed) {
                     refused.add(failed);
@@ -97,72 +97,72 @@ class HandshakeTest {
         });
         String before = certificate;
 
-        authority("1");
-        restart();
-        client();
-        more(answered);
+        applyCa("1");
+        restartEngine();
+        issueClient();
+        awaitMoreResponses(answered);
         assertThat(certificate)
                 .as("clients on other machines know only the previous CA")
                 .isEqualTo(before);
-        world.pause(Duration.ofMinutes(6)); // less than the period by which certificates are backdated
-        authority("1");
-        restart();
-        client();
-        more(answered);
-        over.set(true);
-        asking.join();
+        context.sleep(Duration.ofMinutes(6)); // less than the period by which certificates are backdated
+        applyCa("1");
+        restartEngine();
+        issueClient();
+        awaitMoreResponses(answered);
+        stopped.set(true);
+        requester.join();
 
         assertThat(refused).isEmpty();
         assertThat(certificate).isNotEqualTo(before);
-        assertThat(Pem.certificates(Files.readString(files().resolve("ca.pem"))))
+        assertThat(Pem.parseCertificates(Files.readString(clientDirectory().resolve("ca.pem"))))
                 .hasSize(1);
     }
 
     /** Waits until several more requests succeed with the current certificates. */
-    private static void more(AtomicInteger answered) throws InterruptedException {
-        int enough = answered.get() + 5;
-        for (int tries = 0; tries < 1000 && answered.get() < enough; tries++) {
+    private static void awaitMoreResponses(AtomicInteger answered) throws InterruptedException {
+        int target = answered.get() + 5;
+        for (int tries = 0; tries < 1000 && answered.get() < target; tries++) {
             Thread.sleep(10);
         }
-        assertThat(answered.get()).isGreaterThanOrEqualTo(enough);
+        assertThat(answered.get()).isGreaterThanOrEqualTo(target);
     }
 
-    private void authority(String rotation) throws Exception {
-        Map<String, Value> written = rotation.isEmpty()
+    private void applyCa(String rotation) throws Exception {
+        Map<String, Value> attributes = rotation.isEmpty()
                 ? Map.of("overlap", Values.text("5m"))
                 : Map.of("overlap", Values.text("5m"), "rotate", Entries.of(Map.of("ca", Values.text(rotation))));
-        new CreateAuthority(CertificateAuthority.ADDRESS, AuthoritySpec.of(Entries.of(written))).run(world);
+        new CreateAuthority(CertificateAuthority.ADDRESS, AuthoritySpec.of(Entries.of(attributes))).run(context);
     }
 
-    private void client() {
-        new IssueClientCertificate(ALICE, Entries.of(Map.of("key_type", Values.text("ec"))), false).run(world);
+    private void issueClient() {
+        new IssueClientCertificate(ALICE, Entries.of(Map.of("key_type", Values.text("ec"))), false).run(context);
     }
 
     /** Simulates an engine restart. Like the engine's step, keeps the certificate while it is valid. */
-    private void restart() throws Exception {
-        CertificateAuthority authority = ServerCertificate.authority(world);
-        ServerCertificate server = new ServerCertificate(TLS, SubjectAltNames.of(List.of("localhost", "127.0.0.1")));
-        if (!server.judged(authority, certificate, world.now()).equals(ServerCertificate.VALID)) {
-            IssuedCertificate issued = server.issued(world, "alpha");
-            certificate = Pem.of(issued.certificate());
+    private void restartEngine() throws Exception {
+        CertificateAuthority authority = ServerCertificate.authority(context);
+        ServerCertificate server = new ServerCertificate(TLS, SubjectAltNames.normalize(List.of("localhost", "127.0.0.1")));
+        if (!server.status(authority, certificate, context.now()).equals(ServerCertificate.VALID)) {
+            IssuedCertificate issued = server.issue(context, "alpha");
+            certificate = Pem.encode(issued.certificate());
             serverKey = issued.key().orElseThrow();
         }
         SSLContext next = SSLContext.getInstance("TLS");
-        next.init(keys(certificate, serverKey), trusting(authority.bundle()), null);
+        next.init(keyManagers(certificate, serverKey), trustManagers(authority.bundle()), null);
         engine = next;
     }
 
     private PrivateKey serverKey =
-            KeyType.EC.pair(new java.security.SecureRandom()).getPrivate();
+            KeyType.EC.generateKeyPair(new java.security.SecureRandom()).getPrivate();
 
     private int listen() throws IOException {
         java.net.ServerSocket plain = new java.net.ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        open.add(plain);
+        resources.add(plain);
         Thread.ofVirtual().start(() -> {
-            while (!over.get()) {
+            while (!stopped.get()) {
                 try {
                     java.net.Socket accepted = plain.accept();
-                    Thread.ofVirtual().start(() -> answer(accepted));
+                    Thread.ofVirtual().start(() -> respond(accepted));
                 } catch (IOException closed) {
                     return;
                 }
@@ -171,7 +171,7 @@ class HandshakeTest {
         return plain.getLocalPort();
     }
 
-    private void answer(java.net.Socket accepted) {
+    private void respond(java.net.Socket accepted) {
         try (SSLSocket socket = (SSLSocket) engine.getSocketFactory().createSocket(accepted, null, true)) {
             socket.setUseClientMode(false);
             socket.setNeedClientAuth(true);
@@ -182,54 +182,54 @@ class HandshakeTest {
         }
     }
 
-    private static String ask(int port, SSLContext context) throws IOException {
+    private static String request(int port, SSLContext context) throws IOException {
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("localhost", port)) {
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             socket.setSSLParameters(parameters);
             socket.getOutputStream().write('h');
-            byte[] all = socket.getInputStream().readNBytes(5);
-            if (all.length < 5) {
+            byte[] response = socket.getInputStream().readNBytes(5);
+            if (response.length < 5) {
                 throw new IOException("the connection was closed");
             }
-            return new String(all, java.nio.charset.StandardCharsets.US_ASCII);
+            return new String(response, java.nio.charset.StandardCharsets.US_ASCII);
         }
     }
 
-    private static String asked(int port, SSLContext context) {
+    private static String requestOrEmpty(int port, SSLContext context) {
         try {
-            return ask(port, context);
+            return request(port, context);
         } catch (IOException refused) {
             return "";
         }
     }
 
-    private Path files() {
-        return folder.resolve(".skep/tls/alice");
+    private Path clientDirectory() {
+        return directory.resolve(".skep/tls/alice");
     }
 
-    private static SSLContext context(Path files) throws Exception {
+    private static SSLContext clientContext(Path files) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
-                keys(Files.readString(files.resolve("cert.pem")), Pem.key(Files.readString(files.resolve("key.pem")))),
-                trusting(Files.readString(files.resolve("ca.pem"))),
+                keyManagers(Files.readString(files.resolve("cert.pem")), Pem.parsePrivateKey(Files.readString(files.resolve("key.pem")))),
+                trustManagers(Files.readString(files.resolve("ca.pem"))),
                 null);
         return context;
     }
 
-    private static javax.net.ssl.KeyManager[] keys(String pem, PrivateKey key) throws Exception {
+    private static javax.net.ssl.KeyManager[] keyManagers(String pem, PrivateKey key) throws Exception {
         KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, NONE);
-        store.setKeyEntry("own", key, NONE, Pem.certificates(pem).toArray(X509Certificate[]::new));
+        store.load(null, NO_PASSWORD);
+        store.setKeyEntry("own", key, NO_PASSWORD, Pem.parseCertificates(pem).toArray(X509Certificate[]::new));
         KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
-        factory.init(store, NONE);
+        factory.init(store, NO_PASSWORD);
         return factory.getKeyManagers();
     }
 
-    private static javax.net.ssl.TrustManager[] trusting(String bundle) throws Exception {
+    private static javax.net.ssl.TrustManager[] trustManagers(String bundle) throws Exception {
         KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, NONE);
-        for (X509Certificate ca : Pem.certificates(bundle)) { store.setCertificateEntry(ca.getSerialNumber().toString(), ca);
+        store.load(null, NO_PASSWORD);
+        for (X509Certificate ca : Pem.parseCertificates(bundle)) { store.setCertificateEntry(ca.getSerialNumber().toString(), ca);
         }
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(store);

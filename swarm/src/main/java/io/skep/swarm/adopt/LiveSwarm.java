@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * @param legacy the {@code legacy_swarm} block of each host that is in a legacy swarm, by host address
  * @param objects the networks, secrets, configs and services, in dependency order
  * @param members all nodes, including those that match no known host
- * @param left one sentence for each thing that cannot be adopted
+ * @param skipped one sentence for each thing that cannot be adopted
  */
 public record LiveSwarm(
         Optional<AdoptedResource> swarm,
@@ -24,13 +24,13 @@ public record LiveSwarm(
         SortedMap<Address, AdoptedResource> legacy,
         List<AdoptedResource> objects,
         List<SwarmMember> members,
-        List<String> left) {
+        List<String> skipped) {
 
     /** Returns the {@code swarm} and {@code legacy_swarm} blocks to nest in each host's block, by host address. */
-    public SortedMap<Address, List<AdoptedResource>> blocks() {
+    public SortedMap<Address, List<AdoptedResource>> hostBlocks() {
         TreeMap<Address, List<AdoptedResource>> blocks = new TreeMap<>();
-        for (SortedMap<Address, AdoptedResource> all : List.of(nodes, legacy)) {
-            all.forEach((host, block) ->
+        for (SortedMap<Address, AdoptedResource> blocksByHost : List.of(nodes, legacy)) {
+            blocksByHost.forEach((host, block) ->
                     blocks.computeIfAbsent(host, _ -> new ArrayList<>()).add(block));
         }
         return blocks;

@@ -39,15 +39,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class LiveSwarmReader {
 
-    private final ReadContext window;
+    private final ReadContext context;
     private final Map<String, Address> hosts = new HashMap<>();
-    private final List<Address> answering = new ArrayList<>();
-    private final List<String> left = new ArrayList<>();
+    private final List<Address> reachableHosts = new ArrayList<>();
+    private final List<String> skipped = new ArrayList<>();
     private Optional<EngineReader> manager = Optional.empty();
     private Optional<Membership> membership = Optional.empty();
 
-    private LiveSwarmReader(ReadContext window) {
-        this.window = window;
+    private LiveSwarmReader(ReadContext context) {
+        this.context = context;
     }
 
     /**
@@ -56,133 +56,133 @@ public final class LiveSwarmReader {
      * @throws UserError if no reachable host is a manager or in a legacy swarm, or if the managers belong to different
      *     swarms
      */
-    public static LiveSwarm of(ReadContext window, Collection<Address> hosts) throws RemoteException, InterruptedException {
-        LiveSwarmReader reading = new LiveSwarmReader(window);
+    public static LiveSwarm of(ReadContext context, Collection<Address> hosts) throws RemoteException, InterruptedException {
+        LiveSwarmReader reader = new LiveSwarmReader(context);
         for (Address host : hosts) {
-            reading.ask(host);
+            reader.queryHost(host);
         }
-        SortedMap<Address, AdoptedResource> legacy = LegacyImporter.on(window, reading.answering, reading.left);
-        return reading.manager.isEmpty() && !legacy.isEmpty() ? reading.legacyOnly(legacy) : reading.read(legacy);
+        SortedMap<Address, AdoptedResource> legacy = LegacyImporter.discover(context, reader.reachableHosts, reader.skipped);
+        return reader.manager.isEmpty() && !legacy.isEmpty() ? reader.legacyOnly(legacy) : reader.readSwarm(legacy);
     }
 
-    private void ask(Address host) throws InterruptedException {
+    private void queryHost(Address host) throws InterruptedException {
         try {
-            EngineReader engine = HostEngines.look(window, host);
-            Membership told = Membership.of(engine);
-            answering.add(host);
-            if (!told.nodeId().isEmpty()) {
-                hosts.put(told.nodeId(), host);
+            EngineReader engine = HostEngines.reader(context, host);
+            Membership reported = Membership.of(engine);
+            reachableHosts.add(host);
+            if (!reported.nodeId().isEmpty()) {
+                hosts.put(reported.nodeId(), host);
             }
-            if (!told.manager()) {
+            if (!reported.manager()) {
                 return;
             }
-            if (told.leaderless()) {
-                left.add(host + " is a manager of a swarm that has no leader, so it cannot report the swarm's ID");
+            if (reported.isLeaderless()) {
+                skipped.add(host + " is a manager of a swarm that has no leader, so it cannot report the swarm's ID");
                 return;
             }
-            Optional<String> other = membership.map(Membership::clusterId).filter(id -> !id.equals(told.clusterId()));
-            if (other.isPresent()) {
-                throw new UserError(host + " manages swarm " + told.clusterId() + ", but another host manages swarm " + other.get() + ". A topology has only one swarm. Omit the hosts of one of them");
+            Optional<String> otherClusterId = membership.map(Membership::clusterId).filter(id -> !id.equals(reported.clusterId()));
+            if (otherClusterId.isPresent()) {
+                throw new UserError(host + " manages swarm " + reported.clusterId() + ", but another host manages swarm " + otherClusterId.get() + ". A topology has only one swarm. Omit the hosts of one of them");
             }
             manager = manager.or(() -> Optional.of(engine));
-            membership = membership.or(() -> Optional.of(told));
-        } catch (RemoteException silent) {
-            left.add(host + " is unreachable: " + ErrorText.of(silent));
+            membership = membership.or(() -> Optional.of(reported));
+        } catch (RemoteException e) {
+            skipped.add(host + " is unreachable: " + ErrorText.of(e));
         }
     }
 
     private LiveSwarm legacyOnly(SortedMap<Address, AdoptedResource> legacy) {
-        return new LiveSwarm(Optional.empty(), new TreeMap<>(), legacy, List.of(), List.of(), List.copyOf(left));
+        return new LiveSwarm(Optional.empty(), new TreeMap<>(), legacy, List.of(), List.of(), List.copyOf(skipped));
     }
 
-    private LiveSwarm read(SortedMap<Address, AdoptedResource> legacy) throws RemoteException, InterruptedException {
+    private LiveSwarm readSwarm(SortedMap<Address, AdoptedResource> legacy) throws RemoteException, InterruptedException {
         EngineReader engine = manager.orElseThrow(() -> new UserError(
-                "None of the hosts is a swarm manager" + (left.isEmpty() ? "" : ": " + String.join("; ", left)) + ". Specify a host on which `docker node ls` succeeds"));
+                "None of the hosts is a swarm manager" + (skipped.isEmpty() ? "" : ": " + String.join("; ", skipped)) + ". Specify a host on which `docker node ls` succeeds"));
         TreeMap<Address, AdoptedResource> nodes = new TreeMap<>();
         List<SwarmMember> members = new ArrayList<>();
-        for (ObjectNode node : NodeImporter.in(engine)) {
+        for (ObjectNode node : NodeImporter.list(engine)) {
             Optional<Address> host = Optional.ofNullable(hosts.get(NodeImporter.id(node)));
             host.ifPresent(address -> nodes.put(address, NodeImporter.of(node, address)));
             members.add(new SwarmMember(NodeImporter.hostname(node), NodeImporter.address(node), NodeImporter.id(node), host));
         }
-        List<AdoptedResource> objects = objects(engine);
-        volumes(engine);
+        List<AdoptedResource> objects = readObjects(engine);
+        skipClusterVolumes(engine);
         return new LiveSwarm(
                 Optional.of(SwarmImporter.of(membership.orElseThrow())),
                 nodes,
                 legacy,
                 objects,
                 members,
-                List.copyOf(left));
+                List.copyOf(skipped));
     }
 
-    private List<AdoptedResource> objects(EngineReader engine) throws RemoteException, InterruptedException {
+    private List<AdoptedResource> readObjects(EngineReader engine) throws RemoteException, InterruptedException {
         List<AdoptedResource> objects = new ArrayList<>();
         Map<String, String> networks = new HashMap<>();
         for (ObjectNode network : engine.list(ApiPath.to("/networks"))) {
             networks.put(network.path("Id").asString(""), network.path("Name").asString(""));
         }
-        for (ObjectNode network : NetworkImporter.in(engine)) {
-            if (takes("network", network.path("Name").asString(""), network.path("Labels"))) {
-                objects.add(NetworkImporter.of(network));
+        for (ObjectNode network : NetworkImporter.list(engine)) {
+            if (checkAdoptable("network", network.path("Name").asString(""), network.path("Labels"))) {
+                objects.add(NetworkImporter.toResource(network));
             }
         }
         Map<ContentKind, Map<String, Entries>> contents = new EnumMap<>(ContentKind.class);
         for (ContentKind kind : ContentKind.values()) {
-            contents.put(kind, contents(engine, kind, objects));
+            contents.put(kind, readContents(engine, kind, objects));
         }
         ServiceImporter services = new ServiceImporter(networks, contents);
-        for (ObjectNode service : ServiceImporter.in(engine)) {
+        for (ObjectNode service : ServiceImporter.listServices(engine)) {
             JsonNode spec = service.path("Spec");
-            if (takes("service", spec.path("Name").asString(""), spec.path("Labels"))) {
-                objects.add(services.of(service));
+            if (checkAdoptable("service", spec.path("Name").asString(""), spec.path("Labels"))) {
+                objects.add(services.convert(service));
             }
         }
         return objects;
     }
 
-    private Map<String, Entries> contents(EngineReader engine, ContentKind kind, List<AdoptedResource> objects)
+    private Map<String, Entries> readContents(EngineReader engine, ContentKind kind, List<AdoptedResource> objects)
             throws RemoteException, InterruptedException {
-        Map<String, Entries> known = new TreeMap<>();
-        for (ObjectNode object : ContentImporter.in(engine, kind)) {
+        Map<String, Entries> outputsByName = new TreeMap<>();
+        for (ObjectNode object : ContentImporter.list(engine, kind)) {
             JsonNode spec = object.path("Spec");
             String name = spec.path("Name").asString("");
-            String called = called(name, known);
-            known.put(called, ContentImporter.outputs(object));
-            if (takes(kind.word(), called, spec.path("Labels"))) {
-                objects.add(ContentImporter.of(object, kind, called));
+            String blockName = uniqueBlockName(name, outputsByName);
+            outputsByName.put(blockName, ContentImporter.outputs(object));
+            if (checkAdoptable(kind.keyword(), blockName, spec.path("Labels"))) {
+                objects.add(ContentImporter.toResource(object, kind, blockName));
             }
         }
-        return known;
+        return outputsByName;
     }
 
     /** Returns a block name, derived from the object's name, that is a valid identifier and not yet taken. */
-    private static String called(String name, Map<String, Entries> taken) {
-        String plain = name.replaceAll("[^A-Za-z0-9_-]", "-");
-        String called = ValuePrinter.isName(plain) ? plain : "_" + plain;
-        while (taken.containsKey(called)) {
-            called += "_";
+    private static String uniqueBlockName(String name, Map<String, Entries> taken) {
+        String sanitized = name.replaceAll("[^A-Za-z0-9_-]", "-");
+        String blockName = ValuePrinter.isIdentifier(sanitized) ? sanitized : "_" + sanitized;
+        while (taken.containsKey(blockName)) {
+            blockName += "_";
         }
-        return called;
+        return blockName;
     }
 
     /** Returns whether the object can be adopted. If it cannot, records why it is skipped. */
-    private boolean takes(String kind, String name, JsonNode labels) {
-        if (!OwnerLabels.unmarked(labels)) {
-            left.add(kind + " " + name + " belongs to another skep topology (" + OwnerLabels.foreign(labels, window.ownership()).orElse("ours") + ")");
+    private boolean checkAdoptable(String kind, String name, JsonNode labels) {
+        if (!OwnerLabels.hasNoOwner(labels)) {
+            skipped.add(kind + " " + name + " belongs to another skep topology (" + OwnerLabels.unmanagedReason(labels, context.ownership()).orElse("ours") + ")");
             return false;
-        } else if (!ValuePrinter.isName(name)
-                || !ObjectNames.docker(Address.of(kind, name)).equals(name)) {
-            left.add(kind + " " + name + " has a name that is not valid as a block name");
+        } else if (!ValuePrinter.isIdentifier(name)
+                || !ObjectNames.dockerName(Address.of(kind, name)).equals(name)) {
+            skipped.add(kind + " " + name + " has a name that is not valid as a block name");
             return false;
         }
         return true;
     }
 
-    private void volumes(EngineReader engine) throws RemoteException, InterruptedException {
+    private void skipClusterVolumes(EngineReader engine) throws RemoteException, InterruptedException {
         for (JsonNode volume : engine.get(ApiPath.to("/volumes")).path("Volumes")) {
             if (volume.has("ClusterVolume")) {
-                left.add("cluster volume " + volume.path("Name").asString("") + " cannot be adopted");
+                skipped.add("cluster volume " + volume.path("Name").asString("") + " cannot be adopted");
             }
         }
     }

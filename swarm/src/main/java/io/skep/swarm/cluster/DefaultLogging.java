@@ -30,14 +30,14 @@ public final class DefaultLogging {
     private DefaultLogging() {}
 
     /** Copies the swarm's {@code log} block into every service that has none. */
-    public static void complete(Map<Address, Resource> resources) {
+    public static void applyTo(Map<Address, Resource> resources) {
         Entries log = Optional.ofNullable(resources.get(Cluster.ADDRESS))
                 .map(swarm -> Values.entriesOf(swarm.spec(), BLOCK))
                 .orElse(Entries.NONE);
         if (!log.entries().isEmpty()) {
             resources.replaceAll((address, resource) -> address.kind().equals("service")
                             && !resource.spec().entries().containsKey(BLOCK)
-                    ? resource.with(resource.spec().with(BLOCK, log))
+                    ? resource.withSpec(resource.spec().with(BLOCK, log))
                     : resource);
         }
     }

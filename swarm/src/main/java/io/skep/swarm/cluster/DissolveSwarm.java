@@ -36,43 +36,43 @@ public record DissolveSwarm(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        end(world);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        dissolve(context);
         // Clear the outputs, so that a swarm initialized later is not looked up by this swarm's ID.
         return Entries.of(Map.of(
                 Cluster.ID, Value.NOTHING, Cluster.CA_DIGEST, Value.NOTHING, Cluster.FIRST_MANAGER, Value.NOTHING));
     }
 
-    private void end(ApplyContext world) throws RemoteException, InterruptedException {
+    private void dissolve(ApplyContext context) throws RemoteException, InterruptedException {
         Optional<Address> host =
-                Values.textOf(world.outputs(address), Cluster.FIRST_MANAGER).map(Address::parse);
-        if (host.isEmpty() || world.seen(host.get()) instanceof Observed.Absent) {
+                Values.textOf(context.outputs(address), Cluster.FIRST_MANAGER).map(Address::parse);
+        if (host.isEmpty() || context.observed(host.get()) instanceof Observed.Absent) {
             return;
         }
-        Optional<Membership> membership = LeaveCheck.membership(world, host.get());
-        if (membership.isPresent() && ours(world, membership.get())) {
-            leave(HostEngines.act(world, host.get()), host.get());
+        Optional<Membership> membership = LeaveCheck.readMembership(context, host.get());
+        if (membership.isPresent() && isOwnedSwarm(context, membership.get())) {
+            leave(HostEngines.api(context, host.get()), host.get());
         }
     }
 
-    private boolean ours(ApplyContext world, Membership membership) {
+    private boolean isOwnedSwarm(ApplyContext context, Membership membership) {
         return membership.manager()
-                && Cluster.id(world).filter(membership.clusterId()::equals).isPresent()
-                && OwnerLabels.foreign(
+                && Cluster.id(context).filter(membership.clusterId()::equals).isPresent()
+                && OwnerLabels.unmanagedReason(
                                 membership.cluster().path("Spec").path("Labels"),
-                                world.ownership(),
-                                world.outputs(address),
+                                context.ownership(),
+                                context.outputs(address),
                                 Cluster.ID,
                                 membership.clusterId())
                         .isEmpty();
     }
 
     private static void leave(EngineApi engine, Address host) throws RemoteException, InterruptedException {
-        int nodes = engine.list(ApiPath.to("/nodes")).size();
-        int services = engine.list(ApiPath.to("/services")).size();
-        if (nodes > 1 || services > 0) {
+        int nodeCount = engine.list(ApiPath.to("/nodes")).size();
+        int serviceCount = engine.list(ApiPath.to("/services")).size();
+        if (nodeCount > 1 || serviceCount > 0) {
             throw new RemoteException(
-                    "Cannot dissolve the swarm on " + ObjectNames.shown(host) + ": it still has " + nodes + " nodes and " + services + " services. Remove them first with `docker node rm` and `docker service rm`",
+                    "Cannot dissolve the swarm on " + ObjectNames.displayName(host) + ": it still has " + nodeCount + " nodes and " + serviceCount + " services. Remove them first with `docker node rm` and `docker service rm`",
                     false);
         }
         engine.post(ApiPath.to("/swarm/leave").with("force", "true"));

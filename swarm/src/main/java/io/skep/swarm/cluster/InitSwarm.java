@@ -1,5 +1,6 @@
 package io.skep.swarm.cluster;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -22,11 +23,11 @@ import java.util.Optional;
  *
  * @param host the host to initialize the swarm on
  * @param spec the spec of the swarm
- * @param node the addresses from the first manager's spec, if it sets any
+ * @param nodeSpec the addresses from the first manager's spec, if it sets any
  */
-public record InitSwarm(Address address, Address host, Entries spec, Entries node) implements Step {
+public record InitSwarm(Address address, Address host, Entries spec, @JsonProperty("node") Entries nodeSpec) implements Step {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
 
     @Override
     public Address target() {
@@ -35,40 +36,40 @@ public record InitSwarm(Address address, Address host, Entries spec, Entries nod
 
     @Override
     public String title() {
-        return "Initialize the swarm on " + ObjectNames.shown(host);
+        return "Initialize the swarm on " + ObjectNames.displayName(host);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineApi engine = HostEngines.act(world, host);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, host);
         Membership before = Membership.of(engine);
-        if (before.inactive()) {
-            Entries wanted = world.resolve(spec);
-            NodeAddresses addresses = NodeAddresses.of(world, host, node);
-            PoolRoutes.check(world, host, wanted);
-            engine.post(ApiPath.to("/swarm/init"), SwarmDocument.init(wanted, addresses, world.ownership()));
-            world.say("The swarm advertises " + addresses.advertise());
-        } else if (before.locked() && Cluster.id(world).isPresent()) {
-            throw new RemoteException(Autolock.advice(host), false);
+        if (before.isInactive()) {
+            Entries desired = context.resolve(spec);
+            NodeAddresses addresses = NodeAddresses.of(context, host, nodeSpec);
+            PoolRoutes.check(context, host, desired);
+            engine.post(ApiPath.to("/swarm/init"), SwarmDocument.initRequest(desired, addresses, context.ownership()));
+            context.progress("The swarm advertises " + addresses.advertise());
+        } else if (before.isLocked() && Cluster.id(context).isPresent()) {
+            throw new RemoteException(Autolock.lockedMessage(host), false);
         } else if (!before.manager() && !before.state().equals(Membership.PENDING)) {
-            throw taken("is already in a swarm (" + before.state() + ") " + before.trouble());
+            throw alreadyInSwarm("is already in a swarm (" + before.state() + ") " + before.error());
         }
-        Membership membership = world.poll(
-                LIMIT,
-                ObjectNames.shown(host) + ": the new swarm did not elect a leader",
+        Membership membership = context.poll(
+                LEADER_TIMEOUT,
+                ObjectNames.displayName(host) + ": the new swarm did not elect a leader",
                 () -> Optional.of(Membership.of(engine))
-                        .filter(now -> now.manager() && !now.leaderless() && !SwarmCa.changing(now.cluster())));
-        Optional<String> foreign =
-                OwnerLabels.foreign(membership.cluster().path("Spec").path("Labels"), world.ownership());
-        if (foreign.isPresent()) {
-            throw taken("is already in a swarm, and " + foreign.get());
+                        .filter(current -> current.manager() && !current.isLeaderless() && !SwarmCa.isRotating(current.cluster())));
+        Optional<String> foreignReason =
+                OwnerLabels.unmanagedReason(membership.cluster().path("Spec").path("Labels"), context.ownership());
+        if (foreignReason.isPresent()) {
+            throw alreadyInSwarm("is already in a swarm, and " + foreignReason.get());
         }
         return Cluster.outputs(membership, host);
     }
 
-    private RemoteException taken(String why) {
+    private RemoteException alreadyInSwarm(String reason) {
         return new RemoteException(
-                ObjectNames.shown(host) + " " + why.strip() + ". Run `docker swarm leave --force` on the host, or remove the host from the topology",
+                ObjectNames.displayName(host) + " " + reason.strip() + ". Run `docker swarm leave --force` on the host, or remove the host from the topology",
                 false);
     }
 }

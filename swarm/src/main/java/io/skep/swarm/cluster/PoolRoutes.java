@@ -17,24 +17,24 @@ import java.util.Optional;
  */
 final class PoolRoutes {
 
-    private static final Command ASK = Command.reading("ip", "-4", "route", "show");
+    private static final Command SHOW_ROUTES = Command.readOnly("ip", "-4", "route", "show");
 
     private PoolRoutes() {}
 
     /** Fails if an address pool in the spec overlaps one of the host's routes. */
-    static void check(ReadContext window, Address host, Entries spec) throws RemoteException, InterruptedException {
+    static void check(ReadContext context, Address host, Entries spec) throws RemoteException, InterruptedException {
         if (Values.textsOf(spec, "default_addr_pool").isEmpty()) {
             return;
         }
-        CommandResult routes = window.look(host).look(ASK);
-        for (String line : routes.out().lines().toList()) {
-            String to = line.strip().split("\\s+", 2)[0];
-            Optional<Cidr> route = Cidr.parseIpv4(to);
+        CommandResult routes = context.connectReadOnly(host).look(SHOW_ROUTES);
+        for (String line : routes.stdout().lines().toList()) {
+            String destination = line.strip().split("\\s+", 2)[0];
+            Optional<Cidr> route = Cidr.parseIpv4(destination);
             for (String pool : Values.textsOf(spec, "default_addr_pool")) {
                 if (route.isPresent()
                         && Cidr.parseIpv4(pool).filter(route.get()::overlaps).isPresent()) {
                     throw new RemoteException(
-                            ObjectNames.shown(host) + ": default_addr_pool " + pool + " overlaps the host's route to " + to + " (" + line.strip() + "). Nodes would no longer reach that network, and the pool cannot" + " be changed after the swarm is initialized. Choose another pool",
+                            ObjectNames.displayName(host) + ": default_addr_pool " + pool + " overlaps the host's route to " + destination + " (" + line.strip() + "). Nodes would no longer reach that network, and the pool cannot" + " be changed after the swarm is initialized. Choose another pool",
                             false);
                 }
             }

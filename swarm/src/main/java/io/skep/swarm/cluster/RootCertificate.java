@@ -18,16 +18,16 @@ final class RootCertificate {
     private RootCertificate() {}
 
     /** Returns the problem with a PEM text as the end of a sentence, or empty if the certificate is valid. */
-    static Optional<String> trouble(String pem) {
+    static Optional<String> findProblem(String pem) {
         try {
-            Collection<? extends Certificate> all = CertificateFactory.getInstance("X.509")
+            Collection<? extends Certificate> certificates = CertificateFactory.getInstance("X.509")
                     .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
-            if (all.size() != 1) {
-                return Optional.of("must contain exactly one certificate, but it contains " + all.size() + ".");
+            if (certificates.size() != 1) {
+                return Optional.of("must contain exactly one certificate, but it contains " + certificates.size() + ".");
             }
-            boolean authority = all.iterator().next() instanceof X509Certificate one && one.getBasicConstraints() >= 0;
-            return authority ? Optional.empty() : Optional.of("is not a CA certificate (CA:TRUE).");
-        } catch (CertificateException broken) {
+            boolean isCa = certificates.iterator().next() instanceof X509Certificate certificate && certificate.getBasicConstraints() >= 0;
+            return isCa ? Optional.empty() : Optional.of("is not a CA certificate (CA:TRUE).");
+        } catch (CertificateException e) {
             return Optional.of("is not a PEM-encoded certificate.");
         }
     }

@@ -15,39 +15,39 @@ import tools.jackson.databind.node.ObjectNode;
  * value it was last rotated for, and the request that rotates it also writes that label. Each value therefore causes
  * exactly one rotation, even if the step is repeated or interrupted.
  */
-record Rotation(boolean authority, boolean tokens, boolean unlockKey) {
+record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
 
-    static final String AUTHORITY = "ca";
-    static final String TOKENS = "join_tokens";
+    static final String ROOT_CA = "ca";
+    static final String JOIN_TOKENS = "join_tokens";
     static final String UNLOCK_KEY = "unlock_key";
     static final String AFTER_JOIN = "rotate_after_join";
 
-    private static final List<String> NAMES = List.of(AUTHORITY, TOKENS, UNLOCK_KEY);
-    private static final String LABEL = "io.skep.rotated.";
+    private static final List<String> NAMES = List.of(ROOT_CA, JOIN_TOKENS, UNLOCK_KEY);
+    private static final String LABEL_PREFIX = "io.skep.rotated.";
 
     /** Returns the rotations that the spec requests and that the swarm's labels do not show as done. */
-    static Rotation due(Entries wanted, JsonNode labels) {
+    static Rotation due(Entries desired, JsonNode labels) {
         return new Rotation(
-                due(AUTHORITY, wanted, labels), due(TOKENS, wanted, labels), due(UNLOCK_KEY, wanted, labels));
+                due(ROOT_CA, desired, labels), due(JOIN_TOKENS, desired, labels), due(UNLOCK_KEY, desired, labels));
     }
 
     /**
      * Returns the API path for updating the swarm, with the query parameters that rotate the join tokens and the unlock
      * key if they are due.
      */
-    ApiPath route() {
-        ApiPath route = ApiPath.to("/swarm/update");
-        if (tokens) {
-            route = route.with("rotateWorkerToken", "true").with("rotateManagerToken", "true");
+    ApiPath updatePath() {
+        ApiPath path = ApiPath.to("/swarm/update");
+        if (joinTokens) {
+            path = path.with("rotateWorkerToken", "true").with("rotateManagerToken", "true");
         }
-        return unlockKey ? route.with("rotateManagerUnlockKey", "true") : route;
+        return unlockKey ? path.with("rotateManagerUnlockKey", "true") : path;
     }
 
     /** Sets the rotation labels to the values in the spec. */
-    static void write(ObjectNode labels, Entries wanted) {
+    static void writeLabels(ObjectNode labels, Entries desired) {
         for (String name : NAMES) {
-            asked(wanted, name)
-                    .ifPresentOrElse(value -> labels.put(LABEL + name, value), () -> labels.remove(LABEL + name));
+            requestedValue(desired, name)
+                    .ifPresentOrElse(value -> labels.put(LABEL_PREFIX + name, value), () -> labels.remove(LABEL_PREFIX + name));
         }
     }
 
@@ -55,30 +55,30 @@ record Rotation(boolean authority, boolean tokens, boolean unlockKey) {
      * Returns the rotation values from the swarm's labels. The CA's value is included only after every node has the new
      * root certificate.
      */
-    static ObservedValues seen(JsonNode cluster) {
+    static ObservedValues observedValues(JsonNode cluster) {
         JsonNode labels = cluster.path("Spec").path("Labels");
-        ObservedValues seeing = new ObservedValues();
+        ObservedValues values = new ObservedValues();
         for (String name : NAMES) {
-            if (!name.equals(AUTHORITY) || !SwarmCa.changing(cluster)) {
-                seeing.text(name, labels.path(LABEL + name));
+            if (!name.equals(ROOT_CA) || !SwarmCa.isRotating(cluster)) {
+                values.text(name, labels.path(LABEL_PREFIX + name));
             }
         }
-        return seeing;
+        return values;
     }
 
     /** Changes the swarm's spec so that the swarm generates a new root certificate. */
-    static void renew(ObjectNode spec) {
-        ObjectNode config = DocumentWriter.inner(spec, "CAConfig");
+    static void forceCaRotation(ObjectNode spec) {
+        ObjectNode config = DocumentWriter.getOrCreateObject(spec, "CAConfig");
         config.put("ForceRotate", config.path("ForceRotate").asLong(0) + 1);
     }
 
-    private static boolean due(String name, Entries wanted, JsonNode labels) {
-        return asked(wanted, name)
-                .filter(value -> !value.equals(labels.path(LABEL + name).asString("")))
+    private static boolean due(String name, Entries desired, JsonNode labels) {
+        return requestedValue(desired, name)
+                .filter(value -> !value.equals(labels.path(LABEL_PREFIX + name).asString("")))
                 .isPresent();
     }
 
-    private static Optional<String> asked(Entries wanted, String name) {
-        return Values.textOf(Values.entriesOf(wanted, "rotate"), name);
+    private static Optional<String> requestedValue(Entries desired, String name) {
+        return Values.textOf(Values.entriesOf(desired, "rotate"), name);
     }
 }

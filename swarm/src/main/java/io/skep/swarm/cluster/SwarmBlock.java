@@ -20,7 +20,7 @@ public final class SwarmBlock implements BlockType {
     }
 
     @Override
-    public boolean named() {
+    public boolean hasLabel() {
         return false;
     }
 
@@ -31,20 +31,20 @@ public final class SwarmBlock implements BlockType {
 
     @Override
     public List<String> outputs() {
-        return new SwarmType().outputs();
+        return new SwarmType().outputNames();
     }
 
     @Override
     public List<Resource> resources(EvaluatedBlock item) {
         new SwarmValidator(
                         item.body(),
-                        (path, what) -> item.problems()
+                        (path, message) -> item.diagnostics()
                                 .error(
                                         "Invalid swarm block",
-                                        "In the swarm block: " + what,
-                                        item.written().getOrDefault(path, item.place())))
-                .run();
-        return List.of(resource(item.body(), item.needs(), item.place().toString()));
+                                        "In the swarm block: " + message,
+                                        item.sourceRanges().getOrDefault(path, item.range())))
+                .validate();
+        return List.of(resource(item.body(), item.dependencies(), item.range().toString()));
     }
 
     /** Returns the default swarm resource for a topology that has nodes but no {@code swarm} block. */
@@ -52,7 +52,7 @@ public final class SwarmBlock implements BlockType {
         return resource(Entries.NONE, new TreeSet<>(), "");
     }
 
-    private static Resource resource(Entries body, SortedSet<Address> needs, String place) {
-        return new Resource(Cluster.ADDRESS, body, needs, place);
+    private static Resource resource(Entries body, SortedSet<Address> dependencies, String location) {
+        return new Resource(Cluster.ADDRESS, body, dependencies, location);
     }
 }

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class SwarmCa {
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration ROTATION_TIMEOUT = Duration.ofMinutes(5);
 
     private SwarmCa() {}
 
@@ -35,16 +35,16 @@ final class SwarmCa {
      * unchanged.
      */
     static void write(ObjectNode document, Entries spec) {
-        Entries own = Values.entriesOf(spec, "ca");
-        if (!own.entries().isEmpty()) {
-            new DocumentWriter(own, DocumentWriter.inner(document, "CAConfig"))
+        Entries caBlock = Values.entriesOf(spec, "ca");
+        if (!caBlock.entries().isEmpty()) {
+            new DocumentWriter(caBlock, DocumentWriter.getOrCreateObject(document, "CAConfig"))
                     .text("certificate", "SigningCACert")
                     .text("key", "SigningCAKey");
         }
-        List<Entries> others = entries(spec);
-        if (!others.isEmpty()) {
-            var list = DocumentWriter.inner(document, "CAConfig").putArray("ExternalCAs");
-            others.forEach(each -> new DocumentWriter(each, list.addObject())
+        List<Entries> externalCas = externalCaBlocks(spec);
+        if (!externalCas.isEmpty()) {
+            var list = DocumentWriter.getOrCreateObject(document, "CAConfig").putArray("ExternalCAs");
+            externalCas.forEach(each -> new DocumentWriter(each, list.addObject())
                     .text("protocol", "Protocol")
                     .text("url", "URL")
                     .map("options", "Options")
@@ -56,73 +56,73 @@ final class SwarmCa {
      * Reads the CA settings that a manager reports. The API never returns the key, so the last applied key is used
      * instead.
      *
-     * @param recorded the last applied spec
-     * @param wanted the desired spec
+     * @param prior the last applied spec
+     * @param desired the desired spec
      */
-    static void read(JsonNode cluster, Entries recorded, Entries wanted, ObservedValues seeing) {
-        List<Entries> others = new ArrayList<>();
+    static void read(JsonNode cluster, Entries prior, Entries desired, ObservedValues values) {
+        List<Entries> externalCas = new ArrayList<>();
         cluster.path("Spec")
                 .path("CAConfig")
                 .path("ExternalCAs")
-                .forEach(each -> others.add(new ObservedValues()
+                .forEach(each -> externalCas.add(new ObservedValues()
                         .text("protocol", each.path("Protocol"))
                         .text("url", each.path("URL"))
                         .map("options", each.path("Options"))
                         .text("ca_certificate", each.path("CACert"))
                         .entries()));
-        if (!others.isEmpty()) {
-            seeing.blocks("external_ca", others);
+        if (!externalCas.isEmpty()) {
+            values.blocks("external_ca", externalCas);
         }
-        if (Stream.of(wanted, recorded).allMatch(each -> each.get("ca") instanceof Value.Nothing)) {
+        if (Stream.of(desired, prior).allMatch(each -> each.get("ca") instanceof Value.Nothing)) {
             return;
         }
         String root = Cluster.rootCertificate(cluster);
-        String shown = Stream.of(wanted, recorded)
+        String certificate = Stream.of(desired, prior)
                 .flatMap(each -> Values.textOf(Values.entriesOf(each, "ca"), "certificate").stream())
-                .filter(each -> same(each, root))
+                .filter(each -> isSamePem(each, root))
                 .findFirst()
                 .orElse(root);
-        seeing.block(
+        values.block(
                 "ca",
                 new ObservedValues()
-                        .put("certificate", Values.text(shown))
-                        .put("key", Values.entriesOf(recorded, "ca").get("key")));
+                        .put("certificate", Values.text(certificate))
+                        .put("key", Values.entriesOf(prior, "ca").get("key")));
     }
 
     /** Returns whether the nodes are switching from one root certificate to another. */
-    static boolean changing(JsonNode cluster) {
+    static boolean isRotating(JsonNode cluster) {
         return cluster.path("RootRotationInProgress").asBoolean(false);
     }
 
     /** Waits until every node has the swarm's new root certificate, and returns the CA outputs to store. */
-    static Entries settled(ApplyContext world) throws RemoteException, InterruptedException {
-        List<String> down = new ArrayList<>();
+    static Entries awaitRotation(ApplyContext context) throws RemoteException, InterruptedException {
+        List<String> downNodes = new ArrayList<>();
         try {
-            return world.poll(
-                    LIMIT,
+            return context.poll(
+                    ROTATION_TIMEOUT,
                     "the swarm's new root certificate did not reach every node",
-                    () -> Managers.once(world, manager -> pollRotation(manager, down)));
-        } catch (RemoteException late) {
-            if (down.isEmpty()) {
-                throw late;
+                    () -> Managers.executeOnce(context, manager -> pollRotation(manager, downNodes)));
+        } catch (RemoteException timeout) {
+            if (downNodes.isEmpty()) {
+                throw timeout;
             }
             throw new RemoteException(
-                    late.getMessage() + ": " + String.join(", ", down) + " is down. Bring it back online or remove it," + " then run `skep apply` again. Until then, the swarm trusts both the old and the new certificate",
+                    timeout.getMessage() + ": " + String.join(", ", downNodes) + " is down. Bring it back online or remove it," + " then run `skep apply` again. Until then, the swarm trusts both the old and the new certificate",
                     true,
-                    late);
+                    timeout);
         }
     }
 
-    private static Optional<Entries> pollRotation(EngineApi manager, List<String> down)
+    private static Optional<Entries> pollRotation(EngineApi manager, List<String> downNodes)
             throws RemoteException, InterruptedException {
         Membership membership = Membership.ofManager(manager);
-        if (!changing(membership.cluster())) {
-            return Optional.of(Cluster.authority(membership));
+        if (!isRotating(membership.cluster())) {
+            return Optional.of(Cluster.caOutputs(membership));
         }
-        down.clear();
+        downNodes.clear();
         for (ObjectNode node : manager.list(ApiPath.to("/nodes"))) {
             if (!node.path("Status").path("State").asString("").equals("ready")) {
-                down.add(node.path("Description").path("Hostname").asString("?"));
+                downNodes.add(node.path("Description").path("Hostname").asString("?"));
             }
         }
         return Optional.empty();
@@ -130,11 +130,11 @@ final class SwarmCa {
 
 
     /** Returns whether two PEM texts are equal, ignoring whitespace and line breaks. */
-    private static boolean same(String one, String other) {
-        return one.replaceAll("\\s", "").equals(other.replaceAll("\\s", ""));
+    private static boolean isSamePem(String first, String second) {
+        return first.replaceAll("\\s", "").equals(second.replaceAll("\\s", ""));
     }
 
-    private static List<Entries> entries(Entries spec) {
+    private static List<Entries> externalCaBlocks(Entries spec) {
         return Values.itemsOf(spec, "external_ca").stream()
                 .filter(Entries.class::isInstance)
                 .map(Entries.class::cast)

@@ -22,8 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Converts between the swarm resource's spec and the Engine API's JSON documents. Has no side effects. */
 final class SwarmDocument {
 
-    private static final String GONE = "gone";
-    private static final Set<String> BLOCKS = Set.of("external_ca", "ca");
+    private static final String REMOVED_BLOCKS_KEY = "gone";
+    private static final Set<String> CA_BLOCKS = Set.of("external_ca", "ca");
 
     private SwarmDocument() {}
 
@@ -31,25 +31,25 @@ final class SwarmDocument {
      * Returns the labels, settings and blocks that the differences remove. Each removed setting is mapped to its
      * default value.
      */
-    static Entries dropped(List<Difference> differences) {
-        Entries dropped = OwnerLabels.dropped(differences);
-        TreeSet<String> gone = new TreeSet<>();
-        for (Difference each : differences) {
-            if (each.after() instanceof Value.Nothing) {
-                String name = each.path().split("[.\\[]", 2)[0];
-                Optional<Value> usual = SwarmSetting.usual(name);
-                if (usual.isPresent()) {
-                    dropped = dropped.with(name, usual.get());
-                } else if (BLOCKS.contains(name)) {
-                    gone.add(name);
+    static Entries removals(List<Difference> differences) {
+        Entries removals = OwnerLabels.removedLabels(differences);
+        TreeSet<String> removedBlocks = new TreeSet<>();
+        for (Difference difference : differences) {
+            if (difference.after() instanceof Value.Nothing) {
+                String name = difference.path().split("[.\\[]", 2)[0];
+                Optional<Value> defaultValue = SwarmSetting.defaultValue(name);
+                if (defaultValue.isPresent()) {
+                    removals = removals.with(name, defaultValue.get());
+                } else if (CA_BLOCKS.contains(name)) {
+                    removedBlocks.add(name);
                 }
             }
         }
-        return gone.isEmpty() ? dropped : dropped.with(GONE, Values.texts(List.copyOf(gone)));
+        return removedBlocks.isEmpty() ? removals : removals.with(REMOVED_BLOCKS_KEY, Values.texts(List.copyOf(removedBlocks)));
     }
 
     /** Returns the body of {@code POST /swarm/init}. */
-    static ObjectNode init(Entries spec, NodeAddresses addresses, Ownership ownership) {
+    static ObjectNode initRequest(Entries spec, NodeAddresses addresses, Ownership ownership) {
         ObjectNode document = addresses.document();
         new DocumentWriter(spec, document)
                 .texts("default_addr_pool", "DefaultAddrPool")
@@ -60,44 +60,44 @@ final class SwarmDocument {
     }
 
     /** Writes the fields that skep manages into the swarm's spec and leaves the others unchanged. */
-    static ObjectNode patch(ObjectNode current, Entries spec, Entries dropped, Ownership ownership) {
-        boolean beginning = current.isEmpty();
-        ObjectNode labels = DocumentWriter.inner(current, "Labels");
+    static ObjectNode patch(ObjectNode current, Entries spec, Entries removals, Ownership ownership) {
+        boolean initializing = current.isEmpty();
+        ObjectNode labels = DocumentWriter.getOrCreateObject(current, "Labels");
         Rotation due = Rotation.due(spec, labels);
         OwnerLabels.write(labels, ownership, Cluster.ADDRESS, spec);
-        OwnerLabels.drop(labels, dropped);
-        Rotation.write(labels, spec);
-        SwarmSetting.write(current, dropped.overlaidWith(spec));
-        Set<String> gone = new TreeSet<>(Values.textsOf(dropped, GONE));
-        gone.removeIf(block -> !(spec.get(block) instanceof Value.Nothing));
-        if (gone.contains("external_ca")) {
-            DocumentWriter.inner(current, "CAConfig").remove("ExternalCAs");
+        OwnerLabels.remove(labels, removals);
+        Rotation.writeLabels(labels, spec);
+        SwarmSetting.write(current, removals.overlaidWith(spec));
+        Set<String> removedBlocks = new TreeSet<>(Values.textsOf(removals, REMOVED_BLOCKS_KEY));
+        removedBlocks.removeIf(block -> !(spec.get(block) instanceof Value.Nothing));
+        if (removedBlocks.contains("external_ca")) {
+            DocumentWriter.getOrCreateObject(current, "CAConfig").remove("ExternalCAs");
         }
         SwarmCa.write(current, spec);
-        if (gone.contains("ca") || (due.authority() && !beginning)) {
-            Rotation.renew(current);
+        if (removedBlocks.contains("ca") || (due.rootCa() && !initializing)) {
+            Rotation.forceCaRotation(current);
         }
         return current;
     }
 
     /** Returns the swarm settings that a manager reports, under their names in the spec. */
-    static Entries seen(JsonNode cluster, RefreshTarget target) {
+    static Entries observedValues(JsonNode cluster, RefreshTarget target) {
         JsonNode spec = cluster.path("Spec");
-        Entries like = target.spec();
-        Entries asked = target.wanted().orElse(like);
-        ObservedValues seeing = new ObservedValues();
-        SwarmSetting.read(spec, like, seeing);
-        SwarmCa.read(cluster, like, target.wanted().orElse(Entries.NONE), seeing);
-        return seeing.block("rotate", Rotation.seen(cluster))
+        Entries reference = target.spec();
+        Entries requested = target.desired().orElse(reference);
+        ObservedValues values = new ObservedValues();
+        SwarmSetting.read(spec, reference, values);
+        SwarmCa.read(cluster, reference, target.desired().orElse(Entries.NONE), values);
+        return values.block("rotate", Rotation.observedValues(cluster))
                 // The swarm does not store these: the upgrade policy only affects plans, and logging is set on each
                 // service.
-                .put(UpgradePolicy.BLOCK, asked.get(UpgradePolicy.BLOCK))
-                .put(DefaultLogging.BLOCK, asked.get(DefaultLogging.BLOCK))
-                .put(Rotation.AFTER_JOIN, like.get(Rotation.AFTER_JOIN))
+                .put(UpgradePolicy.BLOCK, requested.get(UpgradePolicy.BLOCK))
+                .put(DefaultLogging.BLOCK, requested.get(DefaultLogging.BLOCK))
+                .put(Rotation.AFTER_JOIN, reference.get(Rotation.AFTER_JOIN))
                 .texts("default_addr_pool", cluster.path("DefaultAddrPool"))
                 .number("subnet_size", cluster.path("SubnetSize"))
                 .number("data_path_port", cluster.path("DataPathPort"))
-                .put("labels", OwnerLabels.seen(spec.path("Labels")))
+                .put("labels", OwnerLabels.userLabels(spec.path("Labels")))
                 .entries();
     }
 }

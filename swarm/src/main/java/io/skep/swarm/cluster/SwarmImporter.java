@@ -24,22 +24,22 @@ public final class SwarmImporter {
 
     /** Returns the swarm resource for the settings that a manager reports. */
     public static AdoptedResource of(Membership manager) {
-        RefreshTarget anything = new RefreshTarget(Cluster.ADDRESS, Optional.empty(), Optional.empty(), Entries.NONE);
-        Entries seen = SwarmDocument.seen(manager.cluster(), anything).with("rotate", Value.NOTHING);
-        Entries body = new NonDefaultValues(usual()).of(SwarmSchema.SCHEMA, seen);
-        List<String> unsaid = UnsupportedFields.fields(
+        RefreshTarget emptyTarget = new RefreshTarget(Cluster.ADDRESS, Optional.empty(), Optional.empty(), Entries.NONE);
+        Entries observed = SwarmDocument.observedValues(manager.cluster(), emptyTarget).with("rotate", Value.NOTHING);
+        Entries body = new NonDefaultValues(defaults()).filter(SwarmSchema.SCHEMA, observed);
+        List<String> unsupported = UnsupportedFields.fields(
                 manager.cluster().path("Spec"),
-                SwarmDocument.patch(EngineJson.object(), seen, Entries.NONE, new Ownership("", "")),
+                SwarmDocument.patch(EngineJson.object(), observed, Entries.NONE, new Ownership("", "")),
                 Set.of("/Name"));
-        return new AdoptedResource(Cluster.ADDRESS, SwarmSchema.SCHEMA, body, manager.clusterId(), unsaid);
+        return new AdoptedResource(Cluster.ADDRESS, SwarmSchema.SCHEMA, body, manager.clusterId(), unsupported);
     }
 
-    private static Map<String, Value> usual() {
-        TreeMap<String, Value> usual = new TreeMap<>();
-        SwarmSetting.ALL.forEach(setting -> usual.put(setting.name(), setting.usual()));
-        usual.put("default_addr_pool", Values.texts(List.of("10.0.0.0/8")));
-        usual.put("subnet_size", Values.number(24));
-        usual.put("data_path_port", Values.number(4789));
-        return usual;
+    private static Map<String, Value> defaults() {
+        TreeMap<String, Value> defaults = new TreeMap<>();
+        SwarmSetting.ALL.forEach(setting -> defaults.put(setting.name(), setting.defaultValue()));
+        defaults.put("default_addr_pool", Values.texts(List.of("10.0.0.0/8")));
+        defaults.put("subnet_size", Values.number(24));
+        defaults.put("data_path_port", Values.number(4789));
+        return defaults;
     }
 }

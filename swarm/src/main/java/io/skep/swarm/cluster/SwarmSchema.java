@@ -30,8 +30,8 @@ final class SwarmSchema {
             optional("key", TEXT, "The root certificate's key, in PEM. Omit it if only an external_ca has the key."));
 
     private static final Schema ROTATE = Schema.of(
-            optional(Rotation.AUTHORITY, TEXT, "Change this value to rotate the swarm's root CA."),
-            optional(Rotation.TOKENS, TEXT, "Change this value to rotate both join tokens."),
+            optional(Rotation.ROOT_CA, TEXT, "Change this value to rotate the swarm's root CA."),
+            optional(Rotation.JOIN_TOKENS, TEXT, "Change this value to rotate both join tokens."),
             optional(Rotation.UNLOCK_KEY, TEXT, "Change this value to rotate the unlock key."));
 
     static final Schema SCHEMA = Schema.of(

@@ -19,14 +19,14 @@ import tools.jackson.databind.node.ObjectNode;
  * A swarm setting that maps to a single field of the Engine API's swarm spec. Every API version that this module
  * supports has all of these fields.
  *
- * @param part the name of the object in the spec that contains the field
+ * @param section the name of the object in the spec that contains the field
  * @param field the name of the field in that object
- * @param usual the engine's default, which is restored when the topology no longer sets the attribute
+ * @param defaultValue the engine's default, which is restored when the topology no longer sets the attribute
  */
-record SwarmSetting(Attribute attribute, String part, String field, Value usual) {
+record SwarmSetting(Attribute attribute, String section, String field, Value defaultValue) {
 
-    private static final Type WHOLE = new Type.Number(true);
-    private static final Type TIME = new Type.Duration();
+    private static final Type INTEGER = new Type.Number(true);
+    private static final Type DURATION = new Type.Duration();
 
     static final List<SwarmSetting> ALL = List.of(
             number(
@@ -36,12 +36,12 @@ record SwarmSetting(Attribute attribute, String part, String field, Value usual)
                     "TaskHistoryRetentionLimit",
                     5),
             new SwarmSetting(
-                    optional("dispatcher_heartbeat", TIME, "How often nodes report to the managers."),
+                    optional("dispatcher_heartbeat", DURATION, "How often nodes report to the managers."),
                     "Dispatcher",
                     "HeartbeatPeriod",
                     Values.text("5s")),
             new SwarmSetting(
-                    optional("cert_expiry", TIME, "How long the nodes' certificates are valid; at least 1h."),
+                    optional("cert_expiry", DURATION, "How long the nodes' certificates are valid; at least 1h."),
                     "CAConfig",
                     "NodeCertExpiry",
                     Values.text("2160h")),
@@ -81,33 +81,33 @@ record SwarmSetting(Attribute attribute, String part, String field, Value usual)
 
     /** Writes the settings that {@code spec} sets into the Engine API's swarm spec. */
     static void write(ObjectNode document, Entries spec) {
-        for (SwarmSetting each : ALL) {
-            if (Values.textOf(spec, each.name()).isPresent()) {
-                each.put(spec, DocumentWriter.inner(document, each.part));
+        for (SwarmSetting setting : ALL) {
+            if (Values.textOf(spec, setting.name()).isPresent()) {
+                setting.put(spec, DocumentWriter.getOrCreateObject(document, setting.section));
             }
         }
     }
 
     /** Reads all settings from the Engine API's swarm spec. */
-    static ObservedValues read(JsonNode document, Entries like, ObservedValues seeing) {
-        for (SwarmSetting each : ALL) {
-            JsonNode node = document.path(each.part).path(each.field);
-            if (each.usual instanceof Value.Bool) {
-                seeing.bool(each.name(), node);
-            } else if (each.attribute.type().equals(TIME)) {
-                seeing.nanos(each.name(), node, like);
+    static ObservedValues read(JsonNode document, Entries reference, ObservedValues values) {
+        for (SwarmSetting setting : ALL) {
+            JsonNode node = document.path(setting.section).path(setting.field);
+            if (setting.defaultValue instanceof Value.Bool) {
+                values.bool(setting.name(), node);
+            } else if (setting.attribute.type().equals(DURATION)) {
+                values.nanos(setting.name(), node, reference);
             } else {
-                seeing.number(each.name(), node);
+                values.number(setting.name(), node);
             }
         }
-        return seeing;
+        return values;
     }
 
     /** Returns the default value of a setting, or empty if no setting has this name. */
-    static Optional<Value> usual(String name) {
+    static Optional<Value> defaultValue(String name) {
         return ALL.stream()
-                .filter(each -> each.name().equals(name))
-                .map(SwarmSetting::usual)
+                .filter(setting -> setting.name().equals(name))
+                .map(SwarmSetting::defaultValue)
                 .findFirst();
     }
 
@@ -115,18 +115,18 @@ record SwarmSetting(Attribute attribute, String part, String field, Value usual)
         return attribute.name();
     }
 
-    private void put(Entries spec, ObjectNode holder) {
-        if (usual instanceof Value.Bool) {
+    private void put(Entries spec, ObjectNode parent) {
+        if (defaultValue instanceof Value.Bool) {
             // The engine reports this field even when it is false.
-            holder.put(field, Values.boolOf(spec, name()).orElse(false));
-        } else if (attribute.type().equals(TIME)) {
-            new DocumentWriter(spec, holder).nanos(name(), field);
+            parent.put(field, Values.boolOf(spec, name()).orElse(false));
+        } else if (attribute.type().equals(DURATION)) {
+            new DocumentWriter(spec, parent).nanos(name(), field);
         } else {
-            new DocumentWriter(spec, holder).number(name(), field);
+            new DocumentWriter(spec, parent).number(name(), field);
         }
     }
 
-    private static SwarmSetting number(String name, String meaning, String part, String field, long usual) {
-        return new SwarmSetting(optional(name, WHOLE, meaning), part, field, Values.number(usual));
+    private static SwarmSetting number(String name, String description, String section, String field, long defaultValue) {
+        return new SwarmSetting(optional(name, INTEGER, description), section, field, Values.number(defaultValue));
     }
 }

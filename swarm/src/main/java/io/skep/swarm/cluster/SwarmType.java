@@ -41,7 +41,7 @@ public final class SwarmType implements ResourceType {
      */
     private static final String ABANDONED = "abandoned";
 
-    private final Map<String, Class<? extends Step>> operations;
+    private final Map<String, Class<? extends Step>> operationSteps;
 
     /** Creates the type with only the steps that plans need. */
     public SwarmType() {
@@ -49,8 +49,8 @@ public final class SwarmType implements ResourceType {
     }
 
     /** Creates the type with additional steps, by name, for operations on the whole swarm. */
-    public SwarmType(Map<String, Class<? extends Step>> operations) {
-        this.operations = Map.copyOf(operations);
+    public SwarmType(Map<String, Class<? extends Step>> operationSteps) {
+        this.operationSteps = Map.copyOf(operationSteps);
     }
 
     @Override
@@ -63,7 +63,7 @@ public final class SwarmType implements ResourceType {
      * so the swarm is lost only if it has a single manager.
      */
     @Override
-    public boolean outlives(Set<Address> needs) {
+    public boolean survivesReplacementOf(Set<Address> needs) {
         return needs.stream().filter(need -> need.kind().equals("engine")).count() > 1;
     }
 
@@ -73,33 +73,33 @@ public final class SwarmType implements ResourceType {
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return List.of(Cluster.ID, Cluster.CA_DIGEST, Cluster.FIRST_MANAGER);
     }
 
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
-        if (Cluster.id(window).isEmpty()) {
-            return lookAround(window, target);
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        if (Cluster.id(context).isEmpty()) {
+            return discover(context, target);
         }
-        return switch (Managers.find(window)) {
-            case Managers.Found.Reached reached -> {
-                Observed seen = seen(window, target, reached.host(), reached.membership());
-                yield abandoned(window, target, reached.host())
-                                && seen instanceof Observed.Present(Entries values, Entries outputs)
+        return switch (Managers.find(context)) {
+            case Managers.SearchResult.Reached reached -> {
+                Observed observed = observe(context, target, reached.host(), reached.membership());
+                yield isAbandoned(context, target, reached.host())
+                                && observed instanceof Observed.Present(Entries values, Entries outputs)
                         ? new Observed.Present(values.with(ABANDONED, Values.bool(true)), outputs)
-                        : seen;
+                        : observed;
             }
-            case Managers.Found.Gone() -> new Observed.Absent();
-            case Managers.Found.Silent(String why, var _) -> new Observed.Unreachable(why);
+            case Managers.SearchResult.NoSwarm() -> new Observed.Absent();
+            case Managers.SearchResult.Unavailable(String reason, var _) -> new Observed.Unreachable(reason);
         };
     }
 
-    private static boolean abandoned(ReadContext window, RefreshTarget target, Address manager) {
-        return window.unwanted(manager.as("node"))
-                && !target.outputs().entries().containsKey(OwnerLabels.TAKEN_UP)
+    private static boolean isAbandoned(ReadContext context, RefreshTarget target, Address manager) {
+        return context.isBeingRemoved(manager.as("node"))
+                && !target.outputs().entries().containsKey(OwnerLabels.IMPORTED)
                 && Stream.of("node", "network", "secret", "config")
-                        .allMatch(kind -> window.outputs(kind).isEmpty());
+                        .allMatch(kind -> context.outputs(kind).isEmpty());
     }
 
     /**
@@ -108,33 +108,33 @@ public final class SwarmType implements ResourceType {
      * initialized.
      */
     @Override
-    public boolean unfinished(Entries seen) {
-        return Values.boolOf(seen, ABANDONED).orElse(false);
+    public boolean isPartiallyCreated(Entries observed) {
+        return Values.boolOf(observed, ABANDONED).orElse(false);
     }
 
     /**
      * Searches the known hosts for a swarm with this state's labels. This finds a swarm that an interrupted run
      * initialized but did not store.
      */
-    private static Observed lookAround(ReadContext window, RefreshTarget target) throws InterruptedException {
-        Optional<String> silent = Optional.empty();
-        for (Address host : window.outputs("host").keySet()) {
-            if (!mayHaveEngine(window, host)) {
+    private static Observed discover(ReadContext context, RefreshTarget target) throws InterruptedException {
+        Optional<String> connectionError = Optional.empty();
+        for (Address host : context.outputs("host").keySet()) {
+            if (!mayHaveEngine(context, host)) {
                 continue;
             }
             try {
-                Membership membership = Membership.of(HostEngines.look(window, host));
+                Membership membership = Membership.of(HostEngines.reader(context, host));
                 JsonNode labels = membership.cluster().path("Spec").path("Labels");
                 if (membership.manager()
-                        && OwnerLabels.foreign(labels, window.ownership()).isEmpty()) {
-                    return seen(window, target, host, membership);
+                        && OwnerLabels.unmanagedReason(labels, context.ownership()).isEmpty()) {
+                    return observe(context, target, host, membership);
                 }
-            } catch (RemoteException error) {
-                silent = Optional.of(ErrorText.of(error));
+            } catch (RemoteException e) {
+                connectionError = Optional.of(ErrorText.of(e));
             }
         }
-        return silent.isPresent() && target.recorded().isPresent()
-                ? new Observed.Unreachable(silent.get())
+        return connectionError.isPresent() && target.stored().isPresent()
+                ? new Observed.Unreachable(connectionError.get())
                 : new Observed.Absent();
     }
 
@@ -142,58 +142,58 @@ public final class SwarmType implements ResourceType {
      * Returns whether the host may have an engine. The swarm is refreshed only after the engines of its desired
      * managers, and a previous manager may now be a worker in the topology.
      */
-    private static boolean mayHaveEngine(ReadContext window, Address host) {
+    private static boolean mayHaveEngine(ReadContext context, Address host) {
         Address engine = host.as("engine");
-        return window.seen(engine) instanceof Observed.Present
-                || !window.outputs(engine).entries().isEmpty();
+        return context.observed(engine) instanceof Observed.Present
+                || !context.outputs(engine).entries().isEmpty();
     }
 
-    private static Observed seen(ReadContext window, RefreshTarget target, Address host, Membership membership) {
+    private static Observed observe(ReadContext context, RefreshTarget target, Address host, Membership membership) {
         JsonNode cluster = membership.cluster();
-        Optional<String> foreign = OwnerLabels.foreign(
+        Optional<String> foreignReason = OwnerLabels.unmanagedReason(
                 cluster.path("Spec").path("Labels"),
-                window.ownership(),
+                context.ownership(),
                 target.outputs(),
                 Cluster.ID,
                 membership.clusterId());
-        if (foreign.isPresent()) {
-            return new Observed.Foreign("the swarm that " + host + " manages is not owned by this state: " + foreign.get());
+        if (foreignReason.isPresent()) {
+            return new Observed.Foreign("the swarm that " + host + " manages is not owned by this state: " + foreignReason.get());
         }
-        Entries outputs = OwnerLabels.kept(target.outputs(), Cluster.outputs(membership, host));
-        Optional<String> begunOn = Values.textOf(target.outputs(), Cluster.FIRST_MANAGER);
+        Entries outputs = OwnerLabels.keepImportedFlag(target.outputs(), Cluster.outputs(membership, host));
+        Optional<String> firstManagerHost = Values.textOf(target.outputs(), Cluster.FIRST_MANAGER);
         return new Observed.Present(
-                SwarmDocument.seen(cluster, target),
-                begunOn.isPresent()
+                SwarmDocument.observedValues(cluster, target),
+                firstManagerHost.isPresent()
                         ? outputs.with(Cluster.FIRST_MANAGER, target.outputs().get(Cluster.FIRST_MANAGER))
                         : outputs);
     }
 
     /** Imports a manually created swarm by its ID from any host that is one of its managers. */
     @Override
-    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
-        List<String> silent = new ArrayList<>();
-        for (Address host : window.outputs("host").keySet()) {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+        List<String> connectionErrors = new ArrayList<>();
+        for (Address host : context.outputs("host").keySet()) {
             try {
-                Membership membership = Membership.of(HostEngines.look(window, host));
+                Membership membership = Membership.of(HostEngines.reader(context, host));
                 if (membership.manager() && membership.clusterId().equals(id)) {
                     Entries outputs =
-                            Entries.NONE.with(Cluster.ID, Values.text(id)).with(OwnerLabels.TAKEN_UP, Values.bool(true));
-                    RefreshTarget recorded = new RefreshTarget(target.address(), target.wanted(), Optional.empty(), outputs);
-                    return Optional.of(seen(window, recorded, host, membership));
+                            Entries.NONE.with(Cluster.ID, Values.text(id)).with(OwnerLabels.IMPORTED, Values.bool(true));
+                    RefreshTarget importTarget = new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs);
+                    return Optional.of(observe(context, importTarget, host, membership));
                 }
-            } catch (RemoteException error) {
-                silent.add(ErrorText.of(error));
+            } catch (RemoteException e) {
+                connectionErrors.add(ErrorText.of(e));
             }
         }
-        return Optional.of(silent.isEmpty() ? new Observed.Absent() : new Observed.Unreachable(String.join("; ", silent)));
+        return Optional.of(connectionErrors.isEmpty() ? new Observed.Absent() : new Observed.Unreachable(String.join("; ", connectionErrors)));
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext context) {
         return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) -> created(address, after, planned);
+            case Change.Create(Address address, Entries after, boolean _) -> createSteps(address, after, context);
             case Change.Update(Address address, Entries _, Entries after, var differences) ->
-                List.of(new UpdateSwarm(address, after, SwarmDocument.dropped(differences)));
+                List.of(new UpdateSwarm(address, after, SwarmDocument.removals(differences)));
             case Change.Delete(Address address, Entries _, String _) -> List.of(new DissolveSwarm(address));
             // ForbidSwarmReplacement rejects a replacement: a swarm is never recreated while services run in it.
             case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
@@ -204,16 +204,16 @@ public final class SwarmType implements ResourceType {
      * Returns the steps that create the swarm. A swarm that an interrupted run initialized is kept. If its host is no
      * longer meant to be a node, that swarm is dissolved and a new one is initialized.
      */
-    private static List<Step> created(Address address, Entries after, PlanContext planned) {
-        Optional<Address> begun = Cluster.begunOn(planned);
-        Optional<Address> stays = begun.filter(host -> planned.wanted("node").contains(host.as("node")));
-        Address first = stays.orElseGet(() -> firstManager(planned));
+    private static List<Step> createSteps(Address address, Entries after, PlanContext context) {
+        Optional<Address> initializedOn = Cluster.initializedOn(context);
+        Optional<Address> retainedHost = initializedOn.filter(host -> context.desiredAddresses("node").contains(host.as("node")));
+        Address firstHost = retainedHost.orElseGet(() -> firstManager(context));
         List<Step> steps = new ArrayList<>();
-        if (begun.isPresent() && stays.isEmpty()) {
+        if (initializedOn.isPresent() && retainedHost.isEmpty()) {
             steps.add(new DissolveSwarm(address));
         }
-        steps.add(new InitSwarm(address, first, after, nodeSpec(planned, first)));
-        if (stays.isPresent()) {
+        steps.add(new InitSwarm(address, firstHost, after, nodeSpec(context, firstHost)));
+        if (retainedHost.isPresent()) {
             // The interrupted run may have initialized it with different settings.
             steps.add(new UpdateSwarm(address, after, Entries.NONE));
         }
@@ -224,9 +224,9 @@ public final class SwarmType implements ResourceType {
      * Returns the host of the desired manager with the lowest address. If the topology has no manager, which a plan
      * rule rejects, returns the swarm's own address.
      */
-    private static Address firstManager(PlanContext planned) {
-        return planned.wanted("node").stream()
-                .filter(node -> planned.spec(node)
+    private static Address firstManager(PlanContext context) {
+        return context.desiredAddresses("node").stream()
+                .filter(node -> context.spec(node)
                         .flatMap(spec -> Values.textOf(spec, "role"))
                         .filter("manager"::equals)
                         .isPresent())
@@ -235,15 +235,15 @@ public final class SwarmType implements ResourceType {
                 .orElse(Cluster.ADDRESS);
     }
 
-    private static Entries nodeSpec(PlanContext planned, Address first) {
-        Entries spec = planned.spec(first.as("node")).orElse(Entries.NONE);
-        return NodeAddresses.asked(spec);
+    private static Entries nodeSpec(PlanContext context, Address firstHost) {
+        Entries spec = context.spec(firstHost.as("node")).orElse(Entries.NONE);
+        return NodeAddresses.addressAttributes(spec);
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
-        Map<String, Class<? extends Step>> acts = new TreeMap<>(operations);
-        acts.putAll(Map.of("InitSwarm", InitSwarm.class, "UpdateSwarm", UpdateSwarm.class, "EndSwarm", DissolveSwarm.class));
-        return acts;
+    public Map<String, Class<? extends Step>> stepClasses() {
+        Map<String, Class<? extends Step>> stepTypes = new TreeMap<>(operationSteps);
+        stepTypes.putAll(Map.of("InitSwarm", InitSwarm.class, "UpdateSwarm", UpdateSwarm.class, "EndSwarm", DissolveSwarm.class));
+        return stepTypes;
     }
 }

@@ -19,32 +19,32 @@ import java.util.function.BiConsumer;
  */
 record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
 
-    private static final long SHORTEST_NANOS = 3_600_000_000_000L;
-    private static final long USUAL_SUBNET = 24;
+    private static final long MIN_CERT_EXPIRY_NANOS = 3_600_000_000_000L;
+    private static final long DEFAULT_SUBNET_SIZE = 24;
     private static final String POOL = "default_addr_pool";
     private static final String SUBNET = "subnet_size";
 
     /** Reports every error in the block. */
-    void run() {
+    void validate() {
         Durations.nanos(body, "cert_expiry")
-                .filter(nanos -> nanos < SHORTEST_NANOS)
+                .filter(nanos -> nanos < MIN_CERT_EXPIRY_NANOS)
                 .ifPresent(_ -> report("cert_expiry", "cert_expiry must be at least 1h."));
-        within("data_path_port", 1024, 49_151);
-        within(SUBNET, 1, 29);
-        within("max_snapshots", 0, Integer.MAX_VALUE);
-        within("snapshot_interval", 1, Integer.MAX_VALUE);
-        within("log_entries_for_slow_followers", 1, Integer.MAX_VALUE);
-        within("heartbeat_tick", 1, Integer.MAX_VALUE);
-        ticks();
-        pools();
-        authority();
-        rotation();
+        checkRange("data_path_port", 1024, 49_151);
+        checkRange(SUBNET, 1, 29);
+        checkRange("max_snapshots", 0, Integer.MAX_VALUE);
+        checkRange("snapshot_interval", 1, Integer.MAX_VALUE);
+        checkRange("log_entries_for_slow_followers", 1, Integer.MAX_VALUE);
+        checkRange("heartbeat_tick", 1, Integer.MAX_VALUE);
+        checkTicks();
+        checkPools();
+        checkCa();
+        checkRotation();
         Values.longOf(Values.entriesOf(body, UpgradePolicy.BLOCK), "batch")
                 .filter(batch -> batch < 1 || batch > 10_000)
                 .ifPresent(batch -> report("upgrade.batch", "upgrade.batch must be between 1 and 10000, but it is " + batch + "."));
     }
 
-    private void ticks() {
+    private void checkTicks() {
         long heartbeat = Values.longOf(body, "heartbeat_tick").orElse(1L);
         Values.longOf(body, "election_tick")
                 .or(() -> body.get("heartbeat_tick") instanceof Value.Nothing ? Optional.empty() : Optional.of(10L))
@@ -54,9 +54,9 @@ record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
                         "election_tick (" + election + ") must be greater than heartbeat_tick (" + heartbeat + "). Otherwise the managers would elect a new leader between two heartbeats."));
     }
 
-    private void pools() {
-        long size = Values.longOf(body, SUBNET).orElse(USUAL_SUBNET);
-        List<Cidr> before = new ArrayList<>();
+    private void checkPools() {
+        long size = Values.longOf(body, SUBNET).orElse(DEFAULT_SUBNET_SIZE);
+        List<Cidr> earlierPools = new ArrayList<>();
         for (String text : Values.textsOf(body, POOL)) {
             Optional<Cidr> range = Cidr.parseIpv4(text).filter(_ -> text.contains("/"));
             if (range.isEmpty()) {
@@ -68,39 +68,39 @@ record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
                         body.get(SUBNET) instanceof Value.Nothing ? POOL : SUBNET,
                         "subnets of size " + size + " do not fit into " + text + ". subnet_size must be between " + range.get().prefixLength() + " and 29.");
             }
-            if (before.stream().anyMatch(range.get()::overlaps)) {
+            if (earlierPools.stream().anyMatch(range.get()::overlaps)) {
                 report(POOL, "\"" + text + "\" in " + POOL + " overlaps an earlier pool.");
             }
-            before.add(range.get());
+            earlierPools.add(range.get());
         }
     }
 
-    private void authority() {
-        Entries own = Values.entriesOf(body, "ca");
-        if (own.get("key") instanceof Value.Text) {
+    private void checkCa() {
+        Entries caBlock = Values.entriesOf(body, "ca");
+        if (caBlock.get("key") instanceof Value.Text) {
             report(
                     "ca.key",
                     "ca.key would be stored in plain text in every plan and state. Set it from a sensitive variable, or use" + " sensitive(file(\"...\")).");
         }
-        if (own.get("certificate") instanceof Value.Text(String pem)) {
-            RootCertificate.trouble(pem).ifPresent(trouble -> report("ca.certificate", "ca.certificate " + trouble));
+        if (caBlock.get("certificate") instanceof Value.Text(String pem)) {
+            RootCertificate.findProblem(pem).ifPresent(problem -> report("ca.certificate", "ca.certificate " + problem));
         }
-        boolean outside = !Values.itemsOf(body, "external_ca").isEmpty();
-        if (!own.entries().isEmpty() && own.get("key") instanceof Value.Nothing && !outside) {
+        boolean hasExternalCa = !Values.itemsOf(body, "external_ca").isEmpty();
+        if (!caBlock.entries().isEmpty() && caBlock.get("key") instanceof Value.Nothing && !hasExternalCa) {
             report("ca", "ca has no key, so the swarm could not sign certificates. Set ca.key, or add an external_ca block.");
         }
         for (Value each : Values.itemsOf(body, "external_ca")) {
-            if (each instanceof Entries other
-                    && other.get("url") instanceof Value.Text(String url)
+            if (each instanceof Entries externalCa
+                    && externalCa.get("url") instanceof Value.Text(String url)
                     && !url.startsWith("https://")) {
                 report("external_ca", "the url of an external_ca must start with https://, but it is " + url + ".");
             }
         }
     }
 
-    private void rotation() {
+    private void checkRotation() {
         Entries rotate = Values.entriesOf(body, "rotate");
-        if (!(rotate.get(Rotation.AUTHORITY) instanceof Value.Nothing)
+        if (!(rotate.get(Rotation.ROOT_CA) instanceof Value.Nothing)
                 && !Values.entriesOf(body, "ca").entries().isEmpty()) {
             report("rotate.ca", "rotate.ca applies only to a swarm that generates its own root certificate. Change the ca block instead.");
         }
@@ -110,15 +110,15 @@ record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
         }
     }
 
-    private void within(String name, long least, long most) {
+    private void checkRange(String name, long min, long max) {
         Values.longOf(body, name)
-                .filter(number -> number < least || number > most)
+                .filter(number -> number < min || number > max)
                 .ifPresent(number -> report(
                         name,
-                        name + " must be " + (most == Integer.MAX_VALUE ? "at least " + least : "between " + least + " and " + most) + ", but it is " + number + "."));
+                        name + " must be " + (max == Integer.MAX_VALUE ? "at least " + min : "between " + min + " and " + max) + ", but it is " + number + "."));
     }
 
-    private void report(String path, String what) {
-        errors.accept(path, what);
+    private void report(String path, String message) {
+        errors.accept(path, message);
     }
 }

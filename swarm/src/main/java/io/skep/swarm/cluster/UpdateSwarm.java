@@ -1,5 +1,6 @@
 package io.skep.swarm.cluster;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -13,9 +14,9 @@ import tools.jackson.databind.JsonNode;
  * Updates the swarm's settings and leaves those that skep does not manage unchanged. Performs any rotations that are
  * due, and waits until every node has the new root certificate.
  *
- * @param dropped the labels and blocks to remove, and the settings to reset to the engine's defaults
+ * @param removals the labels and blocks to remove, and the settings to reset to the engine's defaults
  */
-public record UpdateSwarm(Address address, Entries spec, Entries dropped) implements Step {
+public record UpdateSwarm(Address address, Entries spec, @JsonProperty("dropped") Entries removals) implements Step {
 
     private static final ApiPath SWARM = ApiPath.to("/swarm");
 
@@ -30,15 +31,15 @@ public record UpdateSwarm(Address address, Entries spec, Entries dropped) implem
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Entries wanted = world.resolve(spec);
-        Managers.act(world, manager -> {
-            JsonNode labels = manager.object(SWARM).path("Spec").path("Labels");
-            return manager.revise(
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Entries desired = context.resolve(spec);
+        Managers.execute(context, manager -> {
+            JsonNode labels = manager.getObject(SWARM).path("Spec").path("Labels");
+            return manager.updateSpec(
                     SWARM,
-                    Rotation.due(wanted, labels).route(),
-                    current -> SwarmDocument.patch(current, wanted, dropped, world.ownership()));
+                    Rotation.due(desired, labels).updatePath(),
+                    current -> SwarmDocument.patch(current, desired, removals, context.ownership()));
         });
-        return SwarmCa.settled(world);
+        return SwarmCa.awaitRotation(context);
     }
 }

@@ -60,13 +60,13 @@ public record UpgradePolicy(long batch, List<String> canary, String surge, Strin
     }
 
     /** Returns the policy of the swarm being planned. */
-    public static UpgradePolicy of(PlanContext planned) {
-        return of(planned.spec(Cluster.ADDRESS).orElse(Entries.NONE));
+    public static UpgradePolicy of(PlanContext context) {
+        return of(context.spec(Cluster.ADDRESS).orElse(Entries.NONE));
     }
 
     /** Returns the policy in a swarm's spec. */
-    public static UpgradePolicy of(Entries swarm) {
-        Entries block = Values.entriesOf(swarm, BLOCK);
+    public static UpgradePolicy of(Entries swarmSpec) {
+        Entries block = Values.entriesOf(swarmSpec, BLOCK);
         return new UpgradePolicy(
                 Values.longOf(block, "batch").orElse(1L),
                 Values.textsOf(block, "canary"),

@@ -21,11 +21,11 @@ public final class ComposeFiles {
 
     private static final int MAX_FILES = 1000;
 
-    private final ComposeReader reading;
+    private final ComposeReader reader;
     private int fileCount;
 
-    public ComposeFiles(ComposeReader reading) {
-        this.reading = reading;
+    public ComposeFiles(ComposeReader reader) {
+        this.reader = reader;
     }
 
     /**
@@ -33,110 +33,110 @@ public final class ComposeFiles {
      *
      * @param paths at least one path, relative to the topology's directory
      * @param variables the variables, including those from the {@code .env} next to the first file
-     * @param asked the location that references the files
+     * @param referencedAt the location that references the files
      */
-    public Mapping model(List<String> paths, ComposeVariables variables, SourceRange asked) {
-        return ComposeMerger.settled(model(paths, FilePaths.folder(paths.getFirst()), variables, asked, List.of()));
+    public Mapping load(List<String> paths, ComposeVariables variables, SourceRange referencedAt) {
+        return ComposeMerger.resolveTags(load(paths, FilePaths.directoryOf(paths.getFirst()), variables, referencedAt, List.of()));
     }
 
-    private Mapping model(List<String> paths, String folder, ComposeVariables variables, SourceRange asked, List<String> chain) {
-        Mapping model = new Mapping(Map.of(), asked);
+    private Mapping load(List<String> paths, String directory, ComposeVariables variables, SourceRange referencedAt, List<String> chain) {
+        Mapping model = new Mapping(Map.of(), referencedAt);
         for (String path : paths) {
             if (chain.contains(path)) {
-                reading.problems().error("Circular include", path + " includes itself, directly or indirectly.", asked);
+                reader.diagnostics().error("Circular include", path + " includes itself, directly or indirectly.", referencedAt);
                 continue;
             }
             fileCount++;
             if (fileCount > MAX_FILES) {
                 if (fileCount == MAX_FILES + 1) {
-                    reading.problems()
+                    reader.diagnostics()
                             .error(
                                     "Too many files",
                                     "A stack may read at most 1,000 Compose files, counting each include.",
-                                    asked);
+                                    referencedAt);
                 }
                 break;
             }
-            List<String> longer = new ArrayList<>(chain);
-            longer.add(path);
-            Optional<Mapping> file = reading.compose(path, folder, variables, asked);
+            List<String> includeChain = new ArrayList<>(chain);
+            includeChain.add(path);
+            Optional<Mapping> file = reader.readComposeFile(path, directory, variables, referencedAt);
             if (file.isPresent()) {
-                Mapping whole = new Extends(reading, variables).of(file.get(), path);
-                Mapping own = included(whole, folder, variables, longer);
+                Mapping extended = new Extends(reader, variables).resolve(file.get(), path);
+                Mapping local = resolveIncludes(extended, directory, variables, includeChain);
                 if (chain.isEmpty()) {
-                    new MergeDifferences(reading.differences()).check(model, own);
+                    new MergeDifferences(reader.differences()).check(model, local);
                 }
-                model = ComposeMerger.of(model, own, "");
+                model = ComposeMerger.merge(model, local, "");
             }
         }
         return model;
     }
 
     /** Returns the file with its {@code include} entries resolved. */
-    private Mapping included(Mapping file, String folder, ComposeVariables variables, List<String> chain) {
-        Mapping with = file.without("include");
+    private Mapping resolveIncludes(Mapping file, String directory, ComposeVariables variables, List<String> chain) {
+        Mapping resolved = file.without("include");
         Optional<YamlNode> includes = file.get("include");
         for (YamlNode include : includes.map(YamlNode::items).orElse(List.of())) {
-            with = imported(with, included(include, folder, variables, chain));
+            resolved = mergeIncluded(resolved, resolveIncludes(include, directory, variables, chain));
         }
-        return with;
+        return resolved;
     }
 
-    private Mapping included(YamlNode include, String folder, ComposeVariables variables, List<String> chain) {
-        Mapping asked = include instanceof Mapping mapping
+    private Mapping resolveIncludes(YamlNode include, String directory, ComposeVariables variables, List<String> chain) {
+        Mapping options = include instanceof Mapping mapping
                 ? mapping
                 : new Mapping(Map.of("path", new Entry(include.range(), include)), include.range());
-        FilePaths here = new FilePaths(folder);
-        List<String> paths = asked.get("path").map(YamlNode::items).orElse(List.of()).stream()
+        FilePaths resolver = new FilePaths(directory);
+        List<String> paths = options.get("path").map(YamlNode::items).orElse(List.of()).stream()
                 .flatMap(path -> YamlNode.text(path).stream())
-                .map(here::of)
+                .map(resolver::rebase)
                 .toList();
         if (paths.isEmpty()) {
-            reading.problems().error("Missing include path", "An include must specify a file in \"path\".", include.range());
+            reader.diagnostics().error("Missing include path", "An include must specify a file in \"path\".", include.range());
             return new Mapping(Map.of(), include.range());
         }
-        String theirs = asked.text("project_directory").map(here::of).orElse(FilePaths.folder(paths.getFirst()));
-        ComposeVariables seen = asked.get("env_file").isPresent()
-                ? withFiles(variables, asked.get("env_file").map(YamlNode::items).orElse(List.of()), here)
-                : reading.withDotEnv(variables, theirs, include.range());
-        return model(paths, theirs, seen, include.range(), chain);
+        String projectDirectory = options.text("project_directory").map(resolver::rebase).orElse(FilePaths.directoryOf(paths.getFirst()));
+        ComposeVariables scope = options.get("env_file").isPresent()
+                ? withEnvFiles(variables, options.get("env_file").map(YamlNode::items).orElse(List.of()), resolver)
+                : reader.withDotEnv(variables, projectDirectory, include.range());
+        return load(paths, projectDirectory, scope, include.range(), chain);
     }
 
-    private ComposeVariables withFiles(ComposeVariables variables, List<YamlNode> files, FilePaths here) {
-        ComposeVariables seen = variables;
+    private ComposeVariables withEnvFiles(ComposeVariables variables, List<YamlNode> files, FilePaths resolver) {
+        ComposeVariables scope = variables;
         for (YamlNode file : files) {
-            String path = here.of(YamlNode.text(file).orElse(""));
-            seen = seen.under(reading.fileVariables(path, true, seen, file.range()));
+            String path = resolver.rebase(YamlNode.text(file).orElse(""));
+            scope = scope.withFallback(reader.readFileVariables(path, true, scope, file.range()));
         }
-        return seen;
+        return scope;
     }
 
     /**
      * Adds the included definitions to the file's own. Two definitions with the same name must be identical, because
      * one would otherwise hide the other.
      */
-    private Mapping imported(Mapping file, Mapping included) {
-        Mapping all = file;
+    private Mapping mergeIncluded(Mapping file, Mapping included) {
+        Mapping merged = file;
         for (String section : SECTIONS) {
-            Mapping theirs = included.mapping(section);
-            if (theirs.entries().isEmpty()) {
+            Mapping includedSection = included.mapping(section);
+            if (includedSection.entries().isEmpty()) {
                 continue;
             }
-            Mapping own = all.mapping(section);
-            SequencedMap<String, Entry> entries = new LinkedHashMap<>(own.entries());
-            theirs.entries().forEach((name, entry) -> {
-                Entry before = entries.putIfAbsent(name, entry);
-                if (before != null && !before.value().equals(entry.value())) {
-                    reading.problems()
+            Mapping local = merged.mapping(section);
+            SequencedMap<String, Entry> entries = new LinkedHashMap<>(local.entries());
+            includedSection.entries().forEach((name, entry) -> {
+                Entry existing = entries.putIfAbsent(name, entry);
+                if (existing != null && !existing.value().equals(entry.value())) {
+                    reader.diagnostics()
                             .error(
                                     "Conflicting included definition",
-                                    "\"" + name + "\" in " + section + " is also defined at " + entry.place() + ".",
-                                    before.place());
+                                    "\"" + name + "\" in " + section + " is also defined at " + entry.keyRange() + ".",
+                                    existing.keyRange());
                 }
             });
-            SourceRange place = own.entries().isEmpty() ? theirs.range() : own.range();
-            all = all.with(section, new Entry(all.place(section), new Mapping(entries, place)));
+            SourceRange location = local.entries().isEmpty() ? includedSection.range() : local.range();
+            merged = merged.with(section, new Entry(merged.keyRange(section), new Mapping(entries, location)));
         }
-        return all;
+        return merged;
     }
 }

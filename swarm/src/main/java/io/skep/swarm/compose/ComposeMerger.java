@@ -6,7 +6,7 @@ import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Items;
 import io.skep.swarm.compose.yaml.YamlNode.Kind;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import io.skep.swarm.compose.yaml.YamlNode.Merging;
+import io.skep.swarm.compose.yaml.YamlNode.MergeTag;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,78 +35,78 @@ public final class ComposeMerger {
      * @param path the path of both mappings: empty for whole files, {@code services.web} for a service and the one it
      *     extends
      */
-    static Mapping of(Mapping earlier, Mapping later, String path) {
+    static Mapping merge(Mapping earlier, Mapping later, String path) {
         SequencedMap<String, Entry> merged = new LinkedHashMap<>(earlier.entries());
         later.entries().forEach((key, entry) -> {
-            String inner = MergeRule.child(path, key);
+            String childPath = MergeRule.childPath(path, key);
             Entry before = merged.get(key);
-            switch (entry.value().merging()) {
+            switch (entry.value().mergeTag()) {
                 case RESET -> merged.remove(key);
                 case OVERRIDE -> merged.put(key, entry);
-                case USUAL ->
+                case NONE ->
                     merged.put(
                             key,
                             before == null || MergeRule.isDictionary(path)
                                     ? entry
-                                    : new Entry(entry.place(), value(before.value(), entry.value(), inner)));
+                                    : new Entry(entry.keyRange(), mergeValues(before.value(), entry.value(), childPath)));
             }
         });
         return new Mapping(merged, later.range());
     }
 
     /** Returns the mapping without its merge tags and without the entries tagged {@code !reset}. */
-    static Mapping settled(Mapping mapping) {
-        SequencedMap<String, Entry> settled = new LinkedHashMap<>();
+    static Mapping resolveTags(Mapping mapping) {
+        SequencedMap<String, Entry> resolved = new LinkedHashMap<>();
         mapping.entries().forEach((key, entry) -> {
-            if (entry.value().merging() != Merging.RESET) {
-                settled.put(key, new Entry(entry.place(), settled(entry.value())));
+            if (entry.value().mergeTag() != MergeTag.RESET) {
+                resolved.put(key, new Entry(entry.keyRange(), resolveTags(entry.value())));
             }
         });
-        return new Mapping(settled, mapping.range());
+        return new Mapping(resolved, mapping.range());
     }
 
-    private static YamlNode settled(YamlNode value) {
+    private static YamlNode resolveTags(YamlNode value) {
         return switch (value) {
-            case Mapping mapping -> settled(mapping);
+            case Mapping mapping -> resolveTags(mapping);
             case Items list ->
                 new Items(
                         list.items().stream()
-                                .filter(item -> item.merging() != Merging.RESET)
-                                .map(ComposeMerger::settled)
+                                .filter(item -> item.mergeTag() != MergeTag.RESET)
+                                .map(ComposeMerger::resolveTags)
                                 .toList(),
                         list.range());
             case Scalar scalar -> new Scalar(scalar.text(), scalar.kind(), scalar.range());
         };
     }
 
-    private static YamlNode value(YamlNode before, YamlNode after, String path) {
-        if (YamlNode.nothing(after)) {
-            return YamlNode.nothing(before) ? after : before;
+    private static YamlNode mergeValues(YamlNode before, YamlNode after, String path) {
+        if (YamlNode.isNull(after)) {
+            return YamlNode.isNull(before) ? after : before;
         }
-        if (YamlNode.nothing(before)) {
+        if (YamlNode.isNull(before)) {
             return after;
         }
         return switch (MergeRule.of(path)) {
             case REPLACE -> after;
-            case DICTIONARY -> usual(dictionary(before), dictionary(after), path);
-            case NAMES -> usual(names(before), names(after), path);
-            case HOSTS -> usual(hosts(before), hosts(after), path);
-            case TARGETS -> targets(YamlNode.items(before), after, path);
-            case DRIVER -> sameDriver(before, after) ? usual(before, after, path) : after;
-            case USUAL -> usual(before, after, path);
+            case DICTIONARY -> mergeByDefaultRule(toDictionary(before), toDictionary(after), path);
+            case NAMES -> mergeByDefaultRule(namesToMapping(before), namesToMapping(after), path);
+            case HOSTS -> mergeByDefaultRule(toHostList(before), toHostList(after), path);
+            case TARGETS -> mergeByTarget(YamlNode.items(before), after, path);
+            case DRIVER -> hasSameDriver(before, after) ? mergeByDefaultRule(before, after, path) : after;
+            case DEFAULT -> mergeByDefaultRule(before, after, path);
         };
     }
 
-    private static YamlNode usual(YamlNode before, YamlNode after, String path) {
+    private static YamlNode mergeByDefaultRule(YamlNode before, YamlNode after, String path) {
         if (before instanceof Mapping earlier && after instanceof Mapping later) {
-            return of(earlier, later, path);
+            return merge(earlier, later, path);
         }
         if (before instanceof Items || after instanceof Items) {
             // A repeated item keeps its position in the list, but takes its source location from the later file.
-            SequencedMap<String, YamlNode> all = new LinkedHashMap<>();
+            SequencedMap<String, YamlNode> itemsByKey = new LinkedHashMap<>();
             Stream.concat(YamlNode.items(before).stream(), YamlNode.items(after).stream())
-                    .forEach(item -> all.put(identity(item), item));
-            return new Items(List.copyOf(all.values()), after.range());
+                    .forEach(item -> itemsByKey.put(identity(item), item));
+            return new Items(List.copyOf(itemsByKey.values()), after.range());
         }
         return after;
     }
@@ -125,7 +125,7 @@ public final class ComposeMerger {
         };
     }
 
-    static boolean sameDriver(YamlNode before, YamlNode after) {
+    static boolean hasSameDriver(YamlNode before, YamlNode after) {
         if (!(before instanceof Mapping earlier && after instanceof Mapping later)) {
             return false;
         }
@@ -137,43 +137,43 @@ public final class ComposeMerger {
      * Converts a list of {@code NAME=text} items to a mapping, in which a bare name is null. Returns other values
      * unchanged.
      */
-    public static YamlNode dictionary(YamlNode value) {
+    public static YamlNode toDictionary(YamlNode value) {
         if (!(value instanceof Items list)) {
             return value;
         }
         SequencedMap<String, Entry> entries = new LinkedHashMap<>();
         for (YamlNode item : list.items()) {
             String text = YamlNode.text(item).orElse("");
-            int sign = text.indexOf('=');
-            Scalar inner = sign < 0
-                    ? new Scalar("", Kind.NOTHING, item.range())
-                    : YamlNode.text(text.substring(sign + 1), item.range());
-            entries.put(sign < 0 ? text : text.substring(0, sign), new Entry(item.range(), inner));
+            int separator = text.indexOf('=');
+            Scalar entryValue = separator < 0
+                    ? new Scalar("", Kind.NULL, item.range())
+                    : YamlNode.text(text.substring(separator + 1), item.range());
+            entries.put(separator < 0 ? text : text.substring(0, separator), new Entry(item.range(), entryValue));
         }
-        return new Mapping(entries, list.range(), list.merging());
+        return new Mapping(entries, list.range(), list.mergeTag());
     }
 
     /** Converts a list of names to a mapping with null values. Returns other values unchanged. */
-    static YamlNode names(YamlNode value) {
+    static YamlNode namesToMapping(YamlNode value) {
         if (!(value instanceof Items list)) {
             return value;
         }
         SequencedMap<String, Entry> entries = new LinkedHashMap<>();
         for (YamlNode item : list.items()) {
             entries.put(
-                    YamlNode.text(item).orElse(""), new Entry(item.range(), new Scalar("", Kind.NOTHING, item.range())));
+                    YamlNode.text(item).orElse(""), new Entry(item.range(), new Scalar("", Kind.NULL, item.range())));
         }
-        return new Mapping(entries, list.range(), list.merging());
+        return new Mapping(entries, list.range(), list.mergeTag());
     }
 
     /** Converts {@code extra_hosts} in either syntax to a list of {@code HOST:ADDRESS}. */
-    public static YamlNode hosts(YamlNode value) {
+    public static YamlNode toHostList(YamlNode value) {
         Stream<YamlNode> hosts = value instanceof Mapping mapping
                 ? mapping.entries().entrySet().stream()
                         .flatMap(host -> YamlNode.texts(host.getValue().value()).stream()
                                 .<YamlNode>map(address -> YamlNode.text(
                                         host.getKey() + ":" + address,
-                                        host.getValue().place())))
+                                        host.getValue().keyRange())))
                 : YamlNode.items(value).stream()
                         .map(item -> YamlNode.text(item)
                                 .<YamlNode>map(text -> YamlNode.text(text.replaceFirst("[=:]", ":"), item.range()))
@@ -181,17 +181,17 @@ public final class ComposeMerger {
         return new Items(hosts.toList(), value.range());
     }
 
-    private static YamlNode targets(List<YamlNode> before, YamlNode after, String path) {
-        SequencedMap<String, YamlNode> all = new LinkedHashMap<>();
+    private static YamlNode mergeByTarget(List<YamlNode> before, YamlNode after, String path) {
+        SequencedMap<String, YamlNode> itemsByKey = new LinkedHashMap<>();
         Stream.concat(before.stream(), YamlNode.items(after).stream())
-                .forEach(item -> all.put(target(item, path.substring(path.lastIndexOf('.') + 1)), item));
-        return new Items(List.copyOf(all.values()), after.range());
+                .forEach(item -> itemsByKey.put(targetKey(item, path.substring(path.lastIndexOf('.') + 1)), item));
+        return new Items(List.copyOf(itemsByKey.values()), after.range());
     }
 
     /**
      * Returns the key that identifies an item of {@code ports}, {@code volumes}, {@code secrets} or {@code configs}.
      */
-    private static String target(YamlNode item, String key) {
+    private static String targetKey(YamlNode item, String key) {
         if (key.equals("ports")) {
             // PortsConverter resolves overlapping ports, because that requires expanding their ranges.
             return identity(item);
@@ -212,15 +212,15 @@ public final class ComposeMerger {
      * network_mode} gets the default network.
      */
     public static SequencedMap<String, Entry> networks(Mapping service) {
-        Mapping named = service.get("networks").map(ComposeMerger::names).orElse(null) instanceof Mapping mapping
+        Mapping listed = service.get("networks").map(ComposeMerger::namesToMapping).orElse(null) instanceof Mapping mapping
                 ? mapping
                 : new Mapping(Map.of(), service.range());
-        boolean none = named.entries().isEmpty() && service.text("network_mode").isEmpty();
-        return none
+        boolean usesDefault = listed.entries().isEmpty() && service.text("network_mode").isEmpty();
+        return usesDefault
                 ? new Mapping(
                                 Map.of(DEFAULT_NETWORK, new Entry(service.range(), new Mapping(Map.of(), service.range()))),
                                 service.range())
                         .entries()
-                : named.entries();
+                : listed.entries();
     }
 }

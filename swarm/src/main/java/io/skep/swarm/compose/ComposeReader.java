@@ -29,16 +29,16 @@ public final class ComposeReader {
     private static final int MAX_LISTED_LINES = 20;
     private static final Pattern LONE_CARRIAGE_RETURN = Pattern.compile("\r[^\r\n]");
 
-    private final Set<String> warned = new TreeSet<>();
-    private final Beside beside;
-    private final Diagnostics problems;
-    private final TreeSet<String> toldUnset = new TreeSet<>();
+    private final Set<String> reportedWarnings = new TreeSet<>();
+    private final Beside files;
+    private final Diagnostics diagnostics;
+    private final TreeSet<String> reportedUnsetVariables = new TreeSet<>();
 
     private final DeployDifferences differences;
 
-    public ComposeReader(Beside beside, Diagnostics problems, DeployDifferences differences) {
-        this.beside = beside;
-        this.problems = problems;
+    public ComposeReader(Beside files, Diagnostics diagnostics, DeployDifferences differences) {
+        this.files = files;
+        this.diagnostics = diagnostics;
         this.differences = differences;
     }
 
@@ -46,25 +46,25 @@ public final class ComposeReader {
         return differences;
     }
 
-    public Diagnostics problems() {
-        return problems;
+    public Diagnostics diagnostics() {
+        return diagnostics;
     }
 
     /**
      * Reads a Compose file, interpolates its variables and makes its paths relative to the topology directory. Returns
      * empty if the file cannot be read.
      *
-     * @param folder the directory that the file's paths are relative to
-     * @param asked the location that references the file
+     * @param directory the directory that the file's paths are relative to
+     * @param location the location that references the file
      */
-    Optional<Mapping> compose(String path, String folder, ComposeVariables variables, SourceRange asked) {
+    Optional<Mapping> readComposeFile(String path, String directory, ComposeVariables variables, SourceRange location) {
         try {
-            SourceFile file = beside.document(path);
-            return ComposeYamlReader.read(file, problems)
-                    .map(read -> new ModelInterpolator(variables, toldUnset, problems, differences).of(read))
-                    .map(new FilePaths(folder)::of);
-        } catch (IOException failed) {
-            unreadable(path, failed, asked);
+            SourceFile file = files.document(path);
+            return ComposeYamlReader.read(file, diagnostics)
+                    .map(parsed -> new ModelInterpolator(variables, reportedUnsetVariables, diagnostics, differences).interpolate(parsed))
+                    .map(new FilePaths(directory)::rebase);
+        } catch (IOException e) {
+            reportUnreadable(path, e, location);
             return Optional.empty();
         }
     }
@@ -83,40 +83,40 @@ public final class ComposeReader {
      * Reads the variables of an env file. Returns empty if the file cannot be read. A missing file is an error only if
      * it is required.
      *
-     * @param earlier looks up the variables of the preceding env files
+     * @param earlierVariables looks up the variables of the preceding env files
      */
-    public Optional<EnvFile.Parsed> variables(
+    public Optional<EnvFile.Parsed> readEnvFile(
             String path,
             EnvFormat format,
             boolean required,
-            ComposeVariables around,
-            Function<String, Optional<String>> earlier,
-            SourceRange asked) {
+            ComposeVariables environment,
+            Function<String, Optional<String>> earlierVariables,
+            SourceRange location) {
         try {
-            String text = decoded(path, asked);
+            String text = readText(path, location);
             Matcher carriageReturn = LONE_CARRIAGE_RETURN.matcher(text);
             if (carriageReturn.find()) {
                 int line = 1
                         + (int) text.chars()
                                 .limit(carriageReturn.start())
-                                .filter(each -> each == '\n')
+                                .filter(character -> character == '\n')
                                 .count();
                 warn(
                         "Unsupported line ending",
                         path,
                         Set.of(line),
                         "a carriage return without a line feed does not end the line. Save the file with LF or CRLF.",
-                        asked);
+                        location);
             }
             EnvFile.Parsed parsed = format == EnvFormat.RAW
-                    ? EnvFile.raw(text, around::text)
-                    : EnvFile.read(text, around::text, earlier, around::sensitive);
+                    ? EnvFile.readRaw(text, environment::text)
+                    : EnvFile.read(text, environment::text, earlierVariables, environment::sensitiveValue);
             warn(
                     "Variable not set",
                     path,
                     parsed.unsetLines(),
                     "a dollar sign starts the name of a variable that is not set. To keep the dollar sign, write $$.",
-                    asked);
+                    location);
             if (format == EnvFormat.SERVICE) {
                 warn(
                         "env_file differs from docker stack deploy",
@@ -124,18 +124,18 @@ public final class ComposeReader {
                         parsed.interpretedLines(),
                         "skep interprets quotes, comments, spaces, colons and variables as docker compose does, while"
                                 + " docker stack deploy takes them literally. To do the same, set \"format: raw\".",
-                        asked);
+                        location);
             }
             return Optional.of(parsed);
         } catch (NoSuchFileException missing) {
             if (required) {
-                unreadable(path, missing, asked);
+                reportUnreadable(path, missing, location);
             }
-        } catch (IOException failed) {
-            unreadable(path, failed, asked);
-        } catch (Interpolation.Wrong wrong) {
-            Diagnostic error = Diagnostic.error("Invalid env file", path + ": " + wrong.words(), asked);
-            problems.add(
+        } catch (IOException e) {
+            reportUnreadable(path, e, location);
+        } catch (Interpolation.InterpolationException e) {
+            Diagnostic error = Diagnostic.error("Invalid env file", path + ": " + e.detail(), location);
+            diagnostics.add(
                     format == EnvFormat.SERVICE
                             ? error.withHint(
                                     "To take every line literally, as docker stack deploy does, set \"format: raw\".")
@@ -144,31 +144,31 @@ public final class ComposeReader {
         return Optional.empty();
     }
 
-    private String decoded(String path, SourceRange asked) throws IOException {
-        byte[] bytes = beside.bytes(path);
+    private String readText(String path, SourceRange location) throws IOException {
+        byte[] bytes = files.bytes(path);
         try {
             return UserFiles.decode(bytes);
-        } catch (UserFiles.NotText invalid) {
+        } catch (UserFiles.InvalidEncodingException invalid) {
             warn(
                     "File is not UTF-8",
                     path,
                     Set.of(invalid.line()),
                     "bytes that are not valid UTF-8 are replaced. Save the file as UTF-8.",
-                    asked);
+                    location);
             return UserFiles.decodeLeniently(bytes);
         }
     }
 
     /** Warns once per file. The message has line numbers only, because the lines may hold passwords. */
-    private void warn(String summary, String path, Set<Integer> lines, String detail, SourceRange asked) {
-        if (!lines.isEmpty() && warned.add(summary + ":" + path)) {
+    private void warn(String summary, String path, Set<Integer> lines, String detail, SourceRange location) {
+        if (!lines.isEmpty() && reportedWarnings.add(summary + ":" + path)) {
             String numbers =
                     lines.stream().limit(MAX_LISTED_LINES).map(String::valueOf).collect(Collectors.joining(", "));
             String more = lines.size() > MAX_LISTED_LINES ? " and more" : "";
-            problems.add(Diagnostic.warning(
+            diagnostics.add(Diagnostic.warning(
                     summary,
                     path + (lines.size() == 1 ? ", line " : ", lines ") + numbers + more + ": " + detail,
-                    asked));
+                    location));
         }
     }
 
@@ -176,45 +176,45 @@ public final class ComposeReader {
      * Returns the variables extended by those of the {@code .env} file in a directory, which have the lowest
      * precedence.
      */
-    public ComposeVariables withDotEnv(ComposeVariables variables, String folder, SourceRange asked) {
-        return variables.under(fileVariables(new FilePaths(folder).of(".env"), false, variables, asked));
+    public ComposeVariables withDotEnv(ComposeVariables variables, String directory, SourceRange location) {
+        return variables.withFallback(readFileVariables(new FilePaths(directory).rebase(".env"), false, variables, location));
     }
 
     /** Reads the variables of an env file, each with the information needed to read its value again during apply. */
-    Map<String, FileVariable> fileVariables(String path, boolean required, ComposeVariables around, SourceRange asked) {
-        Map<String, FileVariable> found = new TreeMap<>();
-        variables(path, EnvFormat.INTERPOLATION, required, around, _ -> Optional.empty(), asked)
-                .ifPresent(read -> bytes(path, asked).ifPresent(bytes -> {
+    Map<String, FileVariable> readFileVariables(String path, boolean required, ComposeVariables environment, SourceRange location) {
+        Map<String, FileVariable> result = new TreeMap<>();
+        readEnvFile(path, EnvFormat.INTERPOLATION, required, environment, _ -> Optional.empty(), location)
+                .ifPresent(parsed -> readBytes(path, location).ifPresent(bytes -> {
                     String text = UserFiles.decodeLeniently(bytes);
-                    read.variables()
-                            .forEach((name, value) -> found.put(
+                    parsed.variables()
+                            .forEach((name, value) -> result.put(
                                     name,
                                     new FileVariable(
                                             path,
                                             text,
                                             name,
                                             value,
-                                            Optional.ofNullable(read.derived().get(name)))));
+                                            Optional.ofNullable(parsed.derived().get(name)))));
                 }));
-        return found;
+        return result;
     }
 
     /** Returns the content of a file, or reports an error and returns empty if it cannot be read. */
-    public Optional<byte[]> bytes(String path, SourceRange asked) {
+    public Optional<byte[]> readBytes(String path, SourceRange location) {
         try {
-            return Optional.of(beside.bytes(path));
-        } catch (IOException failed) {
-            unreadable(path, failed, asked);
+            return Optional.of(files.bytes(path));
+        } catch (IOException e) {
+            reportUnreadable(path, e, location);
             return Optional.empty();
         }
     }
 
-    private void unreadable(String path, IOException why, SourceRange asked) {
-        String detail = switch (why) {
+    private void reportUnreadable(String path, IOException cause, SourceRange location) {
+        String detail = switch (cause) {
             case NoSuchFileException _ -> "File " + path + " does not exist.";
-            case UserFiles.NotText invalid -> "File " + path + " is not valid UTF-8: " + invalid.getMessage() + ".";
-            default -> "Failed to read " + path + ": " + UserFiles.reason(why) + ".";
+            case UserFiles.InvalidEncodingException invalid -> "File " + path + " is not valid UTF-8: " + invalid.getMessage() + ".";
+            default -> "Failed to read " + path + ": " + UserFiles.reason(cause) + ".";
         };
-        problems.error("Cannot read file", detail, asked);
+        diagnostics.error("Cannot read file", detail, location);
     }
 }

@@ -18,7 +18,6 @@ import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import io.skep.swarm.compose.yaml.YamlNumber;
 import io.skep.swarm.engineapi.EngineJson;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -47,17 +46,17 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ComposeSchema {
 
     /** The base URI against which the schema's relative ID is resolved. Nothing is fetched from it. */
-    private static final String HOME = "https://compose-spec.io/schema/compose_spec.json";
+    private static final String SCHEMA_URI = "https://compose-spec.io/schema/compose_spec.json";
 
     private static final int MAX_ERRORS = 500;
     private static final Set<String> FORM_KEYWORDS = Set.of("type", "oneOf", "anyOf");
 
     private ComposeSchema() {}
 
-    private static final class Read {
-        static final Schema SCHEMA = read();
+    private static final class SchemaHolder {
+        static final Schema SCHEMA = loadSchema();
 
-        private static Schema read() {
+        private static Schema loadSchema() {
             // The schema uses Go's formats, which differ from the validator's formats of the same names.
             SchemaRegistryConfig config = SchemaRegistryConfig.builder()
                     .formatAssertionsEnabled(false)
@@ -66,9 +65,9 @@ public final class ComposeSchema {
             try (InputStream text = ComposeSchema.class.getResourceAsStream("compose-spec.json")) {
                 return SchemaRegistry.withDefaultDialect(
                                 SpecificationVersion.DRAFT_7, builder -> builder.schemaRegistryConfig(config))
-                        .getSchema(SchemaLocation.of(HOME), Objects.requireNonNull(text), InputFormat.JSON);
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
+                        .getSchema(SchemaLocation.of(SCHEMA_URI), Objects.requireNonNull(text), InputFormat.JSON);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
     }
@@ -78,9 +77,9 @@ public final class ComposeSchema {
      *
      * @param serviceKeys the keys to suggest for a misspelled one
      */
-    public static void check(Mapping model, Set<String> serviceKeys, Diagnostics problems) {
+    public static void validate(Mapping model, Set<String> serviceKeys, Diagnostics diagnostics) {
         // Where the schema allows several forms, each of them fails. The error that got furthest names the cause.
-        SequencedMap<NodePath, List<Error>> byPath = Read.SCHEMA.validate(json(model)).stream()
+        SequencedMap<NodePath, List<Error>> byPath = SchemaHolder.SCHEMA.validate(toJson(model)).stream()
                 .sorted(Comparator.comparingInt(
                         error -> -error.getInstanceLocation().getNameCount()))
                 .limit(MAX_ERRORS)
@@ -93,15 +92,15 @@ public final class ComposeSchema {
             boolean explained =
                     byPath.keySet().stream().anyMatch(other -> !other.equals(path) && other.startsWith(path));
             for (Error error : causes.isEmpty() && !explained ? List.of(errors.getFirst()) : causes) {
-                SourceRange place = place(model, error);
-                if (reported.add(place)) {
-                    problems.add(diagnostic(error, causes.isEmpty() ? forms(errors) : cause(error), place, serviceKeys));
+                SourceRange location = locate(model, error);
+                if (reported.add(location)) {
+                    diagnostics.add(diagnostic(error, causes.isEmpty() ? describeAllowedTypes(errors) : describeCause(error), location, serviceKeys));
                 }
             }
         });
     }
 
-    private static String forms(List<Error> errors) {
+    private static String describeAllowedTypes(List<Error> errors) {
         List<String> allowed = errors.stream()
                 .filter(error -> error.getKeyword().equals("type"))
                 .map(Error::getSchemaNode)
@@ -130,7 +129,7 @@ public final class ComposeSchema {
         };
     }
 
-    private static String cause(Error error) {
+    private static String describeCause(Error error) {
         return switch (error.getKeyword()) {
             case "uniqueItems" -> "has the same item twice";
             case "required" -> "is missing the key \"" + error.getProperty() + "\"";
@@ -138,7 +137,7 @@ public final class ComposeSchema {
         };
     }
 
-    private static Diagnostic diagnostic(Error error, String cause, SourceRange place, Set<String> serviceKeys) {
+    private static Diagnostic diagnostic(Error error, String cause, SourceRange location, Set<String> serviceKeys) {
         String path = error.getInstanceLocation()
                 .toString()
                 .replaceFirst("^[$/.]+", "")
@@ -148,73 +147,73 @@ public final class ComposeSchema {
             Diagnostic unknown = Diagnostic.error(
                     "Unknown key",
                     "The Compose Specification does not allow the key \"" + key + "\" here" + (path.isEmpty() ? "." : ", in " + path + "."),
-                    place);
-            return NameSuggester.hint(key, names(serviceKeys)).map(unknown::withHint).orElse(unknown);
+                    location);
+            return NameSuggester.hint(key, suggestionCandidates(serviceKeys)).map(unknown::withHint).orElse(unknown);
         }
         return Diagnostic.error(
-                "Invalid Compose file", (path.isEmpty() ? "The file " : "\"" + path + "\" ") + cause + ".", place);
+                "Invalid Compose file", (path.isEmpty() ? "The file " : "\"" + path + "\" ") + cause + ".", location);
     }
 
     /** Returns the service keys and the top-level keys, as candidates for suggestions. */
-    private static Set<String> names(Set<String> serviceKeys) {
+    private static Set<String> suggestionCandidates(Set<String> serviceKeys) {
         TreeSet<String> names =
                 new TreeSet<>(List.of("services", "networks", "volumes", "secrets", "configs", "include"));
         names.addAll(serviceKeys);
         return names;
     }
 
-    private static SourceRange place(Mapping model, Error error) {
-        YamlNode at = model;
-        SourceRange place = model.range();
+    private static SourceRange locate(Mapping model, Error error) {
+        YamlNode node = model;
+        SourceRange location = model.range();
         NodePath path = error.getInstanceLocation();
         for (int index = 0; index < path.getNameCount(); index++) {
-            Object step = path.getElement(index);
-            if (at instanceof Mapping mapping && mapping.entries().containsKey(step.toString())) {
-                place = mapping.place(step.toString());
-                at = Objects.requireNonNull(mapping.entries().get(step.toString()))
+            Object segment = path.getElement(index);
+            if (node instanceof Mapping mapping && mapping.entries().containsKey(segment.toString())) {
+                location = mapping.keyRange(segment.toString());
+                node = Objects.requireNonNull(mapping.entries().get(segment.toString()))
                         .value();
-            } else if (at instanceof Items list
-                    && step instanceof Integer number
+            } else if (node instanceof Items list
+                    && segment instanceof Integer number
                     && number < list.items().size()) {
-                at = list.items().get(number);
-                place = at.range();
+                node = list.items().get(number);
+                location = node.range();
             }
         }
         String property = error.getProperty();
         return property != null
-                        && at instanceof Mapping mapping
+                        && node instanceof Mapping mapping
                         && mapping.entries().containsKey(property)
-                ? mapping.place(property)
-                : place;
+                ? mapping.keyRange(property)
+                : location;
     }
 
-    private static JsonNode json(YamlNode value) {
+    private static JsonNode toJson(YamlNode value) {
         return switch (value) {
             case Mapping mapping -> {
                 ObjectNode object = EngineJson.object();
-                mapping.entries().forEach((key, entry) -> object.set(key, json(entry.value())));
+                mapping.entries().forEach((key, entry) -> object.set(key, toJson(entry.value())));
                 yield object;
             }
             case Items list -> {
                 ArrayNode array = EngineJson.array();
-                list.items().forEach(item -> array.add(json(item)));
+                list.items().forEach(item -> array.add(toJson(item)));
                 yield array;
             }
-            case Scalar scalar -> json(scalar);
+            case Scalar scalar -> toJson(scalar);
         };
     }
 
-    private static JsonNode json(Scalar scalar) {
+    private static JsonNode toJson(Scalar scalar) {
         JsonNodeFactory values = JsonNodeFactory.instance;
         return switch (scalar.kind()) {
-            case NOTHING -> values.nullNode();
-            case TRUTH -> values.booleanNode(scalar.text().equalsIgnoreCase("true"));
-            case NUMBER -> number(scalar.text());
+            case NULL -> values.nullNode();
+            case BOOLEAN -> values.booleanNode(scalar.text().equalsIgnoreCase("true"));
+            case NUMBER -> toJsonNumber(scalar.text());
             case TEXT, TIMESTAMP -> values.stringNode(scalar.text());
         };
     }
 
-    private static JsonNode number(String text) {
+    private static JsonNode toJsonNumber(String text) {
         JsonNodeFactory values = JsonNodeFactory.instance;
         BigDecimal number = YamlNumber.parse(text).orElseThrow().value();
         return number.stripTrailingZeros().scale() <= 0

@@ -72,23 +72,23 @@ public final class ComposeValues {
             "template_driver",
             "uid");
 
-    private final Diagnostics problems;
+    private final Diagnostics diagnostics;
     private final DeployDifferences differences;
 
-    public ComposeValues(Diagnostics problems, DeployDifferences differences) {
-        this.problems = problems;
+    public ComposeValues(Diagnostics diagnostics, DeployDifferences differences) {
+        this.diagnostics = diagnostics;
         this.differences = differences;
     }
 
     public Mapping normalize(Mapping model) {
-        return map(model, (key, section) -> key.startsWith("x-") ? section : named(section));
+        return mapValues(model, (key, section) -> key.startsWith("x-") ? section : normalizeNamed(section));
     }
 
-    private YamlNode named(YamlNode value) {
-        return value instanceof Mapping all ? map(all, (_, each) -> setting("", each)) : value;
+    private YamlNode normalizeNamed(YamlNode value) {
+        return value instanceof Mapping definitions ? mapValues(definitions, (_, each) -> normalizeSetting("", each)) : value;
     }
 
-    private YamlNode setting(String key, YamlNode value) {
+    private YamlNode normalizeSetting(String key, YamlNode value) {
         if (key.startsWith("x-") || UNCHANGED.contains(key)) {
             return value;
         }
@@ -99,20 +99,20 @@ public final class ComposeValues {
             return value;
         }
         return switch (value) {
-            case Mapping mapping when NAMED.contains(key) -> named(mapping);
-            case Mapping mapping -> map(withoutEmpty(mapping), this::setting);
+            case Mapping mapping when NAMED.contains(key) -> normalizeNamed(mapping);
+            case Mapping mapping -> mapValues(withoutEmpty(mapping), this::normalizeSetting);
             case Items list ->
-                new Items(list.items().stream().map(item -> setting(key, item)).toList(), list.range());
-            case Scalar scalar when BOOLEANS.contains(key) && scalar.kind() == Kind.TEXT -> bool(key, scalar);
+                new Items(list.items().stream().map(item -> normalizeSetting(key, item)).toList(), list.range());
+            case Scalar scalar when BOOLEANS.contains(key) && scalar.kind() == Kind.TEXT -> toBoolean(key, scalar);
             // The spelling of a file mode decides whether it gets a warning.
-            case Scalar scalar -> scalar.kind() == Kind.NUMBER && !key.equals("mode") ? decimal(scalar) : scalar;
+            case Scalar scalar -> scalar.kind() == Kind.NUMBER && !key.equals("mode") ? toDecimal(scalar) : scalar;
         };
     }
 
-    private static Mapping map(Mapping mapping, BiFunction<String, YamlNode, YamlNode> change) {
+    private static Mapping mapValues(Mapping mapping, BiFunction<String, YamlNode, YamlNode> change) {
         SequencedMap<String, Entry> entries = new LinkedHashMap<>();
         mapping.entries()
-                .forEach((key, entry) -> entries.put(key, new Entry(entry.place(), change.apply(key, entry.value()))));
+                .forEach((key, entry) -> entries.put(key, new Entry(entry.keyRange(), change.apply(key, entry.value()))));
         return new Mapping(entries, mapping.range());
     }
 
@@ -124,7 +124,7 @@ public final class ComposeValues {
         return new Mapping(entries, mapping.range());
     }
 
-    private static Scalar decimal(Scalar scalar) {
+    private static Scalar toDecimal(Scalar scalar) {
         return YamlNumber.parse(scalar.text())
                 .filter(YamlNumber::integer)
                 .map(number -> new Scalar(number.asDockerText(), Kind.NUMBER, scalar.range()))
@@ -151,12 +151,12 @@ public final class ComposeValues {
         }
     }
 
-    private Scalar bool(String key, Scalar scalar) {
+    private Scalar toBoolean(String key, Scalar scalar) {
         return switch (scalar.text().toLowerCase(Locale.ROOT)) {
-            case "true", "yes", "y", "on" -> new Scalar("true", Kind.TRUTH, scalar.range());
-            case "false", "no", "n", "off" -> new Scalar("false", Kind.TRUTH, scalar.range());
+            case "true", "yes", "y", "on" -> new Scalar("true", Kind.BOOLEAN, scalar.range());
+            case "false", "no", "n", "off" -> new Scalar("false", Kind.BOOLEAN, scalar.range());
             default -> {
-                problems.error("Invalid Compose file", "\"" + key + "\" must be true or false.", scalar.range());
+                diagnostics.error("Invalid Compose file", "\"" + key + "\" must be true or false.", scalar.range());
                 yield scalar;
             }
         };

@@ -16,18 +16,18 @@ import java.util.TreeMap;
  *
  * @param block the {@code environment} of the {@code stack} block, which may contain sensitive values
  * @param process the process environment
- * @param file the variables defined in {@code .env}
+ * @param dotEnv the variables defined in {@code .env}
  */
-public record ComposeVariables(Entries block, Map<String, String> process, Map<String, FileVariable> file) {
+public record ComposeVariables(Entries block, Map<String, String> process, Map<String, FileVariable> dotEnv) {
 
     /**
      * Returns a copy that falls back to the variables of another {@code .env} file, such as that of an included Compose
      * file.
      */
-    ComposeVariables under(Map<String, FileVariable> more) {
-        Map<String, FileVariable> all = new TreeMap<>(more);
-        all.putAll(file);
-        return new ComposeVariables(block, process, all);
+    ComposeVariables withFallback(Map<String, FileVariable> fallback) {
+        Map<String, FileVariable> merged = new TreeMap<>(fallback);
+        merged.putAll(dotEnv);
+        return new ComposeVariables(block, process, merged);
     }
 
     /** Returns the value of a variable as plain text, even if it is sensitive. */
@@ -37,19 +37,19 @@ public record ComposeVariables(Entries block, Map<String, String> process, Map<S
 
     /** Returns whether a variable is set only in {@code .env}. */
     public boolean isFromFile(String name) {
-        return block.get(name) instanceof Value.Nothing && !process.containsKey(name) && file.containsKey(name);
+        return block.get(name) instanceof Value.Nothing && !process.containsKey(name) && dotEnv.containsKey(name);
     }
 
     /** Returns whether a variable is sensitive. */
-    public boolean secret(String name) {
-        return sensitive(name).isPresent();
+    public boolean isSensitive(String name) {
+        return sensitiveValue(name).isPresent();
     }
 
     /**
      * Returns the value of a variable that is sensitive in the block, or that {@code .env} derives from a sensitive
      * variable.
      */
-    Optional<Secret> sensitive(String name) {
+    Optional<Secret> sensitiveValue(String name) {
         return value(name).filter(Secret.class::isInstance).map(Secret.class::cast);
     }
 
@@ -58,10 +58,10 @@ public record ComposeVariables(Entries block, Map<String, String> process, Map<S
         if (!(block.get(name) instanceof Value.Nothing)) {
             return Optional.of(block.get(name));
         }
-        String found = process.get(name);
-        return Optional.ofNullable(found)
+        String processValue = process.get(name);
+        return Optional.ofNullable(processValue)
                 .<Value>map(Values::text)
-                .or(() -> Optional.ofNullable(file.get(name)).map(this::fromFile));
+                .or(() -> Optional.ofNullable(dotEnv.get(name)).map(this::fromFile));
     }
 
     /**
@@ -85,11 +85,11 @@ public record ComposeVariables(Entries block, Map<String, String> process, Map<S
      * the value is a single-line literal. Otherwise it reads the process environment.
      */
     private Source source(String name) {
-        Source environment = new Source("environment(" + ValuePrinter.quoted(name) + ")", Entries.NONE);
+        Source environment = new Source("environment(" + ValuePrinter.quote(name) + ")", Entries.NONE);
         return process.containsKey(name)
                 ? environment
-                : Optional.ofNullable(file.get(name))
-                        .flatMap(FileVariable::again)
+                : Optional.ofNullable(dotEnv.get(name))
+                        .flatMap(FileVariable::source)
                         .orElse(environment);
     }
 }

@@ -13,40 +13,40 @@ public final class DeployDifferences {
     static final String SUMMARY = "Differs from docker stack deploy";
 
     private final List<String> files;
-    private final Diagnostics problems;
+    private final Diagnostics diagnostics;
     private final Set<Diagnostic> reported = new HashSet<>();
     private final Set<String> mergedServices = new HashSet<>();
     private final Set<SourceRange> overrides = new HashSet<>();
     private boolean dotEnvReported;
 
     /** @param files the stack's Compose files, in the order in which they are merged */
-    public DeployDifferences(List<String> files, Diagnostics problems) {
+    public DeployDifferences(List<String> files, Diagnostics diagnostics) {
         this.files = List.copyOf(files);
-        this.problems = problems;
+        this.diagnostics = diagnostics;
     }
 
     /** Reports a difference once, however many aliases repeat it. */
-    public void warn(String detail, SourceRange place) {
-        Diagnostic warning = Diagnostic.warning(SUMMARY, detail, place);
+    public void warn(String detail, SourceRange location) {
+        Diagnostic warning = Diagnostic.warning(SUMMARY, detail, location);
         if (reported.add(warning)) {
-            problems.add(warning);
+            diagnostics.add(warning);
         }
     }
 
     /** Reports the first use of a variable that only {@code .env} sets. */
-    public void usedDotEnv(String variable, SourceRange place) {
+    public void warnDotEnvUsed(String variable, SourceRange location) {
         if (!dotEnvReported) {
             dotEnvReported = true;
             warn(
                     "skep takes " + variable
                             + " from .env, as docker compose does, while docker stack deploy does not read .env."
                             + " For the same result in both, export the variables of that file.",
-                    place);
+                    location);
         }
     }
 
     /** Records that several files define a service. */
-    void merged(String service) {
+    void recordMerged(String service) {
         mergedServices.add(service);
     }
 
@@ -55,16 +55,16 @@ public final class DeployDifferences {
     }
 
     /** Records that the variable at this location overrides a value from an earlier file. */
-    void overrides(SourceRange place) {
-        overrides.add(place);
+    void recordOverride(SourceRange location) {
+        overrides.add(location);
     }
 
-    public boolean isOverride(SourceRange place) {
-        return overrides.contains(place);
+    public boolean isOverride(SourceRange location) {
+        return overrides.contains(location);
     }
 
     /** Returns whether the first location is in a Compose file that is merged over the file of the second. */
-    public boolean isInLaterFile(SourceRange one, SourceRange other) {
-        return files.contains(other.file()) && files.indexOf(one.file()) > files.indexOf(other.file());
+    public boolean isInLaterFile(SourceRange location, SourceRange other) {
+        return files.contains(other.file()) && files.indexOf(location.file()) > files.indexOf(other.file());
     }
 }

@@ -1,7 +1,7 @@
 package io.skep.swarm.compose;
 
 import io.skep.plans.text.value.Value.Secret;
-import io.skep.swarm.compose.Interpolation.Wrong;
+import io.skep.swarm.compose.Interpolation.InterpolationException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 public final class EnvFile {
 
-    private static final Pattern BEGINNING =
+    private static final Pattern ASSIGNMENT_PREFIX =
             Pattern.compile("[ \\t]*(?:export[ \\t]+)?([^\\s=:]+)[ \\t]*(?:[=:][ \\t]*)?");
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([abfnrtv\"\\\\$]|0[0-3][0-7]{2})");
@@ -48,82 +48,82 @@ public final class EnvFile {
     private static final int MAX_VARIABLES = 100_000;
 
     private final String text;
-    private final Function<String, Optional<String>> around;
-    private final SequencedMap<String, String> found = new LinkedHashMap<>();
+    private final Function<String, Optional<String>> environment;
+    private final SequencedMap<String, String> variables = new LinkedHashMap<>();
     private final Set<Integer> unsetLines = new TreeSet<>();
     private final Set<Integer> interpretedLines = new TreeSet<>();
     private final Set<String> inherited = new TreeSet<>();
     private final Set<String> expanded = new TreeSet<>();
-    private final Function<String, Optional<String>> earlier;
+    private final Function<String, Optional<String>> earlierVariables;
     private final Function<String, Optional<Secret>> secrets;
     private final Map<String, Secret> derived = new TreeMap<>();
 
     /** A secret that the value being parsed refers to. */
-    private Optional<Secret> referenced = Optional.empty();
+    private Optional<Secret> referencedSecret = Optional.empty();
 
-    private long length;
-    private int at;
+    private long expandedLength;
+    private int position;
     private int lineNumber = 1;
 
     private EnvFile(
             String text,
-            Function<String, Optional<String>> around,
-            Function<String, Optional<String>> earlier,
+            Function<String, Optional<String>> environment,
+            Function<String, Optional<String>> earlierVariables,
             Function<String, Optional<Secret>> secrets) {
         this.secrets = secrets;
         this.text = text.replace("\r\n", "\n");
-        this.around = around;
-        this.earlier = earlier;
+        this.environment = environment;
+        this.earlierVariables = earlierVariables;
     }
 
     /**
      * Parses an env file and returns its variables in file order. Error messages contain a line number but never a
      * value.
      *
-     * @param earlier looks up the variables of the preceding env files, which values may refer to
+     * @param earlierVariables looks up the variables of the preceding env files, which values may refer to
      * @param secrets looks up the variables in {@code environment} that are sensitive
      */
     static Parsed read(
             String text,
-            Function<String, Optional<String>> around,
-            Function<String, Optional<String>> earlier,
+            Function<String, Optional<String>> environment,
+            Function<String, Optional<String>> earlierVariables,
             Function<String, Optional<Secret>> secrets)
-            throws Wrong {
-        return new EnvFile(text, around, earlier, secrets).parse(false);
+            throws InterpolationException {
+        return new EnvFile(text, environment, earlierVariables, secrets).parse(false);
     }
 
     /** Parses an env file with {@code format: raw}, in which everything after the equals sign is literal. */
-    static Parsed raw(String text, Function<String, Optional<String>> around) throws Wrong {
-        return new EnvFile(text, around, _ -> Optional.empty(), _ -> Optional.empty()).parse(true);
+    static Parsed readRaw(String text, Function<String, Optional<String>> environment) throws InterpolationException {
+        return new EnvFile(text, environment, _ -> Optional.empty(), _ -> Optional.empty()).parse(true);
     }
 
-    private Parsed parse(boolean raw) throws Wrong {
-        while (at < text.length()) {
-            int start = at;
-            int end = endOfLine(at);
-            String line = text.substring(at, end).stripLeading();
+    private Parsed parse(boolean raw) throws InterpolationException {
+        while (position < text.length()) {
+            int start = position;
+            int end = endOfLine(position);
+            String line = text.substring(position, end).stripLeading();
             if (line.isEmpty() || line.startsWith("#")) {
-                at = end + 1;
+                position = end + 1;
             } else if (raw) {
-                rawLine(line);
-                at = end + 1;
+                parseRawLine(line);
+                position = end + 1;
             } else {
-                line(line, end);
+                parseLine(line, end);
             }
-            if (found.size() > MAX_VARIABLES) {
-                throw new Wrong("An env file can contain at most 100,000 variables.");
+            if (variables.size() > MAX_VARIABLES) {
+                throw new InterpolationException("An env file can contain at most 100,000 variables.");
             }
-            for (int index = start; index < Math.min(at, text.length()); index++) {
+            for (int index = start; index < Math.min(position, text.length()); index++) {
                 lineNumber += text.charAt(index) == '\n' ? 1 : 0;
             }
         }
-        return new Parsed(found, unsetLines, interpretedLines, inherited, expanded, derived);
+        return new Parsed(variables, unsetLines, interpretedLines, inherited, expanded, derived);
     }
 
-    private void rawLine(String line) throws Wrong {
+    private void parseRawLine(String line) throws InterpolationException {
         int equals = line.indexOf('=');
         if (equals == 0) {
-            throw new Wrong("Line " + lineNumber + " does not have the form NAME=value.");
+            throw new InterpolationException("Line " + lineNumber + " does not have the form NAME=value.");
         }
         if (equals < 0) {
             inherit(line.strip());
@@ -133,106 +133,106 @@ public final class EnvFile {
     }
 
     private void inherit(String name) {
-        around.apply(name).ifPresent(value -> {
-            found.put(name, value);
+        environment.apply(name).ifPresent(value -> {
+            variables.put(name, value);
             inherited.add(name);
             derived.remove(name);
         });
     }
 
     private void set(String name, String value) {
-        found.put(name, value);
+        variables.put(name, value);
         inherited.remove(name);
-        referenced.ifPresentOrElse(secret -> derived.put(name, secret), () -> derived.remove(name));
-        referenced = Optional.empty();
+        referencedSecret.ifPresentOrElse(secret -> derived.put(name, secret), () -> derived.remove(name));
+        referencedSecret = Optional.empty();
     }
 
-    private void line(String line, int end) throws Wrong {
-        Matcher beginning = BEGINNING.matcher(text).region(at, end);
-        if (!beginning.lookingAt()) {
-            throw new Wrong("Line " + lineNumber + " does not have the form NAME=value.");
+    private void parseLine(String line, int end) throws InterpolationException {
+        Matcher prefix = ASSIGNMENT_PREFIX.matcher(text).region(position, end);
+        if (!prefix.lookingAt()) {
+            throw new InterpolationException("Line " + lineNumber + " does not have the form NAME=value.");
         }
-        String name = beginning.group(1);
-        String written = beginning.group();
-        at = beginning.end();
-        if (written.indexOf('=') < 0 && written.indexOf(':') < 0) {
-            if (at < end) {
-                throw new Wrong("Line " + lineNumber + " does not have the form NAME=value.");
+        String name = prefix.group(1);
+        String prefixText = prefix.group();
+        position = prefix.end();
+        if (prefixText.indexOf('=') < 0 && prefixText.indexOf(':') < 0) {
+            if (position < end) {
+                throw new InterpolationException("Line " + lineNumber + " does not have the form NAME=value.");
             }
             inherit(name);
         } else {
-            String value = value(end);
+            String value = parseValue(end);
             set(name, value);
             if (!line.equals(name + "=" + value)) {
                 interpretedLines.add(lineNumber);
             }
         }
-        at = endOfLine(at) + 1;
+        position = endOfLine(position) + 1;
     }
 
-    private String value(int end) throws Wrong {
-        char first = at < end ? text.charAt(at) : '\n';
+    private String parseValue(int end) throws InterpolationException {
+        char first = position < end ? text.charAt(position) : '\n';
         if (first == '\'' || first == '"') {
-            int close = closing(first);
-            String inner = text.substring(at + 1, close);
+            int close = findClosingQuote(first);
+            String inner = text.substring(position + 1, close);
             String rest = text.substring(close + 1, endOfLine(close)).strip();
             if (!rest.isEmpty() && !rest.startsWith("#")) {
                 if (close > end) {
-                    throw new Wrong(
+                    throw new InterpolationException(
                             "The quoted value that starts on line " + lineNumber + " is followed by more text.");
                 }
-                return text.substring(at, end);
+                return text.substring(position, end);
             }
-            at = close + 1;
-            return first == '\'' ? inner : filled(unescaped(inner));
+            position = close + 1;
+            return first == '\'' ? inner : interpolate(unescape(inner));
         }
-        String plain = text.substring(at, end);
+        String plain = text.substring(position, end);
         int comment = plain.indexOf(" #");
-        return filled((comment < 0 ? plain : plain.substring(0, comment)).strip());
+        return interpolate((comment < 0 ? plain : plain.substring(0, comment)).strip());
     }
 
-    private int closing(char quote) throws Wrong {
-        for (int index = at + 1; index < text.length(); index++) {
+    private int findClosingQuote(char quote) throws InterpolationException {
+        for (int index = position + 1; index < text.length(); index++) {
             if (text.charAt(index) == '\\' && quote == '"') {
                 index++;
             } else if (text.charAt(index) == quote) {
                 return index;
             }
         }
-        throw new Wrong("A quote on line " + lineNumber + " is not closed.");
+        throw new InterpolationException("A quote on line " + lineNumber + " is not closed.");
     }
 
-    private String filled(String plain) throws Wrong {
-        Function<String, Optional<String>> all = name -> {
+    private String interpolate(String plain) throws InterpolationException {
+        Function<String, Optional<String>> lookup = name -> {
             expanded.add(name);
-            referenced = secret(name).or(() -> referenced);
-            return around.apply(name)
-                    .or(() -> Optional.ofNullable(found.get(name)))
-                    .or(() -> earlier.apply(name));
+            referencedSecret = findSecret(name).or(() -> referencedSecret);
+            return environment.apply(name)
+                    .or(() -> Optional.ofNullable(variables.get(name)))
+                    .or(() -> earlierVariables.apply(name));
         };
         String value;
         try {
-            value = new Interpolation(all, _ -> unsetLines.add(lineNumber)).lenient(plain);
-        } catch (Wrong wrong) {
+            value = new Interpolation(lookup, _ -> unsetLines.add(lineNumber)).interpolateLeniently(plain);
+        } catch (InterpolationException e) {
             // The message of ${NAME:?message} is expanded too.
-            throw new Wrong(
+            throw new InterpolationException(
                     "Line " + lineNumber + ": "
-                            + (referenced.isEmpty()
-                                    ? wrong.words()
+                            + (referencedSecret.isEmpty()
+                                    ? e.detail()
                                     : "The value cannot be expanded. The reason is not shown, because the line refers to a sensitive variable."));
         }
-        length += value.length();
-        if (length > Interpolation.MAX_TOTAL) {
-            throw Interpolation.tooMuch();
+        expandedLength += value.length();
+        if (expandedLength > Interpolation.MAX_TOTAL) {
+            throw Interpolation.totalLimitExceeded();
         }
         return value;
     }
 
-    private Optional<Secret> secret(String name) {
-        return around.apply(name).isPresent() ? secrets.apply(name) : Optional.ofNullable(derived.get(name));
+    private Optional<Secret> findSecret(String name) {
+        return environment.apply(name).isPresent() ? secrets.apply(name) : Optional.ofNullable(derived.get(name));
     }
 
-    private static String unescaped(String inner) {
+    private static String unescape(String inner) {
         return ESCAPE.matcher(inner)
                 .replaceAll(escape -> Matcher.quoteReplacement(
                         switch (escape.group(1)) {

@@ -17,68 +17,68 @@ final class Extends {
 
     private static final int MAX_DEPTH = 100;
 
-    private final ComposeReader reading;
+    private final ComposeReader reader;
     private final ComposeVariables variables;
 
-    Extends(ComposeReader reading, ComposeVariables variables) {
-        this.reading = reading;
+    Extends(ComposeReader reader, ComposeVariables variables) {
+        this.reader = reader;
         this.variables = variables;
     }
 
     /** Returns the file with the {@code extends} of every service resolved. */
-    Mapping of(Mapping file, String path) {
+    Mapping resolve(Mapping file, String path) {
         Mapping services = file.mapping("services");
         if (services.entries().isEmpty()) {
             return file;
         }
-        SequencedMap<String, Entry> whole = new LinkedHashMap<>();
+        SequencedMap<String, Entry> resolved = new LinkedHashMap<>();
         services.entries()
-                .forEach((name, entry) -> whole.put(
+                .forEach((name, entry) -> resolved.put(
                         name,
                         entry.value() instanceof Mapping service
-                                ? new Entry(entry.place(), whole(service, name, file, path, List.of()))
+                                ? new Entry(entry.keyRange(), resolveService(service, name, file, path, List.of()))
                                 : entry));
-        return file.with("services", new Mapping(whole, services.range(), services.merging()));
+        return file.with("services", new Mapping(resolved, services.range(), services.mergeTag()));
     }
 
-    private Mapping whole(Mapping service, String name, Mapping file, String path, List<String> chain) {
+    private Mapping resolveService(Mapping service, String name, Mapping file, String path, List<String> chain) {
         Optional<YamlNode> base = service.get(KEY);
         if (base.isEmpty()) {
             return service;
         }
-        SourceRange place = service.place(KEY);
-        List<String> longer = new ArrayList<>(chain);
-        longer.add(path + ": " + name);
-        Optional<String> otherPath = base.get() instanceof Mapping asked ? asked.text("file") : Optional.empty();
-        String otherName = YamlNode.text(base.get())
-                .or(() -> base.get() instanceof Mapping asked ? asked.text("service") : Optional.empty())
+        SourceRange location = service.keyRange(KEY);
+        List<String> extendsChain = new ArrayList<>(chain);
+        extendsChain.add(path + ": " + name);
+        Optional<String> basePath = base.get() instanceof Mapping reference ? reference.text("file") : Optional.empty();
+        String baseName = YamlNode.text(base.get())
+                .or(() -> base.get() instanceof Mapping reference ? reference.text("service") : Optional.empty())
                 .orElse("");
-        Mapping rest = service.without(KEY);
-        if (longer.contains(otherPath.orElse(path) + ": " + otherName)) {
-            reading.problems()
-                    .error("Circular extends", "The service " + otherName + " extends itself, directly or indirectly.", place);
-            return rest;
+        Mapping overrides = service.without(KEY);
+        if (extendsChain.contains(basePath.orElse(path) + ": " + baseName)) {
+            reader.diagnostics()
+                    .error("Circular extends", "The service " + baseName + " extends itself, directly or indirectly.", location);
+            return overrides;
         }
-        if (longer.size() > MAX_DEPTH) {
-            reading.problems()
-                    .error("Nested too deeply", "A chain of extends may be at most 100 services long.", place);
-            return rest;
+        if (extendsChain.size() > MAX_DEPTH) {
+            reader.diagnostics()
+                    .error("Nested too deeply", "A chain of extends may be at most 100 services long.", location);
+            return overrides;
         }
-        Optional<Mapping> other = otherPath.isEmpty()
+        Optional<Mapping> baseFile = basePath.isEmpty()
                 ? Optional.of(file)
-                : reading.compose(otherPath.get(), FilePaths.folder(otherPath.get()), variables, place);
-        if (other.isEmpty()) {
-            return rest;
+                : reader.readComposeFile(basePath.get(), FilePaths.directoryOf(basePath.get()), variables, location);
+        if (baseFile.isEmpty()) {
+            return overrides;
         }
-        if (!(other.get().mapping("services").get(otherName).orElse(null) instanceof Mapping found)) {
-            reading.problems()
+        if (!(baseFile.get().mapping("services").get(baseName).orElse(null) instanceof Mapping baseService)) {
+            reader.diagnostics()
                     .error(
                             "Unknown service",
-                            "There is no service \"" + otherName + "\" in " + otherPath.orElse(path) + " to extend.",
-                            place);
-            return rest;
+                            "There is no service \"" + baseName + "\" in " + basePath.orElse(path) + " to extend.",
+                            location);
+            return overrides;
         }
-        Mapping whole = whole(found, otherName, other.get(), otherPath.orElse(path), longer);
-        return ComposeMerger.of(whole, rest, MergeRule.child("services", name));
+        Mapping resolved = resolveService(baseService, baseName, baseFile.get(), basePath.orElse(path), extendsChain);
+        return ComposeMerger.merge(resolved, overrides, MergeRule.childPath("services", name));
     }
 }

@@ -16,86 +16,86 @@ import java.util.function.UnaryOperator;
  */
 public final class FilePaths {
 
-    private final String folder;
+    private final String directory;
 
     /**
      * Creates a resolver for the paths in one Compose file.
      *
-     * @param folder the file's directory, relative to the topology's directory
+     * @param directory the file's directory, relative to the topology's directory
      */
-    public FilePaths(String folder) {
-        this.folder = folder;
+    public FilePaths(String directory) {
+        this.directory = directory;
     }
 
     /** Converts a path written in the file to a path relative to the topology's directory. */
-    public String of(String path) {
-        return Path.of(folder).resolve(path).normalize().toString();
+    public String rebase(String path) {
+        return Path.of(directory).resolve(path).normalize().toString();
     }
 
     /** Returns the directory that contains a file, or an empty string if the path has no parent. */
-    public static String folder(String path) {
+    public static String directoryOf(String path) {
         Path parent = Path.of(path).getParent();
         return parent == null ? "" : parent.toString();
     }
 
     /** Returns the file with all its paths rebased. */
-    Mapping of(Mapping file) {
-        Mapping moved = each(file, "services", this::service);
-        moved = each(moved, "configs", holder -> at(holder, "file", this::path));
-        return each(moved, "secrets", holder -> at(holder, "file", this::path));
+    Mapping rebase(Mapping file) {
+        Mapping rebased = mapSection(file, "services", this::rebaseService);
+        rebased = mapSection(rebased, "configs", definition -> mapValue(definition, "file", this::rebasePath));
+        return mapSection(rebased, "secrets", definition -> mapValue(definition, "file", this::rebasePath));
     }
 
-    private Mapping service(Mapping service) {
-        Mapping moved = at(service, "env_file", this::pathOrPaths);
-        moved = at(moved, "label_file", this::pathOrPaths);
-        moved = at(moved, "security_opt", this::profile);
-        return at(moved, "extends", value -> value instanceof Mapping base ? at(base, "file", this::path) : value);
+    private Mapping rebaseService(Mapping service) {
+        Mapping rebased = mapValue(service, "env_file", this::rebasePaths);
+        rebased = mapValue(rebased, "label_file", this::rebasePaths);
+        rebased = mapValue(rebased, "security_opt", this::rebaseSeccompProfile);
+        return mapValue(rebased, "extends", value -> value instanceof Mapping base ? mapValue(base, "file", this::rebasePath) : value);
     }
 
-    private static Mapping each(Mapping file, String key, UnaryOperator<Mapping> change) {
-        return at(file, key, value -> {
-            if (!(value instanceof Mapping all)) {
+    private static Mapping mapSection(Mapping file, String key, UnaryOperator<Mapping> change) {
+        return mapValue(file, key, value -> {
+            if (!(value instanceof Mapping section)) {
                 return value;
             }
             SequencedMap<String, Entry> changed = new LinkedHashMap<>();
-            all.entries()
+            section.entries()
                     .forEach((name, entry) -> changed.put(
                             name,
-                            entry.value() instanceof Mapping one
-                                    ? new Entry(entry.place(), change.apply(one))
+                            entry.value() instanceof Mapping definition
+                                    ? new Entry(entry.keyRange(), change.apply(definition))
                                     : entry));
-            return new Mapping(changed, all.range(), all.merging());
+            return new Mapping(changed, section.range(), section.mergeTag());
         });
     }
 
-    private static Mapping at(Mapping mapping, String key, UnaryOperator<YamlNode> change) {
+    private static Mapping mapValue(Mapping mapping, String key, UnaryOperator<YamlNode> change) {
         Entry entry = mapping.entries().get(key);
         return entry == null ? mapping : mapping.with(key, change.apply(entry.value()));
     }
 
-    private YamlNode path(YamlNode value) {
-        return value instanceof Scalar scalar && !YamlNode.nothing(scalar)
-                ? new Scalar(of(scalar.text()), scalar.kind(), scalar.range(), scalar.merging())
+    private YamlNode rebasePath(YamlNode value) {
+        return value instanceof Scalar scalar && !YamlNode.isNull(scalar)
+                ? new Scalar(rebase(scalar.text()), scalar.kind(), scalar.range(), scalar.mergeTag())
                 : value;
     }
 
-    private YamlNode pathOrPaths(YamlNode value) {
+    private YamlNode rebasePaths(YamlNode value) {
         return switch (value) {
             case Items list ->
-                new Items(list.items().stream().map(this::pathOrPaths).toList(), list.range(), list.merging());
-            case Mapping mapping -> at(mapping, "path", this::path);
-            case Scalar scalar -> path(scalar);
+                new Items(list.items().stream().map(this::rebasePaths).toList(), list.range(), list.mergeTag());
+            case Mapping mapping -> mapValue(mapping, "path", this::rebasePath);
+            case Scalar scalar -> rebasePath(scalar);
         };
     }
 
     /** Rebases the seccomp profile paths in {@code security_opt}. */
-    private YamlNode profile(YamlNode value) {
+    private YamlNode rebaseSeccompProfile(YamlNode value) {
         if (value instanceof Items list) {
-            return new Items(list.items().stream().map(this::profile).toList(), list.range(), list.merging());
+            return new Items(list.items().stream().map(this::rebaseSeccompProfile).toList(), list.range(), list.mergeTag());
         }
         SecurityOption option = SecurityOption.parse(YamlNode.text(value).orElse(""));
-        return value instanceof Scalar scalar && option.namesFile()
-                ? new Scalar(option.with(of(option.value())), scalar.kind(), scalar.range(), scalar.merging())
+        return value instanceof Scalar scalar && option.isProfileFile()
+                ? new Scalar(option.formatWithValue(rebase(option.value())), scalar.kind(), scalar.range(), scalar.mergeTag())
                 : value;
     }
 }

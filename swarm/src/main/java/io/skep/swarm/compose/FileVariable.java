@@ -13,33 +13,33 @@ import java.util.regex.Pattern;
  * A variable defined in a {@code .env} file.
  *
  * @param path the path of the file, relative to the topology directory
- * @param file the content of the file
+ * @param fileContent the content of the file
  * @param derivedFrom a secret that the value depends on, which makes the value sensitive too
  */
-record FileVariable(String path, String file, String name, String text, Optional<Secret> derivedFrom) {
+record FileVariable(String path, String fileContent, String name, String text, Optional<Secret> derivedFrom) {
 
     /** Patterns for a literal value: single-quoted, double-quoted and unquoted. */
-    private static final List<String> WAYS =
+    private static final List<String> LITERAL_PATTERNS =
             List.of("'([^'\\n]*)'", "\"([^\"\\\\$\\n]*)\"", "([^'\"#$\\s](?:[^\\n$#]*[^\\n$#\\s])?)");
 
     /**
      * Returns an expression that reads the value from the file again during apply. Returns empty if the value cannot be
      * read from a single line, for example because it interpolates other variables.
      */
-    Optional<Source> again() {
-        return WAYS.stream()
-                .map(way -> "(?m)^[ \\t]*(?:export[ \\t]+)?"
+    Optional<Source> source() {
+        return LITERAL_PATTERNS.stream()
+                .map(literal -> "(?m)^[ \\t]*(?:export[ \\t]+)?"
                         + name.replaceAll("[\\p{Punct}&&[^_.-]]", "\\\\$0").replace(".", "[.]") + "[ \\t]*[=:][ \\t]*"
-                        + way + "[ \\t\\r]*$")
-                .filter(pattern -> first(pattern, file).filter(text::equals).isPresent())
+                        + literal + "[ \\t\\r]*$")
+                .filter(pattern -> firstMatch(pattern, fileContent).filter(text::equals).isPresent())
                 .findFirst()
                 .map(pattern -> new Source(
-                        "sensitive(regex(" + ValuePrinter.quoted(pattern) + ", file(" + ValuePrinter.quoted(path) + "))[0])",
+                        "sensitive(regex(" + ValuePrinter.quote(pattern) + ", file(" + ValuePrinter.quote(path) + "))[0])",
                         Entries.NONE));
     }
 
-    private static Optional<String> first(String pattern, String file) {
-        Matcher found = Pattern.compile(pattern).matcher(file);
-        return found.find() ? Optional.of(found.group(1)) : Optional.empty();
+    private static Optional<String> firstMatch(String pattern, String fileContent) {
+        Matcher matcher = Pattern.compile(pattern).matcher(fileContent);
+        return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 }

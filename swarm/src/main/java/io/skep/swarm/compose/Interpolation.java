@@ -15,21 +15,21 @@ import java.util.regex.Pattern;
 final class Interpolation {
 
     /** Thrown when a string cannot be interpolated. The message is a full sentence for the user. */
-    static final class Wrong extends Exception {
+    static final class InterpolationException extends Exception {
         private static final long serialVersionUID = 1;
 
-        Wrong(String message) {
+        InterpolationException(String message) {
             super(message, null, false, false);
         }
 
         /** Returns the message, never null. */
-        String words() {
+        String detail() {
             return String.valueOf(getMessage());
         }
     }
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
-    private static final Pattern OPERATION = Pattern.compile(":?[-?+]");
+    private static final Pattern OPERATOR = Pattern.compile(":?[-?+]");
 
     private static final int MAX_DEPTH = 100;
     private static final int MAX_GROWTH = 1 << 20;
@@ -38,122 +38,122 @@ final class Interpolation {
     static final int MAX_TOTAL = 32 << 20;
 
     private final Function<String, Optional<String>> variables;
-    private final Consumer<String> unset;
+    private final Consumer<String> onUnset;
 
     /**
      * Creates an interpolation.
      *
      * @param variables returns a variable's value, or empty if it is not set
-     * @param unset receives the name of each variable that is not set and has no default
+     * @param onUnset receives the name of each variable that is not set and has no default
      */
-    Interpolation(Function<String, Optional<String>> variables, Consumer<String> unset) {
+    Interpolation(Function<String, Optional<String>> variables, Consumer<String> onUnset) {
         this.variables = variables;
-        this.unset = unset;
+        this.onUnset = onUnset;
     }
 
-    static Wrong tooMuch() {
-        return new Wrong("With their variables expanded, the values of a file may hold at most 32 MiB.");
+    static InterpolationException totalLimitExceeded() {
+        return new InterpolationException("With their variables expanded, the values of a file may hold at most 32 MiB.");
     }
 
     /** Returns the text with its variables expanded. */
-    String of(String text) throws Wrong {
+    String interpolate(String text) throws InterpolationException {
         return expand(text, false);
     }
 
-    /** Like {@link #of}, but keeps a dollar sign that starts no variable, as Docker does in env files and default values. */
-    String lenient(String text) throws Wrong {
+    /** Like {@link #interpolate}, but keeps a dollar sign that starts no variable, as Docker does in env files and default values. */
+    String interpolateLeniently(String text) throws InterpolationException {
         return expand(text, true);
     }
 
-    private String expand(String text, boolean lenient) throws Wrong {
-        StringBuilder filled = new StringBuilder();
-        int at = 0;
-        while (at < text.length()) {
-            int dollar = text.indexOf('$', at);
+    private String expand(String text, boolean lenient) throws InterpolationException {
+        StringBuilder result = new StringBuilder();
+        int index = 0;
+        while (index < text.length()) {
+            int dollar = text.indexOf('$', index);
             if (dollar < 0) {
                 break;
             }
-            filled.append(text, at, dollar);
-            at = variable(text, dollar + 1, filled, lenient);
-            if (filled.length() - text.length() > MAX_GROWTH) {
-                throw new Wrong("Variables may add at most 1 MiB to a value.");
+            result.append(text, index, dollar);
+            index = expandReference(text, dollar + 1, result, lenient);
+            if (result.length() - text.length() > MAX_GROWTH) {
+                throw new InterpolationException("Variables may add at most 1 MiB to a value.");
             }
         }
-        return filled.append(text, at, text.length()).toString();
+        return result.append(text, index, text.length()).toString();
     }
 
     /** Appends the expansion of the reference that follows a dollar sign, and returns the index after the reference. */
-    private int variable(String text, int at, StringBuilder filled, boolean lenient) throws Wrong {
-        if (text.startsWith("$", at)) {
-            filled.append('$');
-            return at + 1;
+    private int expandReference(String text, int index, StringBuilder result, boolean lenient) throws InterpolationException {
+        if (text.startsWith("$", index)) {
+            result.append('$');
+            return index + 1;
         }
-        boolean braces = text.startsWith("{", at);
-        int start = braces ? at + 1 : at;
+        boolean braces = text.startsWith("{", index);
+        int start = braces ? index + 1 : index;
         Matcher name = NAME.matcher(text).region(start, text.length());
         if (!name.lookingAt()) {
             if (lenient && !braces) {
-                filled.append('$');
-                return at;
+                result.append('$');
+                return index;
             }
-            throw new Wrong("A dollar sign must be followed by a variable name. Write $$ for a literal dollar sign.");
+            throw new InterpolationException("A dollar sign must be followed by a variable name. Write $$ for a literal dollar sign.");
         }
         if (!braces) {
-            filled.append(plain(name.group()));
+            result.append(lookup(name.group()));
             return name.end();
         }
-        int end = closing(text, name.end());
-        filled.append(braced(name.group(), text.substring(name.end(), end)));
+        int end = findClosingBrace(text, name.end());
+        result.append(expandBraced(name.group(), text.substring(name.end(), end)));
         return end + 1;
     }
 
-    private String braced(String name, String rest) throws Wrong {
-        Matcher operation = OPERATION.matcher(rest);
+    private String expandBraced(String name, String rest) throws InterpolationException {
+        Matcher operator = OPERATOR.matcher(rest);
         if (rest.isEmpty()) {
-            return plain(name);
+            return lookup(name);
         }
-        if (!operation.lookingAt()) {
-            throw new Wrong("The name of a variable in \"${...}\" must be followed by } or one of :- - :? ? :+ +.");
+        if (!operator.lookingAt()) {
+            throw new InterpolationException("The name of a variable in \"${...}\" must be followed by } or one of :- - :? ? :+ +.");
         }
-        String word = rest.substring(operation.end());
-        boolean emptyCounts = operation.group().length() == 2;
-        Optional<String> value = variables.apply(name).filter(found -> !(emptyCounts && found.isEmpty()));
-        return switch (operation.group().charAt(operation.group().length() - 1)) {
-            case '-' -> value.isPresent() ? value.get() : lenient(word);
-            case '+' -> value.isPresent() ? lenient(word) : "";
+        String operand = rest.substring(operator.end());
+        boolean emptyIsUnset = operator.group().length() == 2;
+        Optional<String> value = variables.apply(name).filter(found -> !(emptyIsUnset && found.isEmpty()));
+        return switch (operator.group().charAt(operator.group().length() - 1)) {
+            case '-' -> value.isPresent() ? value.get() : interpolateLeniently(operand);
+            case '+' -> value.isPresent() ? interpolateLeniently(operand) : "";
             default -> {
                 if (value.isEmpty()) {
-                    throw new Wrong(
-                            "The variable " + name + " is required" + (word.isEmpty() ? "." : ": " + lenient(word)));
+                    throw new InterpolationException(
+                            "The variable " + name + " is required" + (operand.isEmpty() ? "." : ": " + interpolateLeniently(operand)));
                 }
                 yield value.get();
             }
         };
     }
 
-    private String plain(String name) {
+    private String lookup(String name) {
         Optional<String> value = variables.apply(name);
         if (value.isEmpty()) {
-            unset.accept(name);
+            onUnset.accept(name);
         }
         return value.orElse("");
     }
 
-    private static int closing(String text, int from) throws Wrong {
+    private static int findClosingBrace(String text, int from) throws InterpolationException {
         int depth = 1;
-        for (int at = from; at < text.length(); at++) {
-            if (text.charAt(at) == '{' && text.charAt(at - 1) == '$') {
+        for (int index = from; index < text.length(); index++) {
+            if (text.charAt(index) == '{' && text.charAt(index - 1) == '$') {
                 depth++;
                 if (depth > MAX_DEPTH) {
-                    throw new Wrong("Variables may be nested at most " + MAX_DEPTH + " levels deep.");
+                    throw new InterpolationException("Variables may be nested at most " + MAX_DEPTH + " levels deep.");
                 }
-            } else if (text.charAt(at) == '}') {
+            } else if (text.charAt(index) == '}') {
                 depth--;
                 if (depth == 0) {
-                    return at;
+                    return index;
                 }
             }
         }
-        throw new Wrong("A \"${\" has no closing \"}\".");
+        throw new InterpolationException("A \"${\" has no closing \"}\".");
     }
 }

@@ -38,41 +38,41 @@ record MergeDifferences(DeployDifferences differences) {
         later.mapping("services").entries().forEach((name, entry) -> {
             if (earlier.mapping("services").get(name).orElse(null) instanceof Mapping before
                     && entry.value() instanceof Mapping after) {
-                differences.merged(name);
-                settings(before, after);
-                logging(before.mapping("logging"), after.mapping("logging"));
-                networks(before, after);
-                environment(before, after);
-                files("secrets", before, after);
-                files("configs", before, after);
+                differences.recordMerged(name);
+                checkSettings(before, after);
+                checkLogging(before.mapping("logging"), after.mapping("logging"));
+                checkNetworks(before, after);
+                checkEnvironment(before, after);
+                checkFileMounts("secrets", before, after);
+                checkFileMounts("configs", before, after);
             }
         });
         for (String section : List.of("networks", "volumes", "secrets", "configs")) {
             later.mapping(section)
                     .entries()
                     .forEach(
-                            (name, entry) -> definition(earlier.mapping(section).mapping(name), entry));
+                            (name, entry) -> checkDefinition(earlier.mapping(section).mapping(name), entry));
         }
     }
 
-    private void settings(Mapping earlier, Mapping later) {
+    private void checkSettings(Mapping earlier, Mapping later) {
         later.entries().forEach((key, entry) -> {
             YamlNode before = earlier.get(key).orElse(null);
             YamlNode after = entry.value();
-            if (before == null || after.merging() != YamlNode.Merging.USUAL || key.startsWith("x-")) {
+            if (before == null || after.mergeTag() != YamlNode.MergeTag.NONE || key.startsWith("x-")) {
                 return;
             }
-            if (before instanceof Mapping one && after instanceof Mapping other) {
+            if (before instanceof Mapping earlierMapping && after instanceof Mapping laterMapping) {
                 if (!ComposeValues.DICTIONARIES.contains(key)) {
-                    settings(one, other);
+                    checkSettings(earlierMapping, laterMapping);
                 }
             } else if (isEmpty(key, after) && !isEmpty(key, before)) {
                 warn(
                         "skep applies this value",
                         "keeps that of the earlier file when the later is false, zero or empty",
-                        entry.place());
-            } else if (key.equals("test") && !YamlNode.nothing(after)) {
-                warn("skep replaces the earlier file's test", "appends this one to it", entry.place());
+                        entry.keyRange());
+            } else if (key.equals("test") && !YamlNode.isNull(after)) {
+                warn("skep replaces the earlier file's test", "appends this one to it", entry.keyRange());
             }
         });
     }
@@ -89,27 +89,27 @@ record MergeDifferences(DeployDifferences differences) {
                 .isPresent();
     }
 
-    private void environment(Mapping earlier, Mapping later) {
-        if (earlier.get("environment").map(ComposeMerger::dictionary).orElse(null) instanceof Mapping before
-                && later.get("environment").map(ComposeMerger::dictionary).orElse(null) instanceof Mapping after) {
+    private void checkEnvironment(Mapping earlier, Mapping later) {
+        if (earlier.get("environment").map(ComposeMerger::toDictionary).orElse(null) instanceof Mapping before
+                && later.get("environment").map(ComposeMerger::toDictionary).orElse(null) instanceof Mapping after) {
             after.entries().forEach((name, entry) -> {
                 if (!before.text(name).orElse("").isEmpty()) {
-                    differences.overrides(entry.place());
+                    differences.recordOverride(entry.keyRange());
                 }
             });
         }
     }
 
-    private void logging(Mapping earlier, Mapping later) {
+    private void checkLogging(Mapping earlier, Mapping later) {
         if (!earlier.entries().isEmpty()
                 && earlier.get("options").isEmpty()
                 && later.get("options").isPresent()
-                && ComposeMerger.sameDriver(earlier, later)) {
-            warn("skep applies these options", "drops them, because the earlier file has none", later.place("options"));
+                && ComposeMerger.hasSameDriver(earlier, later)) {
+            warn("skep applies these options", "drops them, because the earlier file has none", later.keyRange("options"));
         }
     }
 
-    private void networks(Mapping earlier, Mapping later) {
+    private void checkNetworks(Mapping earlier, Mapping later) {
         ComposeMerger.networks(later).forEach((name, entry) -> {
             Mapping before = earlier.mapping("networks").mapping(name);
             if (later.get("networks").isEmpty()
@@ -123,7 +123,7 @@ record MergeDifferences(DeployDifferences differences) {
                 warn(
                         "skep merges the aliases and options of both files for this network",
                         "uses those of one file",
-                        entry.place());
+                        entry.keyRange());
             }
         });
     }
@@ -133,13 +133,13 @@ record MergeDifferences(DeployDifferences differences) {
     }
 
     /** Docker keeps one entry per source; the specification keeps one per target. */
-    private void files(String key, Mapping earlier, Mapping later) {
-        List<YamlNode> all = ComposeMerger.of(only(earlier, key), only(later, key), "services.service")
+    private void checkFileMounts(String key, Mapping earlier, Mapping later) {
+        List<YamlNode> mergedItems = ComposeMerger.merge(withOnlyKey(earlier, key), withOnlyKey(later, key), "services.service")
                 .get(key)
                 .map(YamlNode::items)
                 .orElse(List.of());
         Set<String> sources = new HashSet<>();
-        for (YamlNode item : all) {
+        for (YamlNode item : mergedItems) {
             Optional<String> source = item instanceof Mapping mapping ? mapping.text("source") : YamlNode.text(item);
             if (source.isPresent() && !sources.add(source.get())) {
                 warn(
@@ -150,16 +150,16 @@ record MergeDifferences(DeployDifferences differences) {
         }
     }
 
-    private static Mapping only(Mapping service, String key) {
+    private static Mapping withOnlyKey(Mapping service, String key) {
         Mapping empty = new Mapping(Map.of(), service.range());
         return service.get(key).map(value -> empty.with(key, value)).orElse(empty);
     }
 
-    private void definition(Mapping earlier, Entry entry) {
-        if (entry.value().merging() != YamlNode.Merging.USUAL) {
+    private void checkDefinition(Mapping earlier, Entry entry) {
+        if (entry.value().mergeTag() != YamlNode.MergeTag.NONE) {
             return;
         }
-        Mapping later = entry.value() instanceof Mapping mapping ? mapping : new Mapping(Map.of(), entry.place());
+        Mapping later = entry.value() instanceof Mapping mapping ? mapping : new Mapping(Map.of(), entry.keyRange());
         String inherited = earlier.entries().keySet().stream()
                 .filter(key -> !key.startsWith("x-") && (key.equals("name") || !StackNames.external(later)))
                 .filter(key -> earlier.get(key)
@@ -170,7 +170,7 @@ record MergeDifferences(DeployDifferences differences) {
             warn(
                     "skep keeps these settings of the earlier file: " + inherited,
                     "replaces the whole definition",
-                    entry.place());
+                    entry.keyRange());
         }
     }
 
@@ -178,13 +178,13 @@ record MergeDifferences(DeployDifferences differences) {
         if (later.isEmpty() || earlier instanceof YamlNode.Scalar) {
             return later.isPresent();
         }
-        return ComposeMerger.dictionary(earlier) instanceof Mapping before
-                && ComposeMerger.dictionary(later.get()) instanceof Mapping after
+        return ComposeMerger.toDictionary(earlier) instanceof Mapping before
+                && ComposeMerger.toDictionary(later.get()) instanceof Mapping after
                 && before.entries().entrySet().stream()
                         .allMatch(each -> isOverridden(each.getValue().value(), after.get(each.getKey())));
     }
 
-    private void warn(String skep, String docker, SourceRange place) {
-        differences.warn(skep + ", as docker compose does, while docker stack deploy " + docker + ".", place);
+    private void warn(String skep, String docker, SourceRange location) {
+        differences.warn(skep + ", as docker compose does, while docker stack deploy " + docker + ".", location);
     }
 }

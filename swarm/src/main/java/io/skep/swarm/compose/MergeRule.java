@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** How two values of the same key are merged, as the Compose Specification's chapter on merging defines. */
 enum MergeRule {
     /** Mappings are merged key by key, lists are concatenated, and otherwise the later value wins. */
-    USUAL,
+    DEFAULT,
     /** The later value replaces the earlier one. */
     REPLACE,
     /** Lists of {@code NAME=text} are merged as mappings. */
@@ -23,7 +23,7 @@ enum MergeRule {
 
     private static final Set<String> DICTIONARIES =
             Set.of("environment", "labels", "annotations", "sysctls", "args", "driver_opts", "options", "storage_opt");
-    private static final Map<String, MergeRule> IN_SERVICES = Map.of(
+    private static final Map<String, MergeRule> SERVICE_RULES = Map.of(
             "command", REPLACE,
             "entrypoint", REPLACE,
             "networks", NAMES,
@@ -38,7 +38,7 @@ enum MergeRule {
     private static final Pattern TEST = Pattern.compile("services\\..+\\.healthcheck\\.test");
 
     /** Appends a key to a path. Dots in the key, as in a service named {@code web.app}, do not separate. */
-    static String child(String path, String key) {
+    static String childPath(String path, String key) {
         return (path.isEmpty() ? "" : path + ".") + key.replace('.', '/');
     }
 
@@ -50,12 +50,12 @@ enum MergeRule {
     /** Returns the rule for the key at a path such as {@code services.web.command}. */
     static MergeRule of(String path) {
         var service = SERVICE.matcher(path);
-        if (service.matches() && IN_SERVICES.containsKey(service.group(1))) {
-            return IN_SERVICES.getOrDefault(service.group(1), USUAL);
+        if (service.matches() && SERVICE_RULES.containsKey(service.group(1))) {
+            return SERVICE_RULES.getOrDefault(service.group(1), DEFAULT);
         }
         if (TEST.matcher(path).matches()) {
             return REPLACE;
         }
-        return DICTIONARIES.contains(path.substring(path.lastIndexOf('.') + 1)) ? DICTIONARY : USUAL;
+        return DICTIONARIES.contains(path.substring(path.lastIndexOf('.') + 1)) ? DICTIONARY : DEFAULT;
     }
 }

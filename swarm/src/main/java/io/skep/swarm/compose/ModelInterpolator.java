@@ -20,58 +20,58 @@ import java.util.Set;
 public final class ModelInterpolator {
 
     private final ComposeVariables variables;
-    private final Set<String> toldUnset;
-    private final Diagnostics problems;
+    private final Set<String> reportedUnset;
+    private final Diagnostics diagnostics;
 
     private final DeployDifferences differences;
-    private long length;
+    private long totalLength;
 
     /**
      * Creates an interpolator for one file.
      *
-     * @param toldUnset the unset variables that have already been reported
+     * @param reportedUnset the unset variables that have already been reported
      */
-    ModelInterpolator(ComposeVariables variables, Set<String> toldUnset, Diagnostics problems, DeployDifferences differences) {
+    ModelInterpolator(ComposeVariables variables, Set<String> reportedUnset, Diagnostics diagnostics, DeployDifferences differences) {
         this.variables = variables;
-        this.toldUnset = toldUnset;
-        this.problems = problems;
+        this.reportedUnset = reportedUnset;
+        this.diagnostics = diagnostics;
         this.differences = differences;
     }
 
-    Mapping of(Mapping mapping) {
-        SequencedMap<String, Entry> filled = new LinkedHashMap<>();
-        mapping.entries().forEach((key, entry) -> filled.put(key, new Entry(entry.place(), value(entry.value()))));
-        Mapping result = new Mapping(filled, mapping.range(), mapping.merging());
+    Mapping interpolate(Mapping mapping) {
+        SequencedMap<String, Entry> expanded = new LinkedHashMap<>();
+        mapping.entries().forEach((key, entry) -> expanded.put(key, new Entry(entry.keyRange(), interpolateValue(entry.value()))));
+        Mapping result = new Mapping(expanded, mapping.range(), mapping.mergeTag());
         if (mapping.text("source").isPresent()
                 && !mapping.text("mode").equals(result.text("mode"))
                 && result.text("mode").orElse("").matches("0*[1-7][0-7]{1,3}")) {
             differences.warn(
                     "skep reads a mode from a variable as octal, as docker compose does, while docker stack deploy reads it as"
                             + " decimal. Write the mode in the file, with a leading zero.",
-                    mapping.place("mode"));
+                    mapping.keyRange("mode"));
         }
         return result;
     }
 
-    private YamlNode value(YamlNode value) {
+    private YamlNode interpolateValue(YamlNode value) {
         return switch (value) {
-            case Mapping mapping -> of(mapping);
-            case Items list -> new Items(list.items().stream().map(this::value).toList(), list.range(), list.merging());
+            case Mapping mapping -> interpolate(mapping);
+            case Items list -> new Items(list.items().stream().map(this::interpolateValue).toList(), list.range(), list.mergeTag());
             case Scalar scalar ->
-                length > Interpolation.MAX_TOTAL || scalar.text().indexOf('$') < 0 ? scalar : scalar(scalar);
+                totalLength > Interpolation.MAX_TOTAL || scalar.text().indexOf('$') < 0 ? scalar : interpolateScalar(scalar);
         };
     }
 
-    private Scalar scalar(Scalar scalar) {
+    private Scalar interpolateScalar(Scalar scalar) {
         try {
-            String filled = new Interpolation(name -> text(name, scalar.range()), name -> unset(name, scalar.range()))
-                    .of(scalar.text());
-            length += filled.length();
-            if (length > Interpolation.MAX_TOTAL) {
-                throw Interpolation.tooMuch();
+            String expanded = new Interpolation(name -> lookup(name, scalar.range()), name -> warnUnset(name, scalar.range()))
+                    .interpolate(scalar.text());
+            totalLength += expanded.length();
+            if (totalLength > Interpolation.MAX_TOTAL) {
+                throw Interpolation.totalLimitExceeded();
             }
-            if (StackInterpolation.of(scalar.text(), this::visible)
-                    .filter(other -> !other.equals(filled))
+            if (StackInterpolation.interpolate(scalar.text(), this::lookupMasked)
+                    .filter(dockerResult -> !dockerResult.equals(expanded))
                     .isPresent()) {
                 differences.warn(
                         "skep expands the variables in this value as docker compose does. docker stack deploy gives another"
@@ -79,40 +79,40 @@ public final class ModelInterpolator {
                                 + " Write ${NAME} with braces, and avoid \"$\" in defaults and \"-\" in error messages.",
                         scalar.range());
             }
-            return new Scalar(filled, scalar.kind(), scalar.range(), scalar.merging());
-        } catch (Interpolation.Wrong wrong) {
-            problems.error("Invalid interpolation", wrong.words(), scalar.range());
+            return new Scalar(expanded, scalar.kind(), scalar.range(), scalar.mergeTag());
+        } catch (Interpolation.InterpolationException e) {
+            diagnostics.error("Invalid interpolation", e.detail(), scalar.range());
             return scalar;
         }
     }
 
-    private Optional<String> text(String name, SourceRange place) {
-        if (variables.secret(name)) {
-            problems.add(sensitiveInText(name, place));
+    private Optional<String> lookup(String name, SourceRange location) {
+        if (variables.isSensitive(name)) {
+            diagnostics.add(sensitiveInterpolationError(name, location));
             return Optional.of("");
         }
         if (variables.isFromFile(name)) {
-            differences.usedDotEnv(name, place);
+            differences.warnDotEnvUsed(name, location);
         }
         return variables.text(name);
     }
 
-    private Optional<String> visible(String name) {
-        return variables.secret(name) ? Optional.of("") : variables.text(name);
+    private Optional<String> lookupMasked(String name) {
+        return variables.isSensitive(name) ? Optional.of("") : variables.text(name);
     }
 
-    public static Diagnostic sensitiveInText(String name, SourceRange place) {
+    public static Diagnostic sensitiveInterpolationError(String name, SourceRange location) {
         return Diagnostic.error(
                         "Sensitive variable in a string",
                         "The variable " + name + " is sensitive. A string that interpolates it would appear in plain text in" + " every plan.",
-                        place)
+                        location)
                 .withHint("Pass it as a secret with \"environment: " + name + "\", or list it without a value under the service's environment.");
     }
 
-    private void unset(String name, SourceRange place) {
-        if (toldUnset.add(name)) {
-            problems.add(Diagnostic.warning(
-                    "Variable not set", "The variable " + name + " is not set. skep uses an empty string.", place));
+    private void warnUnset(String name, SourceRange location) {
+        if (reportedUnset.add(name)) {
+            diagnostics.add(Diagnostic.warning(
+                    "Variable not set", "The variable " + name + " is not set. skep uses an empty string.", location));
         }
     }
 }

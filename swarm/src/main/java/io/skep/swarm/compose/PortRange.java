@@ -55,15 +55,15 @@ public record PortRange(String address, Span published, Span target, String prot
     private static Optional<PortRange> of(
             String address, String published, String target, String protocol, String mode) {
         String name = protocol.isEmpty() ? "tcp" : protocol.toLowerCase(Locale.ROOT);
-        return span(published.isEmpty() ? "0" : published)
-                .flatMap(outer -> span(target).map(inner -> new PortRange(address, outer, inner, name, mode)));
+        return parseSpan(published.isEmpty() ? "0" : published)
+                .flatMap(publishedSpan -> parseSpan(target).map(targetSpan -> new PortRange(address, publishedSpan, targetSpan, name, mode)));
     }
 
     private static String group(Matcher parts, int group) {
         return Optional.ofNullable(parts.group(group)).orElse("");
     }
 
-    private static Optional<Span> span(String text) {
+    private static Optional<Span> parseSpan(String text) {
         Matcher range = SPAN.matcher(text);
         if (!range.matches()) {
             return Optional.empty();

@@ -21,7 +21,7 @@ public final class Profiles {
      *
      * @param active the active profiles; {@code *} activates all
      */
-    public static Mapping of(Mapping model, Collection<String> active) {
+    public static Mapping filter(Mapping model, Collection<String> active) {
         SequencedMap<String, Entry> enabled = new LinkedHashMap<>();
         Mapping services = model.mapping("services");
         services.entries().forEach((name, entry) -> {

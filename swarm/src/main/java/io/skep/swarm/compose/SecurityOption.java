@@ -10,23 +10,23 @@ import java.util.Set;
  */
 public record SecurityOption(String name, String value) {
 
-    private static final Set<String> THE_ENGINES_OWN = Set.of("", "builtin", "unconfined");
+    private static final Set<String> BUILT_IN_PROFILES = Set.of("", "builtin", "unconfined");
 
     /** Splits an entry at its first equals sign or, if it has none, at its first colon, which is the older syntax. */
     public static SecurityOption parse(String text) {
-        int sign = text.indexOf(text.indexOf('=') < 0 ? ':' : '=');
-        return sign < 0
+        int separator = text.indexOf(text.indexOf('=') < 0 ? ':' : '=');
+        return separator < 0
                 ? new SecurityOption(text, "")
-                : new SecurityOption(text.substring(0, sign), text.substring(sign + 1));
+                : new SecurityOption(text.substring(0, separator), text.substring(separator + 1));
     }
 
     /** Returns whether the value is the path of a seccomp profile, relative to the Compose file. */
-    public boolean namesFile() {
-        return name.equals("seccomp") && !THE_ENGINES_OWN.contains(value);
+    public boolean isProfileFile() {
+        return name.equals("seccomp") && !BUILT_IN_PROFILES.contains(value);
     }
 
     /** Formats this option with another value, as {@code name=value}. */
-    String with(String other) {
-        return name + "=" + other;
+    String formatWithValue(String newValue) {
+        return name + "=" + newValue;
     }
 }

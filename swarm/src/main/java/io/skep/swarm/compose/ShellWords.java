@@ -22,34 +22,34 @@ public final class ShellWords {
     private static Optional<List<String>> split(String text, boolean comments) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
-        boolean begun = false;
+        boolean inWord = false;
         char quote = 0;
-        for (int at = 0; at < text.length(); at++) {
-            char each = text.charAt(at);
-            if (comments && !begun && each == '#') {
-                int end = text.indexOf('\n', at);
-                at = end < 0 ? text.length() : end;
-            } else if (each == '\\' && quote != '\'' && at + 1 < text.length()) {
-                at++;
-                word.append(text.charAt(at));
-                begun = true;
-            } else if (quote == 0 && (each == '\'' || each == '"')) {
-                quote = each;
-                begun = true;
-            } else if (quote != 0 && each == quote) {
+        for (int index = 0; index < text.length(); index++) {
+            char character = text.charAt(index);
+            if (comments && !inWord && character == '#') {
+                int end = text.indexOf('\n', index);
+                index = end < 0 ? text.length() : end;
+            } else if (character == '\\' && quote != '\'' && index + 1 < text.length()) {
+                index++;
+                word.append(text.charAt(index));
+                inWord = true;
+            } else if (quote == 0 && (character == '\'' || character == '"')) {
+                quote = character;
+                inWord = true;
+            } else if (quote != 0 && character == quote) {
                 quote = 0;
-            } else if (quote == 0 && " \t\r\n".indexOf(each) >= 0) {
-                if (begun) {
+            } else if (quote == 0 && " \t\r\n".indexOf(character) >= 0) {
+                if (inWord) {
                     words.add(word.toString());
                     word.setLength(0);
                 }
-                begun = false;
+                inWord = false;
             } else {
-                word.append(each);
-                begun = true;
+                word.append(character);
+                inWord = true;
             }
         }
-        if (begun) {
+        if (inWord) {
             words.add(word.toString());
         }
         return quote == 0 ? Optional.of(words) : Optional.empty();

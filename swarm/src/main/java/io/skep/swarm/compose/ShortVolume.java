@@ -25,7 +25,7 @@ public record ShortVolume(Optional<String> source, String target, List<String> o
     }
 
     public static ShortVolume parse(String text) {
-        List<String> parts = sections(text);
+        List<String> parts = splitSections(text);
         if (parts.size() == 1) {
             return new ShortVolume(Optional.empty(), text, List.of());
         }
@@ -35,12 +35,12 @@ public record ShortVolume(Optional<String> source, String target, List<String> o
     }
 
     /** Splits at the colons that do not follow a Windows drive letter. */
-    private static List<String> sections(String text) {
-        boolean drives = !ONE_LETTER_VOLUME.matcher(text).matches();
+    private static List<String> splitSections(String text) {
+        boolean allowDriveLetters = !ONE_LETTER_VOLUME.matcher(text).matches();
         List<String> sections = new ArrayList<>();
         int start = 0;
         for (int colon = text.indexOf(':'); colon >= 0; colon = text.indexOf(':', colon + 1)) {
-            if (!drives
+            if (!allowDriveLetters
                     || colon != start + 1
                     || !DRIVE.matcher(text).region(start, text.length()).lookingAt()) {
                 sections.add(text.substring(start, colon));

@@ -19,12 +19,12 @@ final class StackInterpolation {
     private StackInterpolation() {}
 
     /** Returns the expanded text, or empty if Docker refuses it. */
-    static Optional<String> of(String text, Function<String, Optional<String>> variables) {
+    static Optional<String> interpolate(String text, Function<String, Optional<String>> variables) {
         StringBuilder result = new StringBuilder();
         Matcher reference = REFERENCE.matcher(text);
         while (reference.find()) {
-            String inner = reference.group(2) != null ? reference.group(2) : reference.group(3);
-            Optional<String> value = inner == null ? Optional.ofNullable(reference.group(1)) : value(inner, variables);
+            String expression = reference.group(2) != null ? reference.group(2) : reference.group(3);
+            Optional<String> value = expression == null ? Optional.ofNullable(reference.group(1)) : evaluate(expression, variables);
             if (value.isEmpty()) {
                 return Optional.empty();
             }
@@ -33,18 +33,18 @@ final class StackInterpolation {
         return Optional.of(reference.appendTail(result).toString());
     }
 
-    private static Optional<String> value(String inner, Function<String, Optional<String>> variables) {
+    private static Optional<String> evaluate(String expression, Function<String, Optional<String>> variables) {
         for (String operator : List.of(":-", "-", ":?", "?")) {
-            int at = inner.indexOf(operator);
-            if (at >= 0) {
+            int index = expression.indexOf(operator);
+            if (index >= 0) {
                 Optional<String> value = variables
-                        .apply(inner.substring(0, at))
+                        .apply(expression.substring(0, index))
                         .filter(found -> !found.isEmpty() || !operator.startsWith(":"));
                 return operator.endsWith("-")
-                        ? value.or(() -> Optional.of(inner.substring(at + operator.length())))
+                        ? value.or(() -> Optional.of(expression.substring(index + operator.length())))
                         : value;
             }
         }
-        return Optional.of(variables.apply(inner).orElse(""));
+        return Optional.of(variables.apply(expression).orElse(""));
     }
 }

@@ -19,11 +19,11 @@ import java.util.TreeMap;
 public record StackNames(Address stack) {
 
     /** The label by which {@code docker stack} identifies the objects of a stack. */
-    static final String NAMESPACE = "com.docker.stack.namespace";
+    static final String NAMESPACE_LABEL = "com.docker.stack.namespace";
 
     /** Returns the name of the stack in the swarm. */
     String namespace() {
-        return ObjectNames.docker(stack);
+        return ObjectNames.dockerName(stack);
     }
 
     /** Returns the name in the swarm of the object with this key. */
@@ -36,29 +36,29 @@ public record StackNames(Address stack) {
      * module.
      */
     public Address address(String kind, String key) {
-        String own = stack.name() + stack.plainKey().map(inner -> "-" + inner).orElse("");
-        return new Address(stack.module(), kind, own + "_" + key, Optional.empty());
+        String stackName = stack.name() + stack.plainKey().map(instanceKey -> "-" + instanceKey).orElse("");
+        return new Address(stack.module(), kind, stackName + "_" + key, Optional.empty());
     }
 
     /**
      * Returns the address of a network, secret or config. An explicit {@code name} is used without the stack's prefix.
      */
-    public Address address(String kind, String key, Mapping written) {
-        return written.text("name").map(name -> Address.of(kind, name)).orElseGet(() -> address(kind, key));
+    public Address address(String kind, String key, Mapping definition) {
+        return definition.text("name").map(name -> Address.of(kind, name)).orElseGet(() -> address(kind, key));
     }
 
     /** Returns the address of an external object, which is identified only by its name. */
-    public static Address external(String kind, String key, Mapping written) {
+    public static Address external(String kind, String key, Mapping definition) {
         return Address.of(
                 kind,
-                written.text("name")
-                        .or(() -> written.mapping("external").text("name"))
+                definition.text("name")
+                        .or(() -> definition.mapping("external").text("name"))
                         .orElse(key));
     }
 
     /** Returns whether a definition is {@code external}, meaning that the stack does not create the object. */
-    public static boolean external(Mapping written) {
-        return written.get("external")
+    public static boolean external(Mapping definition) {
+        return definition.get("external")
                 .map(value -> value instanceof Mapping
                         || YamlNode.text(value).filter("true"::equals).isPresent())
                 .orElse(false);
@@ -70,16 +70,16 @@ public record StackNames(Address stack) {
     }
 
     /** Returns the labels from the file plus the stack's namespace label. */
-    public Entries labels(Optional<YamlNode> written) {
+    public Entries labels(Optional<YamlNode> definition) {
         Map<String, String> labels = new TreeMap<>();
-        written.map(ComposeMerger::dictionary).ifPresent(value -> {
+        definition.map(ComposeMerger::toDictionary).ifPresent(value -> {
             if (value instanceof Mapping mapping) {
                 mapping.entries()
                         .forEach((name, entry) ->
                                 labels.put(name, YamlNode.text(entry.value()).orElse("")));
             }
         });
-        labels.put(NAMESPACE, namespace());
+        labels.put(NAMESPACE_LABEL, namespace());
         return Values.textEntries(labels);
     }
 }

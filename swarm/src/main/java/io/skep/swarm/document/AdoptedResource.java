@@ -13,17 +13,17 @@ import java.util.List;
  * @param schema the schema of its block
  * @param body the attributes to write, which are those that differ from the defaults
  * @param id the ID that identifies the object in an import
- * @param unsaid one sentence for each setting that a topology cannot express; those settings are left unchanged
+ * @param unsupported one sentence for each setting that a topology cannot express; those settings are left unchanged
  */
-public record AdoptedResource(Address address, Schema schema, Entries body, String id, List<String> unsaid) {
+public record AdoptedResource(Address address, Schema schema, Entries body, String id, List<String> unsupported) {
     public AdoptedResource {
-        unsaid = List.copyOf(unsaid);
+        unsupported = List.copyOf(unsupported);
     }
 
     /** Returns a copy with additional unsupported settings. */
-    public AdoptedResource with(List<String> more) {
-        List<String> all = new ArrayList<>(unsaid);
-        all.addAll(more);
+    public AdoptedResource withUnsupported(List<String> additional) {
+        List<String> all = new ArrayList<>(unsupported);
+        all.addAll(additional);
         return new AdoptedResource(address, schema, body, id, all);
     }
 }

@@ -28,36 +28,36 @@ public final class ApiVersionCheck {
      */
     public static void check(EngineReader engine, Address address, Schema schema, Entries spec)
             throws RemoteException, InterruptedException {
-        List<String> unknown = unknownTo(engine.version(), schema, spec);
-        if (!unknown.isEmpty()) {
-            throw new UserError(address + ": " + String.join("; ", unknown) + " (" + engine.host() + "). Set a newer engine version, or remove the attribute");
+        List<String> unsupported = findUnsupported(engine.version(), schema, spec);
+        if (!unsupported.isEmpty()) {
+            throw new UserError(address + ": " + String.join("; ", unsupported) + " (" + engine.host() + "). Set a newer engine version, or remove the attribute");
         }
     }
 
     /** Returns one message for each attribute in the spec that the given API version does not support. */
-    static List<String> unknownTo(ApiVersion version, Schema schema, Entries spec) {
-        List<String> unknown = new ArrayList<>();
-        collect(version, schema, spec, "", unknown);
-        return unknown;
+    static List<String> findUnsupported(ApiVersion version, Schema schema, Entries spec) {
+        List<String> unsupported = new ArrayList<>();
+        collect(version, schema, spec, "", unsupported);
+        return unsupported;
     }
 
-    private static void collect(ApiVersion version, Schema schema, Entries spec, String path, List<String> unknown) {
+    private static void collect(ApiVersion version, Schema schema, Entries spec, String path, List<String> unsupported) {
         for (Attribute attribute : schema.attributes()) {
             Value value = spec.get(attribute.name());
-            boolean said = !(value instanceof Value.Nothing) && !value.equals(attribute.otherwise());
+            boolean isSet = !(value instanceof Value.Nothing) && !value.equals(attribute.otherwise());
             attribute
                     .since()
-                    .filter(since -> said && ApiVersion.parse(since).compareTo(version) > 0)
-                    .ifPresent(since -> unknown.add(path + attribute.name() + " requires Engine API " + since + ", but this engine supports only " + version));
+                    .filter(since -> isSet && ApiVersion.parse(since).compareTo(version) > 0)
+                    .ifPresent(since -> unsupported.add(path + attribute.name() + " requires Engine API " + since + ", but this engine supports only " + version));
         }
         for (Nested block : schema.blocks()) {
-            String inner = path + block.name() + ".";
-            if (spec.get(block.name()) instanceof Entries one) {
-                collect(version, block.schema(), one, inner, unknown);
+            String nestedPath = path + block.name() + ".";
+            if (spec.get(block.name()) instanceof Entries nested) {
+                collect(version, block.schema(), nested, nestedPath, unsupported);
             } else if (spec.get(block.name()) instanceof Value.Items items) {
-                for (Value each : items.items()) {
-                    if (each instanceof Entries one) {
-                        collect(version, block.schema(), one, inner, unknown);
+                for (Value item : items.items()) {
+                    if (item instanceof Entries nested) {
+                        collect(version, block.schema(), nested, nestedPath, unsupported);
                     }
                 }
             }

@@ -21,14 +21,14 @@ import java.util.function.UnaryOperator;
  *
  * @param type the resource type
  * @param references returns the resources that a body refers to by name
- * @param check reports errors that the schema cannot detect to the block's diagnostics
- * @param settle fills in the defaults that the schema cannot express
+ * @param validator reports errors that the schema cannot detect to the block's diagnostics
+ * @param normalize fills in the defaults that the schema cannot express
  */
 public record ClusterBlock(
         ResourceType type,
         Function<Entries, Collection<Address>> references,
-        Consumer<EvaluatedBlock> check,
-        UnaryOperator<Entries> settle)
+        Consumer<EvaluatedBlock> validator,
+        UnaryOperator<Entries> normalize)
         implements BlockType {
 
     /** Creates a block type that is fully described by its schema. */
@@ -42,7 +42,7 @@ public record ClusterBlock(
     }
 
     @Override
-    public boolean named() {
+    public boolean hasLabel() {
         return true;
     }
 
@@ -53,16 +53,16 @@ public record ClusterBlock(
 
     @Override
     public List<String> outputs() {
-        return type.outputs();
+        return type.outputNames();
     }
 
     @Override
-    public List<Resource> resources(EvaluatedBlock item) {
-        check.accept(item);
-        SortedSet<Address> needs = new TreeSet<>(item.needs());
-        needs.add(Address.of("swarm", "cluster"));
-        needs.addAll(references.apply(item.body()));
+    public List<Resource> resources(EvaluatedBlock block) {
+        validator.accept(block);
+        SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
+        dependencies.add(Address.of("swarm", "cluster"));
+        dependencies.addAll(references.apply(block.body()));
         return List.of(new Resource(
-                item.address(), settle.apply(item.body()), needs, item.place().toString()));
+                block.address(), normalize.apply(block.body()), dependencies, block.range().toString()));
     }
 }

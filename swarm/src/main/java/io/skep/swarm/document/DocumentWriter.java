@@ -33,8 +33,8 @@ public final class DocumentWriter {
 
     /** Writes a boolean attribute. False removes the field, because the engine omits false values. */
     public DocumentWriter bool(String name, String field) {
-        Values.boolOf(spec, name).ifPresent(truth -> {
-            if (truth) {
+        Values.boolOf(spec, name).ifPresent(value -> {
+            if (value) {
                 document.put(field, true);
             } else {
                 document.remove(field);
@@ -88,12 +88,12 @@ public final class DocumentWriter {
     }
 
     /** Returns the object in a field, creating it if necessary. */
-    public static ObjectNode inner(ObjectNode document, String field) {
-        if (document.get(field) instanceof ObjectNode present) {
-            return present;
+    public static ObjectNode getOrCreateObject(ObjectNode document, String field) {
+        if (document.get(field) instanceof ObjectNode existing) {
+            return existing;
         }
-        ObjectNode made = EngineJson.object();
-        document.set(field, made);
-        return made;
+        ObjectNode created = EngineJson.object();
+        document.set(field, created);
+        return created;
     }
 }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** Converts durations between the topology's format ({@code 1m30s}) and the engine's (nanoseconds). */
 public final class Durations {
 
-    private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(ns|us|ms|s|m|h)");
+    private static final Pattern COMPONENT = Pattern.compile("(\\d+(?:\\.\\d+)?)(ns|us|ms|s|m|h)");
     private static final Map<String, Long> UNITS = units();
 
     private Durations() {}
@@ -25,7 +25,7 @@ public final class Durations {
      * @throws IllegalArgumentException if the text is not a duration
      */
     public static Duration parse(String text) {
-        Matcher matcher = PART.matcher(text);
+        Matcher matcher = COMPONENT.matcher(text);
         long nanos = 0;
         int end = 0;
         while (matcher.find() && matcher.start() == end) {
@@ -48,23 +48,23 @@ public final class Durations {
      * Converts an observed duration to a value. If {@code reference} has an equal duration under the key, its spelling
      * is kept.
      */
-    public static Value seen(long nanos, Entries like, String key) {
-        Optional<Long> same = nanos(like, key).filter(wanted -> wanted == nanos);
-        return same.isPresent() ? like.get(key) : Values.text(text(nanos));
+    public static Value toValue(long nanos, Entries reference, String key) {
+        Optional<Long> matching = nanos(reference, key).filter(desired -> desired == nanos);
+        return matching.isPresent() ? reference.get(key) : Values.text(format(nanos));
     }
 
     /** Formats a duration in its shortest form that uses only whole units. */
-    public static String text(long nanos) {
+    public static String format(long nanos) {
         if (nanos == 0) {
             return "0s";
         }
         StringBuilder text = new StringBuilder();
-        long left = nanos;
+        long remaining = nanos;
         for (Map.Entry<String, Long> unit : UNITS.entrySet()) {
-            long count = left / unit.getValue();
+            long count = remaining / unit.getValue();
             if (count > 0) {
                 text.append(count).append(unit.getKey());
-                left -= count * unit.getValue();
+                remaining -= count * unit.getValue();
             }
         }
         return text.toString();

@@ -14,76 +14,76 @@ import java.util.Map;
  * Reduces observed state to what is worth writing in a topology: the schema's attributes that differ from their
  * defaults. Has no side effects.
  *
- * @param usual the values that engines choose for attributes without a schema default, keyed by a path such as {@code
+ * @param engineDefaults the values that engines choose for attributes without a schema default, keyed by a path such as {@code
  *     restart.delay}
  */
-public record NonDefaultValues(Map<String, Value> usual) {
+public record NonDefaultValues(Map<String, Value> engineDefaults) {
 
     public NonDefaultValues {
-        usual = Map.copyOf(usual);
+        engineDefaults = Map.copyOf(engineDefaults);
     }
 
     /** Returns the required attributes, and the attributes and blocks that differ from their defaults. */
-    public Entries of(Schema schema, Entries seen) {
-        return of("", schema, seen);
+    public Entries filter(Schema schema, Entries observed) {
+        return filter("", schema, observed);
     }
 
-    private Entries of(String path, Schema schema, Entries seen) {
-        Entries written = Entries.NONE;
+    private Entries filter(String path, Schema schema, Entries observed) {
+        Entries result = Entries.NONE;
         for (Attribute attribute : schema.attributes()) {
-            Value value = seen.get(attribute.name());
-            if (attribute.required() || said(path + attribute.name(), attribute, value)) {
-                written = written.with(attribute.name(), value);
+            Value value = observed.get(attribute.name());
+            if (attribute.required() || isNonDefault(path + attribute.name(), attribute, value)) {
+                result = result.with(attribute.name(), value);
             }
         }
         for (Nested block : schema.blocks()) {
-            String inner = path + block.name() + ".";
-            if (seen.get(block.name()) instanceof Entries one) {
-                Entries body = of(inner, block.schema(), one);
-                written = body.entries().isEmpty() ? written : written.with(block.name(), body);
-            } else if (seen.get(block.name()) instanceof Items(List<Value> items) && !items.isEmpty()) {
+            String nestedPath = path + block.name() + ".";
+            if (observed.get(block.name()) instanceof Entries nested) {
+                Entries body = filter(nestedPath, block.schema(), nested);
+                result = body.entries().isEmpty() ? result : result.with(block.name(), body);
+            } else if (observed.get(block.name()) instanceof Items(List<Value> items) && !items.isEmpty()) {
                 List<Value> bodies = items.stream()
-                        .map(item -> item instanceof Entries one ? of(inner, block.schema(), one) : item)
+                        .map(item -> item instanceof Entries nested ? filter(nestedPath, block.schema(), nested) : item)
                         .toList();
-                written = written.with(block.name(), new Items(bodies));
+                result = result.with(block.name(), new Items(bodies));
             }
         }
-        return written;
+        return result;
     }
 
-    private boolean said(String path, Attribute attribute, Value value) {
+    private boolean isNonDefault(String path, Attribute attribute, Value value) {
         boolean empty =
                 value instanceof Value.Nothing || value.equals(Entries.NONE) || value.equals(new Items(List.of()));
-        if (empty || value.equals(attribute.otherwise()) || value.equals(usual.get(path))) {
+        if (empty || value.equals(attribute.otherwise()) || value.equals(engineDefaults.get(path))) {
             return false;
         }
         // Engines report an unset attribute that has no default as its zero value.
-        return !(attribute.otherwise() instanceof Value.Nothing && zero(value));
+        return !(attribute.otherwise() instanceof Value.Nothing && isZero(value));
     }
 
-    private static boolean zero(Value value) {
+    private static boolean isZero(Value value) {
         return value.equals(Values.bool(false)) || value.equals(Values.text("0s")) || value.equals(Values.number(0));
     }
 
     /** Returns the body with the schema's defaults filled in, as it would be after parsing. */
-    public static Entries filled(Schema schema, Entries body) {
-        Entries filled = body;
+    public static Entries withDefaults(Schema schema, Entries body) {
+        Entries result = body;
         for (Attribute attribute : schema.attributes()) {
-            if (filled.get(attribute.name()) instanceof Value.Nothing
+            if (result.get(attribute.name()) instanceof Value.Nothing
                     && !(attribute.otherwise() instanceof Value.Nothing)) {
-                filled = filled.with(attribute.name(), attribute.otherwise());
+                result = result.with(attribute.name(), attribute.otherwise());
             }
         }
         for (Nested block : schema.blocks()) {
-            if (filled.get(block.name()) instanceof Entries one) {
-                filled = filled.with(block.name(), filled(block.schema(), one));
-            } else if (filled.get(block.name()) instanceof Items(List<Value> items)) {
+            if (result.get(block.name()) instanceof Entries nested) {
+                result = result.with(block.name(), withDefaults(block.schema(), nested));
+            } else if (result.get(block.name()) instanceof Items(List<Value> items)) {
                 List<Value> bodies = items.stream()
-                        .map(item -> item instanceof Entries one ? (Value) filled(block.schema(), one) : item)
+                        .map(item -> item instanceof Entries nested ? (Value) withDefaults(block.schema(), nested) : item)
                         .toList();
-                filled = filled.with(block.name(), new Items(bodies));
+                result = result.with(block.name(), new Items(bodies));
             }
         }
-        return filled;
+        return result;
     }
 }

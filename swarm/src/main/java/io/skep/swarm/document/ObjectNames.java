@@ -8,20 +8,20 @@ public final class ObjectNames {
     private ObjectNames() {}
 
     /** Returns the resource's name in Docker, such as {@code web}, or {@code web-a} for an instance. */
-    public static String docker(Address address) {
+    public static String dockerName(Address address) {
         return address.plainName().replaceAll("[^\\w.-]", "");
     }
 
     /** Returns the name to use in messages, which is the address without its kind. */
-    public static String shown(Address address) {
+    public static String displayName(Address address) {
         return (address.module().isEmpty() ? "" : address.module() + ".")
                 + address.name()
                 + address.key().map(key -> "[" + key + "]").orElse("");
     }
 
     /** Resolves the stored text of a reference, such as {@code web} or {@code web["a"]}, to an address. */
-    public static Address referred(String kind, String text) {
-        boolean whole = text.startsWith(kind + ".") || text.startsWith("module.");
-        return Address.parse(whole ? text : kind + "." + text);
+    public static Address resolveReference(String kind, String text) {
+        boolean qualified = text.startsWith(kind + ".") || text.startsWith("module.");
+        return Address.parse(qualified ? text : kind + "." + text);
     }
 }

@@ -48,9 +48,9 @@ public final class ObservedValues {
     /**
      * Adds a duration if the node holds nanoseconds. An equal duration in {@code reference} determines the spelling.
      */
-    public ObservedValues nanos(String name, JsonNode node, Entries like) {
+    public ObservedValues nanos(String name, JsonNode node, Entries reference) {
         if (node.isNumber()) {
-            values.put(name, Durations.seen(node.asLong(), like, name));
+            values.put(name, Durations.toValue(node.asLong(), reference, name));
         }
         return this;
     }
@@ -68,16 +68,16 @@ public final class ObservedValues {
     }
 
     /** Adds a nested block unless it is empty. */
-    public ObservedValues block(String name, ObservedValues inner) {
-        if (!inner.values.isEmpty()) {
-            values.put(name, inner.entries());
+    public ObservedValues block(String name, ObservedValues nested) {
+        if (!nested.values.isEmpty()) {
+            values.put(name, nested.entries());
         }
         return this;
     }
 
     /** Adds a repeated block. */
-    public ObservedValues blocks(String name, List<Entries> inner) {
-        values.put(name, new Items(List.copyOf(inner)));
+    public ObservedValues blocks(String name, List<Entries> nested) {
+        values.put(name, new Items(List.copyOf(nested)));
         return this;
     }
 
@@ -96,8 +96,8 @@ public final class ObservedValues {
     private static Entries entries(JsonNode node) {
         TreeMap<String, Value> entries = new TreeMap<>();
         node.properties()
-                .forEach(each ->
-                        entries.put(each.getKey(), new Text(each.getValue().asString(""))));
+                .forEach(property ->
+                        entries.put(property.getKey(), new Text(property.getValue().asString(""))));
         return new Entries(entries);
     }
 }

@@ -26,40 +26,40 @@ import tools.jackson.databind.node.ObjectNode;
 public final class OwnerLabels {
 
     /** The name of the output that records that an object was imported rather than created by skep. */
-    public static final String TAKEN_UP = "imported";
+    public static final String IMPORTED = "imported";
 
     /**
      * A label prefix that is followed by a node ID. The value is the number of extra tasks a service runs while that
      * node is drained.
      */
-    public static final String SURGE = "io.skep.surge.";
+    public static final String SURGE_PREFIX = "io.skep.surge.";
 
     private static final String PREFIX = "io.skep.";
 
     private OwnerLabels() {}
 
     /** Writes the ownership labels and the desired labels into a label map. Labels set by other tools are kept. */
-    public static void write(ObjectNode labels, Ownership ownership, Address address, Entries wanted) {
+    public static void write(ObjectNode labels, Ownership ownership, Address address, Entries desired) {
         labels.put(TOPOLOGY_LABEL, ownership.topology());
         labels.put(LINEAGE_LABEL, ownership.lineage());
         labels.put(ADDRESS_LABEL, address.toString());
         // The caller also writes the desired replica count, which makes the surge labels obsolete.
         labels.remove(labels.propertyStream()
                 .map(Map.Entry::getKey)
-                .filter(label -> label.startsWith(SURGE))
+                .filter(label -> label.startsWith(SURGE_PREFIX))
                 .toList());
-        Values.textMapOf(wanted, "labels").forEach(labels::put);
+        Values.textMapOf(desired, "labels").forEach(labels::put);
     }
 
     /** Removes the labels that were deleted from the topology. */
-    public static void drop(ObjectNode labels, Entries dropped) {
-        Values.textsOf(dropped, "labels").forEach(labels::remove);
+    public static void remove(ObjectNode labels, Entries removed) {
+        Values.textsOf(removed, "labels").forEach(labels::remove);
     }
 
-    /** Returns the labels that the differences delete, in the form that {@link #drop} accepts. */
-    public static Entries dropped(List<Difference> differences) {
+    /** Returns the labels that the differences delete, in the form that {@link #remove} accepts. */
+    public static Entries removedLabels(List<Difference> differences) {
         List<String> keys = differences.stream()
-                .filter(each -> each.after() instanceof Value.Nothing)
+                .filter(difference -> difference.after() instanceof Value.Nothing)
                 .map(Difference::path)
                 .filter(path -> path.startsWith("labels[\"") && path.endsWith("\"]"))
                 .map(path -> path.substring("labels[\"".length(), path.length() - 2))
@@ -75,7 +75,7 @@ public final class OwnerLabels {
     }
 
     /** Returns the reason why an object with these labels is not managed by this state, or empty if it is managed. */
-    public static Optional<String> foreign(JsonNode labels, Ownership ownership) {
+    public static Optional<String> unmanagedReason(JsonNode labels, Ownership ownership) {
         String lineage = labels.path(LINEAGE_LABEL).asString("");
         if (lineage.equals(ownership.lineage())) {
             return Optional.empty();
@@ -87,7 +87,7 @@ public final class OwnerLabels {
     }
 
     /** Returns whether the labels contain no ownership labels of any topology. */
-    public static boolean unmarked(JsonNode labels) {
+    public static boolean hasNoOwner(JsonNode labels) {
         return labels.path(LINEAGE_LABEL).asString("").isEmpty();
     }
 
@@ -95,15 +95,15 @@ public final class OwnerLabels {
      * Returns the reason why an object that may have been imported is not managed by this state, or empty if it is
      * managed. An imported object has no ownership labels, so its ID is compared with the state.
      *
-     * @param recorded the resource's outputs in the state
+     * @param storedOutputs the resource's outputs in the state
      * @param key the name of the output that holds the ID
      * @param id the object's ID in the engine
      */
-    public static Optional<String> foreign(
-            JsonNode labels, Ownership ownership, Entries recorded, String key, String id) {
-        boolean takenUp = Values.boolOf(recorded, TAKEN_UP).orElse(false)
-                && Values.textOf(recorded, key).filter(id::equals).isPresent();
-        return unmarked(labels) && takenUp ? Optional.empty() : foreign(labels, ownership);
+    public static Optional<String> unmanagedReason(
+            JsonNode labels, Ownership ownership, Entries storedOutputs, String key, String id) {
+        boolean imported = Values.boolOf(storedOutputs, IMPORTED).orElse(false)
+                && Values.textOf(storedOutputs, key).filter(id::equals).isPresent();
+        return hasNoOwner(labels) && imported ? Optional.empty() : unmanagedReason(labels, ownership);
     }
 
     /**
@@ -113,16 +113,16 @@ public final class OwnerLabels {
      * @param key the name of the output that holds the ID
      * @param id the object's ID in the engine
      */
-    public static boolean ours(JsonNode labels, ReadContext window, String kind, String key, String id) {
-        return foreign(labels, window.ownership()).isEmpty()
-                || window.having(kind, key, id).stream()
-                        .anyMatch(address -> foreign(labels, window.ownership(), window.outputs(address), key, id)
+    public static boolean isManaged(JsonNode labels, ReadContext context, String kind, String key, String id) {
+        return unmanagedReason(labels, context.ownership()).isEmpty()
+                || context.findByOutput(kind, key, id).stream()
+                        .anyMatch(address -> unmanagedReason(labels, context.ownership(), context.outputs(address), key, id)
                                 .isEmpty());
     }
 
     /** Returns the observed outputs with the {@code imported} flag carried over from the state. */
-    public static Entries kept(Entries recorded, Entries outputs) {
-        return outputs.with(TAKEN_UP, recorded.get(TAKEN_UP));
+    public static Entries keepImportedFlag(Entries storedOutputs, Entries outputs) {
+        return outputs.with(IMPORTED, storedOutputs.get(IMPORTED));
     }
 
     /**
@@ -130,30 +130,30 @@ public final class OwnerLabels {
      * they name another kind or topology. The resource's spec is empty, because the object's other labels may have been
      * set by other tools.
      */
-    public static Optional<OwnedResource> owned(JsonNode labels, Ownership asked, String kind, Entries outputs) {
+    public static Optional<OwnedResource> toOwnedResource(JsonNode labels, Ownership expected, String kind, Entries outputs) {
         Ownership owner = new Ownership(
                 labels.path(TOPOLOGY_LABEL).asString(""),
                 labels.path(LINEAGE_LABEL).asString(""));
-        if (!owner.topology().equals(asked.topology())) {
+        if (!owner.topology().equals(expected.topology())) {
             return Optional.empty();
         }
         try {
             return Optional.of(Address.parse(address(labels)))
                     .filter(address -> address.kind().equals(kind))
                     .map(address -> new OwnedResource(address, owner, Entries.NONE, outputs));
-        } catch (IllegalArgumentException othersMark) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     /** Returns all labels except skep's own, as a value that can be compared with the spec. */
-    public static Entries seen(JsonNode labels) {
-        TreeMap<String, Value> seen = new TreeMap<>();
+    public static Entries userLabels(JsonNode labels) {
+        TreeMap<String, Value> observed = new TreeMap<>();
         labels.properties().forEach(label -> {
             if (!label.getKey().startsWith(PREFIX)) {
-                seen.put(label.getKey(), Values.text(label.getValue().asString("")));
+                observed.put(label.getKey(), Values.text(label.getValue().asString("")));
             }
         });
-        return new Entries(seen);
+        return new Entries(observed);
     }
 }

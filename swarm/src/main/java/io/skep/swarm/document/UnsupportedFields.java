@@ -20,16 +20,16 @@ public final class UnsupportedFields {
     /**
      * Returns one message for each non-empty field that is lost when a document is read and written back.
      *
-     * @param there the document that the engine returned
+     * @param actual the document that the engine returned
      * @param written the document that skep would write
      * @param ignored pointers to fields that the engine sets itself, such as {@code /TaskTemplate/Runtime}
      */
-    public static List<String> fields(JsonNode there, JsonNode written, Set<String> ignored) {
-        Set<String> unsaid = places(there);
-        unsaid.removeAll(places(written));
-        unsaid.removeAll(ignored);
-        return unsaid.stream()
-                .map(place -> "the field " + place.substring(1) + " cannot be expressed in a topology and is left unchanged")
+    public static List<String> fields(JsonNode actual, JsonNode written, Set<String> ignored) {
+        Set<String> unsupported = fieldPointers(actual);
+        unsupported.removeAll(fieldPointers(written));
+        unsupported.removeAll(ignored);
+        return unsupported.stream()
+                .map(pointer -> "the field " + pointer.substring(1) + " cannot be expressed in a topology and is left unchanged")
                 .toList();
     }
 
@@ -37,34 +37,34 @@ public final class UnsupportedFields {
      * Returns one message for each change that a plan for this spec would make, because a topology default differs from
      * the observed value.
      */
-    public static List<String> differences(Schema schema, Entries wanted, Entries seen) {
-        List<String> told = new ArrayList<>();
-        for (Difference each : new Differ(new SecretDigest("")).differences(schema, wanted, Entries.NONE, seen)) {
-            told.add(each.path() + " cannot be expressed exactly in a topology; the next plan will show the difference");
+    public static List<String> differences(Schema schema, Entries desired, Entries observed) {
+        List<String> messages = new ArrayList<>();
+        for (Difference difference : new Differ(new SecretDigest("")).differences(schema, desired, Entries.NONE, observed)) {
+            messages.add(difference.path() + " cannot be expressed exactly in a topology; the next plan will show the difference");
         }
-        return told;
+        return messages;
     }
 
     /** Returns JSON pointers to all non-empty fields. The elements of an array share the array's pointer. */
-    private static Set<String> places(JsonNode document) {
-        Set<String> places = new TreeSet<>();
-        collect("", document, places);
-        return places;
+    private static Set<String> fieldPointers(JsonNode document) {
+        Set<String> pointers = new TreeSet<>();
+        collect("", document, pointers);
+        return pointers;
     }
 
-    private static void collect(String place, JsonNode node, Set<String> places) {
+    private static void collect(String pointer, JsonNode node, Set<String> pointers) {
         if (node.isObject()) {
-            for (Map.Entry<String, JsonNode> each : node.properties()) {
-                collect(place + "/" + each.getKey(), each.getValue(), places);
+            for (Map.Entry<String, JsonNode> child : node.properties()) {
+                collect(pointer + "/" + child.getKey(), child.getValue(), pointers);
             }
         } else if (node.isArray()) {
-            node.forEach(each -> collect(place, each, places));
-        } else if (says(node)) {
-            places.add(place);
+            node.forEach(child -> collect(pointer, child, pointers));
+        } else if (hasValue(node)) {
+            pointers.add(pointer);
         }
     }
 
-    private static boolean says(JsonNode node) {
+    private static boolean hasValue(JsonNode node) {
         return !node.isNull()
                 && !(node.isString() && node.asString().isEmpty())
                 && !(node.isNumber() && node.asDouble() == 0)

@@ -18,63 +18,63 @@ final class ApiExchange {
     private static final String SOCKET = "/var/run/docker.sock";
 
     private final String host;
-    private final ReadOnlyConnection looking;
+    private final ReadOnlyConnection connection;
 
-    ApiExchange(String host, ReadOnlyConnection looking) {
+    ApiExchange(String host, ReadOnlyConnection connection) {
         this.host = host;
-        this.looking = looking;
+        this.connection = connection;
     }
 
     /** Processes a response while its stream is open. */
-    interface Reading<T> {
+    interface ResponseHandler<T> {
         T read(HttpHead head, InputStream body) throws IOException, RemoteException;
     }
 
     /** Sends a request and reads the response. An interrupt or a timeout closes the stream. */
-    <T> T send(ApiRequest request, Duration limit, Reading<T> reading) throws RemoteException, InterruptedException {
-        try (RemoteStream stream = looking.dial(SOCKET)) {
-            if (stream.neverWaits()) {
-                return talk(stream, request, reading);
+    <T> T send(ApiRequest request, Duration timeout, ResponseHandler<T> handler) throws RemoteException, InterruptedException {
+        try (RemoteStream stream = connection.dial(SOCKET)) {
+            if (stream.isNonBlocking()) {
+                return execute(stream, request, handler);
             }
-            FutureTask<T> task = new FutureTask<>(() -> talk(stream, request, reading));
+            FutureTask<T> task = new FutureTask<>(() -> execute(stream, request, handler));
             Thread.startVirtualThread(task);
             try {
-                return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+                return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             } finally {
                 task.cancel(true);
             }
-        } catch (TimeoutException late) {
+        } catch (TimeoutException e) {
             throw new RemoteException(
-                    host + ": the engine did not respond to " + request + " within " + limit.toSeconds() + " s",
+                    host + ": the engine did not respond to " + request + " within " + timeout.toSeconds() + " s",
                     true,
-                    late);
-        } catch (ExecutionException failed) {
-            throw failure(request, Objects.requireNonNullElse(failed.getCause(), failed));
-        } catch (IOException broken) {
-            throw failure(request, broken);
+                    e);
+        } catch (ExecutionException e) {
+            throw toRemoteException(request, Objects.requireNonNullElse(e.getCause(), e));
+        } catch (IOException e) {
+            throw toRemoteException(request, e);
         }
     }
 
-    private RemoteException failure(ApiRequest request, Throwable cause) {
+    private RemoteException toRemoteException(ApiRequest request, Throwable cause) {
         return switch (cause) {
-            case RemoteException known -> known;
-            case IOException broken ->
+            case RemoteException remote -> remote;
+            case IOException e ->
                 new RemoteException(
-                        host + ": Engine API request " + request + " failed: " + broken.getMessage(),
+                        host + ": Engine API request " + request + " failed: " + e.getMessage(),
                         true,
-                        broken);
-            case RuntimeException bug -> throw bug;
-            case Error grave -> throw grave;
+                        e);
+            case RuntimeException unchecked -> throw unchecked;
+            case Error error -> throw error;
             default -> throw new IllegalStateException(cause);
         };
     }
 
-    private static <T> T talk(RemoteStream stream, ApiRequest request, Reading<T> reading)
+    private static <T> T execute(RemoteStream stream, ApiRequest request, ResponseHandler<T> handler)
             throws IOException, RemoteException {
-        stream.out().write(request.bytes());
+        stream.out().write(request.toBytes());
         stream.out().flush();
         InputStream in = new UnsynchronizedInput(stream.in());
         HttpHead head = HttpHead.read(in);
-        return reading.read(head, head.body(in, false));
+        return handler.read(head, head.body(in, false));
     }
 }

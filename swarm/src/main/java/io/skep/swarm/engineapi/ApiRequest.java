@@ -16,8 +16,8 @@ record ApiRequest(String method, String target, String body, RegistryAuth auth) 
         this(method, target, body, RegistryAuth.NONE);
     }
 
-    byte[] bytes() {
-        byte[] text = body.getBytes(StandardCharsets.UTF_8);
+    byte[] toBytes() {
+        byte[] bodyBytes = body.getBytes(StandardCharsets.UTF_8);
         StringBuilder head = new StringBuilder()
                 .append(method)
                 .append(' ')
@@ -31,13 +31,13 @@ record ApiRequest(String method, String target, String body, RegistryAuth auth) 
             head.append("Content-Type: application/json\r\n");
         }
         if (!body.isEmpty() || method.equals("POST")) {
-            head.append("Content-Length: ").append(text.length).append("\r\n");
+            head.append("Content-Length: ").append(bodyBytes.length).append("\r\n");
         }
-        byte[] start = head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
-        byte[] all = new byte[start.length + text.length];
-        System.arraycopy(start, 0, all, 0, start.length);
-        System.arraycopy(text, 0, all, start.length, text.length);
-        return all;
+        byte[] headBytes = head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
+        byte[] request = new byte[headBytes.length + bodyBytes.length];
+        System.arraycopy(headBytes, 0, request, 0, headBytes.length);
+        System.arraycopy(bodyBytes, 0, request, headBytes.length, bodyBytes.length);
+        return request;
     }
 
     @Override

@@ -15,7 +15,7 @@ public record ApiVersion(int major, int minor) implements Comparable<ApiVersion>
     /** The oldest API version that has the features this module needs. */
     public static final ApiVersion OLDEST = new ApiVersion(1, 40);
 
-    private static final Pattern FORM = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
+    private static final Pattern PATTERN = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
 
     /**
      * Parses a version such as {@code 1.41}.
@@ -23,7 +23,7 @@ public record ApiVersion(int major, int minor) implements Comparable<ApiVersion>
      * @throws IllegalArgumentException if the text is not a version
      */
     public static ApiVersion parse(String text) {
-        Matcher matcher = FORM.matcher(text.strip());
+        Matcher matcher = PATTERN.matcher(text.strip());
         if (!matcher.matches()) {
             throw new IllegalArgumentException("\"" + text + "\" is not an API version");
         }
@@ -31,7 +31,7 @@ public record ApiVersion(int major, int minor) implements Comparable<ApiVersion>
     }
 
     /** Returns the newest version that both skep and an engine with this version support. */
-    public ApiVersion spokenByBoth() {
+    public ApiVersion negotiated() {
         return compareTo(NEWEST) < 0 ? this : NEWEST;
     }
 

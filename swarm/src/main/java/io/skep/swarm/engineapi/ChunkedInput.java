@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
  */
 final class ChunkedInput extends InputStream {
 
-    private static final int LINE = 1024;
-    private static final Pattern SIZE = Pattern.compile("[0-9a-fA-F]{1,15}");
+    private static final int MAX_LINE_LENGTH = 1024;
+    private static final Pattern CHUNK_SIZE = Pattern.compile("[0-9a-fA-F]{1,15}");
 
     private final InputStream in;
-    private long left;
-    private boolean begun;
+    private long remaining;
+    private boolean started;
     private boolean ended;
 
     ChunkedInput(InputStream in) {
@@ -26,39 +26,39 @@ final class ChunkedInput extends InputStream {
 
     @Override
     public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        byte[] single = new byte[1];
+        return read(single, 0, 1) < 0 ? -1 : single[0] & 0xff;
     }
 
     @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
-        if (!ended && left == 0) {
-            next();
+    public int read(byte[] target, int offset, int length) throws IOException {
+        if (!ended && remaining == 0) {
+            readChunkHeader();
         }
         if (ended) {
             return -1;
         }
-        int count = in.read(into, offset, (int) Math.min(length, left));
+        int count = in.read(target, offset, (int) Math.min(length, remaining));
         if (count < 0) {
             throw new EOFException("the engine closed the connection before the response was complete");
         }
-        left -= count;
+        remaining -= count;
         return count;
     }
 
-    private void next() throws IOException {
-        if (begun && !HttpHead.line(in, LINE).isEmpty()) {
+    private void readChunkHeader() throws IOException {
+        if (started && !HttpHead.readLine(in, MAX_LINE_LENGTH).isEmpty()) {
             throw new ProtocolException("a chunk of the response is longer than its declared size");
         }
-        begun = true;
-        String size = HttpHead.line(in, LINE).split(";", 2)[0].strip();
-        if (!SIZE.matcher(size).matches()) {
+        started = true;
+        String size = HttpHead.readLine(in, MAX_LINE_LENGTH).split(";", 2)[0].strip();
+        if (!CHUNK_SIZE.matcher(size).matches()) {
             throw new ProtocolException("a chunk of the response has no valid size");
         }
-        left = Long.parseLong(size, 16);
-        if (left == 0) {
+        remaining = Long.parseLong(size, 16);
+        if (remaining == 0) {
             ended = true;
-            while (!HttpHead.line(in, LINE).isEmpty()) {
+            while (!HttpHead.readLine(in, MAX_LINE_LENGTH).isEmpty()) {
                 // Trailers add nothing to the engine's response documents.
             }
         }

@@ -14,9 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** A read-write Engine API client for one host, for use by apply steps. Thread-safe. */
 public final class EngineApi extends EngineReader {
 
-    private static final Duration USUAL = Duration.ofSeconds(90);
-    private static final Duration PULL = Duration.ofMinutes(10);
-    private static final int TRIES = 6;
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration PULL_TIMEOUT = Duration.ofMinutes(10);
+    private static final int MAX_ATTEMPTS = 6;
 
     /** Creates a client. The name {@code host} is used in messages. */
     public EngineApi(String host, Connection connection) {
@@ -24,30 +24,30 @@ public final class EngineApi extends EngineReader {
     }
 
     /** Creates a client for the same engine as an existing reader, reusing its negotiated API version. */
-    public EngineApi(String host, Connection connection, EngineReader known) {
-        super(host, connection, known);
+    public EngineApi(String host, Connection connection, EngineReader reader) {
+        super(host, connection, reader);
     }
 
     /** Posts a document and returns the response, or a missing node if the response is empty. */
-    public JsonNode post(ApiPath route, JsonNode body) throws RemoteException, InterruptedException {
-        return call("POST", route, EngineJson.write(body), USUAL);
+    public JsonNode post(ApiPath path, JsonNode body) throws RemoteException, InterruptedException {
+        return call("POST", path, EngineJson.write(body), DEFAULT_TIMEOUT);
     }
 
     /** Posts a document with the registry credentials that the swarm passes to its nodes, and returns the response. */
-    public JsonNode post(ApiPath route, JsonNode body, RegistryAuth auth) throws RemoteException, InterruptedException {
-        return call("POST", route, EngineJson.write(body), auth, USUAL);
+    public JsonNode post(ApiPath path, JsonNode body, RegistryAuth auth) throws RemoteException, InterruptedException {
+        return call("POST", path, EngineJson.write(body), auth, DEFAULT_TIMEOUT);
     }
 
     /** Sends a POST request without a body. */
-    public JsonNode post(ApiPath route) throws RemoteException, InterruptedException {
-        return call("POST", route, "", USUAL);
+    public JsonNode post(ApiPath path) throws RemoteException, InterruptedException {
+        return call("POST", path, "", DEFAULT_TIMEOUT);
     }
 
     /** Pulls an image. Fails if the engine reports an error in the progress stream. */
     public void pull(String image, RegistryAuth auth) throws RemoteException, InterruptedException {
-        ApiPath route = ApiPath.to("/images/create").with("fromImage", image);
+        ApiPath path = ApiPath.to("/images/create").with("fromImage", image);
         List<String> errors = new ArrayList<>();
-        follow(new ApiRequest("POST", versioned(route), "", auth), PULL, line -> {
+        follow(new ApiRequest("POST", withVersionPrefix(path), "", auth), PULL_TIMEOUT, line -> {
             String error = line.path("error").asString("");
             if (!error.isEmpty()) {
                 errors.add(error);
@@ -59,21 +59,21 @@ public final class EngineApi extends EngineReader {
         }
     }
 
-    /** Posts a document and streams the output like {@link #hear}. Used for the output of a command in a container. */
-    public void post(ApiPath route, JsonNode body, Duration limit, MultiplexedStream.Hearing hearing)
+    /** Posts a document and streams the output like {@link #streamOutput}. Used for the output of a command in a container. */
+    public void post(ApiPath path, JsonNode body, Duration timeout, MultiplexedStream.FrameListener listener)
             throws RemoteException, InterruptedException {
-        hear(new ApiRequest("POST", versioned(route), EngineJson.write(body)), false, limit, hearing);
+        streamOutput(new ApiRequest("POST", withVersionPrefix(path), EngineJson.write(body)), false, timeout, listener);
     }
 
     /** Replaces the object at a path. */
-    public void put(ApiPath route, JsonNode body) throws RemoteException, InterruptedException {
-        call("PUT", route, EngineJson.write(body), USUAL);
+    public void put(ApiPath path, JsonNode body) throws RemoteException, InterruptedException {
+        call("PUT", path, EngineJson.write(body), DEFAULT_TIMEOUT);
     }
 
     /** Deletes the object at a path. Succeeds if the object does not exist. */
-    public void delete(ApiPath route) throws RemoteException, InterruptedException {
+    public void delete(ApiPath path) throws RemoteException, InterruptedException {
         try {
-            call("DELETE", route, "", USUAL);
+            call("DELETE", path, "", DEFAULT_TIMEOUT);
         } catch (EngineError error) {
             if (error.status() != 404) {
                 throw error;
@@ -87,41 +87,41 @@ public final class EngineApi extends EngineReader {
      *
      * @return whether an update was sent
      */
-    public boolean revise(ApiPath read, ApiPath write, UnaryOperator<ObjectNode> patch)
+    public boolean updateSpec(ApiPath readPath, ApiPath writePath, UnaryOperator<ObjectNode> patch)
             throws RemoteException, InterruptedException {
-        return revise(read, write, (_, spec) -> patch.apply(spec), _ -> false);
+        return updateSpec(readPath, writePath, (_, spec) -> patch.apply(spec), _ -> false);
     }
 
     /**
      * Updates a spec with a patch that also receives the whole object. An object that matches {@code forceSend} is sent
      * even if it is unchanged.
      */
-    public boolean revise(ApiPath read, ApiPath write, BinaryOperator<ObjectNode> patch, Predicate<ObjectNode> restless)
+    public boolean updateSpec(ApiPath readPath, ApiPath writePath, BinaryOperator<ObjectNode> patch, Predicate<ObjectNode> forceSend)
             throws RemoteException, InterruptedException {
-        return revise(read, write, patch, restless, RegistryAuth.NONE);
+        return updateSpec(readPath, writePath, patch, forceSend, RegistryAuth.NONE);
     }
 
     /** Updates a spec and also sends the registry credentials that the swarm passes to its nodes. */
-    public boolean revise(
-            ApiPath read,
-            ApiPath write,
+    public boolean updateSpec(
+            ApiPath readPath,
+            ApiPath writePath,
             BinaryOperator<ObjectNode> patch,
-            Predicate<ObjectNode> restless,
+            Predicate<ObjectNode> forceSend,
             RegistryAuth auth)
             throws RemoteException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
-            ObjectNode current = object(read);
+            ObjectNode current = getObject(readPath);
             JsonNode spec = current.path("Spec");
-            ObjectNode wanted = patch.apply(current, spec.isObject() ? (ObjectNode) spec.deepCopy() : EngineJson.object());
-            if (EngineJson.same(wanted, spec) && !restless.test(current)) {
+            ObjectNode desired = patch.apply(current, spec.isObject() ? (ObjectNode) spec.deepCopy() : EngineJson.object());
+            if (EngineJson.isEquivalent(desired, spec) && !forceSend.test(current)) {
                 return false;
             }
             String version = current.path("Version").path("Index").asString("0");
             try {
-                post(write.with("version", version), wanted, auth);
+                post(writePath.with("version", version), desired, auth);
                 return true;
             } catch (EngineError error) {
-                if (!error.outOfSequence() || attempt == TRIES) {
+                if (!error.isOutOfSequence() || attempt == MAX_ATTEMPTS) {
                     throw error;
                 }
             }

@@ -9,7 +9,7 @@ import java.util.List;
  */
 public final class EngineError extends RemoteException {
     private static final long serialVersionUID = 1L;
-    private static final List<String> PASSING = List.of(
+    private static final List<String> TRANSIENT_MESSAGES = List.of(
             "does not have a leader",
             "DeadlineExceeded",
             "deadline exceeded",
@@ -20,16 +20,16 @@ public final class EngineError extends RemoteException {
             "not a swarm manager");
 
     private final int status;
-    private final String words;
+    private final String engineMessage;
 
     /**
      * Creates an error for an HTTP status from the engine on {@code host}. {@code request} is the method and path,
      * without the body.
      */
-    public EngineError(String host, String request, int status, String words) {
-        super(host + ": " + words + " (" + request + " returned " + status + ")", passing(status, words));
+    public EngineError(String host, String request, int status, String engineMessage) {
+        super(host + ": " + engineMessage + " (" + request + " returned " + status + ")", isTransient(status, engineMessage));
         this.status = status;
-        this.words = words;
+        this.engineMessage = engineMessage;
     }
 
     public int status() {
@@ -37,16 +37,16 @@ public final class EngineError extends RemoteException {
     }
 
     /** Returns the engine's error message. */
-    public String words() {
-        return words;
+    public String engineMessage() {
+        return engineMessage;
     }
 
     /** Returns whether another client changed the object after it was read. */
-    public boolean outOfSequence() {
-        return words.contains("update out of sequence");
+    public boolean isOutOfSequence() {
+        return engineMessage.contains("update out of sequence");
     }
 
-    private static boolean passing(int status, String words) {
-        return status == 503 || (status >= 500 && PASSING.stream().anyMatch(words::contains));
+    private static boolean isTransient(int status, String engineMessage) {
+        return status == 503 || (status >= 500 && TRANSIENT_MESSAGES.stream().anyMatch(engineMessage::contains));
     }
 }

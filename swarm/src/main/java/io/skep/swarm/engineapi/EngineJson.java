@@ -33,9 +33,9 @@ public final class EngineJson {
     public static JsonNode parse(byte[] bytes) {
         try {
             return bytes.length == 0 ? MissingNode.getInstance() : MAPPER.readTree(bytes);
-        } catch (JacksonException broken) {
+        } catch (JacksonException e) {
             // The parser's message quotes the document, which may contain a secret.
-            throw new IllegalArgumentException("not a JSON document", broken);
+            throw new IllegalArgumentException("not a JSON document", e);
         }
     }
 
@@ -50,7 +50,7 @@ public final class EngineJson {
     }
 
     /** Returns whether two documents are equal, regardless of the Java types of their numbers. */
-    public static boolean same(JsonNode one, JsonNode other) {
-        return one.equals(other) || parse(write(one)).equals(parse(write(other)));
+    public static boolean isEquivalent(JsonNode first, JsonNode second) {
+        return first.equals(second) || parse(write(first)).equals(parse(write(second)));
     }
 }

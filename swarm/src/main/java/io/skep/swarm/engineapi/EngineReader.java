@@ -25,24 +25,24 @@ import tools.jackson.databind.node.ObjectNode;
 public class EngineReader {
 
     private static final ApiPath INFO = ApiPath.to("/info");
-    private static final Duration USUAL = Duration.ofSeconds(30);
-    private static final int PART = 2048;
-    private static final int DOCUMENT_LIMIT = 64 * 1024 * 1024;
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+    private static final int BUFFER_SIZE = 2048;
+    private static final int MAX_DOCUMENT_BYTES = 64 * 1024 * 1024;
 
     private final String host;
     private final ApiExchange exchange;
-    private volatile @Nullable ApiVersion spoken;
+    private volatile @Nullable ApiVersion negotiatedVersion;
 
     /** Creates a client. The name {@code host} is used in messages. */
-    public EngineReader(String host, ReadOnlyConnection looking) {
+    public EngineReader(String host, ReadOnlyConnection connection) {
         this.host = host;
-        this.exchange = new ApiExchange(host, looking);
+        this.exchange = new ApiExchange(host, connection);
     }
 
     /** Creates a client that reuses the API version that another client negotiated with the same engine. */
-    EngineReader(String host, ReadOnlyConnection looking, EngineReader known) {
-        this(host, looking);
-        this.spoken = known.spoken;
+    EngineReader(String host, ReadOnlyConnection connection, EngineReader reader) {
+        this(host, connection);
+        this.negotiatedVersion = reader.negotiatedVersion;
     }
 
     /** Returns the host's name, for use in messages. */
@@ -55,44 +55,44 @@ public class EngineReader {
      * taken from the response headers, which saves a ping.
      */
     public ObjectNode info() throws RemoteException, InterruptedException {
-        if (spoken != null) {
-            return object(INFO);
+        if (negotiatedVersion != null) {
+            return getObject(INFO);
         }
         ApiRequest request = new ApiRequest("GET", INFO.toString(), "");
-        JsonNode told = exchange.send(request, USUAL, (head, body) -> {
-            refuseErrors(request, head, body);
-            spoken = version(head);
-            return document(request, body);
+        JsonNode response = exchange.send(request, DEFAULT_TIMEOUT, (head, body) -> {
+            checkStatus(request, head, body);
+            negotiatedVersion = version(head);
+            return readDocument(request, body);
         });
-        return object(request, told);
+        return getObject(request, response);
     }
 
     /** Returns the document at a path. */
-    public JsonNode get(ApiPath route) throws RemoteException, InterruptedException {
-        return call("GET", route, "", USUAL);
+    public JsonNode get(ApiPath path) throws RemoteException, InterruptedException {
+        return call("GET", path, "", DEFAULT_TIMEOUT);
     }
 
     /** Returns the document at a path that makes the engine query a registry with the given credentials. */
-    public JsonNode get(ApiPath route, RegistryAuth auth) throws RemoteException, InterruptedException {
-        return call("GET", route, "", auth, USUAL);
+    public JsonNode get(ApiPath path, RegistryAuth auth) throws RemoteException, InterruptedException {
+        return call("GET", path, "", auth, DEFAULT_TIMEOUT);
     }
 
     /** Returns the JSON object at a path. */
-    public ObjectNode object(ApiPath route) throws RemoteException, InterruptedException {
-        return object(new ApiRequest("GET", route.toString(), ""), get(route));
+    public ObjectNode getObject(ApiPath path) throws RemoteException, InterruptedException {
+        return getObject(new ApiRequest("GET", path.toString(), ""), get(path));
     }
 
-    private ObjectNode object(ApiRequest request, JsonNode answer) throws RemoteException {
-        if (answer instanceof ObjectNode object) {
+    private ObjectNode getObject(ApiRequest request, JsonNode response) throws RemoteException {
+        if (response instanceof ObjectNode object) {
             return object;
         }
         throw new RemoteException(host + ": the engine's response to " + request + " is not a JSON object", false);
     }
 
     /** Returns the JSON object at a path, or empty if the engine responds with 404. */
-    public Optional<ObjectNode> find(ApiPath route) throws RemoteException, InterruptedException {
+    public Optional<ObjectNode> find(ApiPath path) throws RemoteException, InterruptedException {
         try {
-            return Optional.of(object(route));
+            return Optional.of(getObject(path));
         } catch (EngineError error) {
             if (error.status() == 404) {
                 return Optional.empty();
@@ -102,9 +102,9 @@ public class EngineReader {
     }
 
     /** Returns the JSON objects in the array at a path. */
-    public List<ObjectNode> list(ApiPath route) throws RemoteException, InterruptedException {
+    public List<ObjectNode> list(ApiPath path) throws RemoteException, InterruptedException {
         List<ObjectNode> objects = new ArrayList<>();
-        for (JsonNode item : get(route)) {
+        for (JsonNode item : get(path)) {
             if (item instanceof ObjectNode object) {
                 objects.add(object);
             }
@@ -116,17 +116,17 @@ public class EngineReader {
      * Reads a stream with one JSON document per line, such as {@code /events}, until {@code handler} returns false or
      * the stream ends. Reaching the timeout is an error.
      */
-    public void follow(ApiPath route, Duration limit, Predicate<JsonNode> more)
+    public void follow(ApiPath path, Duration timeout, Predicate<JsonNode> handler)
             throws RemoteException, InterruptedException {
-        follow(new ApiRequest("GET", versioned(route), ""), limit, more);
+        follow(new ApiRequest("GET", withVersionPrefix(path), ""), timeout, handler);
     }
 
-    void follow(ApiRequest request, Duration limit, Predicate<JsonNode> more)
+    void follow(ApiRequest request, Duration timeout, Predicate<JsonNode> handler)
             throws RemoteException, InterruptedException {
-        exchange.send(request, limit, (head, body) -> {
-            refuseErrors(request, head, body);
+        exchange.send(request, timeout, (head, body) -> {
+            checkStatus(request, head, body);
             for (String line = nextLine(body); !line.isEmpty(); line = nextLine(body)) {
-                if (!more.test(EngineJson.parse(line))) {
+                if (!handler.test(EngineJson.parse(line))) {
                     return true;
                 }
             }
@@ -140,63 +140,63 @@ public class EngineReader {
      *
      * @param terminal whether the output comes from a TTY and therefore has no frames
      */
-    public void hear(ApiPath route, boolean terminal, Duration limit, MultiplexedStream.Hearing hearing)
+    public void streamOutput(ApiPath path, boolean terminal, Duration timeout, MultiplexedStream.FrameListener listener)
             throws RemoteException, InterruptedException {
-        hear(new ApiRequest("GET", versioned(route), ""), terminal, limit, hearing);
+        streamOutput(new ApiRequest("GET", withVersionPrefix(path), ""), terminal, timeout, listener);
     }
 
-    void hear(ApiRequest request, boolean terminal, Duration limit, MultiplexedStream.Hearing hearing)
+    void streamOutput(ApiRequest request, boolean terminal, Duration timeout, MultiplexedStream.FrameListener listener)
             throws RemoteException, InterruptedException {
-        exchange.send(request, limit, (head, body) -> {
-            refuseErrors(request, head, body);
+        exchange.send(request, timeout, (head, body) -> {
+            checkStatus(request, head, body);
             if (terminal) {
-                MultiplexedStream.readTerminal(body, hearing);
+                MultiplexedStream.readTerminal(body, listener);
             } else {
-                MultiplexedStream.read(body, hearing);
+                MultiplexedStream.read(body, listener);
             }
             return true;
         });
     }
 
-    JsonNode call(String method, ApiPath route, String body, Duration limit)
+    JsonNode call(String method, ApiPath path, String body, Duration timeout)
             throws RemoteException, InterruptedException {
-        return call(method, route, body, RegistryAuth.NONE, limit);
+        return call(method, path, body, RegistryAuth.NONE, timeout);
     }
 
-    JsonNode call(String method, ApiPath route, String body, RegistryAuth auth, Duration limit)
+    JsonNode call(String method, ApiPath path, String body, RegistryAuth auth, Duration timeout)
             throws RemoteException, InterruptedException {
-        ApiRequest request = new ApiRequest(method, versioned(route), body, auth);
-        return exchange.send(request, limit, (head, answer) -> {
-            refuseErrors(request, head, answer);
-            return document(request, answer);
+        ApiRequest request = new ApiRequest(method, withVersionPrefix(path), body, auth);
+        return exchange.send(request, timeout, (head, response) -> {
+            checkStatus(request, head, response);
+            return readDocument(request, response);
         });
     }
 
-    String versioned(ApiPath route) throws RemoteException, InterruptedException {
-        return "/v" + version() + route;
+    String withVersionPrefix(ApiPath path) throws RemoteException, InterruptedException {
+        return "/v" + version() + path;
     }
 
     /** Returns the API version used with this engine, negotiating it if necessary. */
     public ApiVersion version() throws RemoteException, InterruptedException {
-        ApiVersion known = spoken;
-        if (known == null) {
-            known = negotiate();
-            spoken = known;
+        ApiVersion current = negotiatedVersion;
+        if (current == null) {
+            current = negotiate();
+            negotiatedVersion = current;
         }
-        return known;
+        return current;
     }
 
     private ApiVersion negotiate() throws RemoteException, InterruptedException {
         ApiRequest ping = new ApiRequest("GET", "/_ping", "");
-        return exchange.send(ping, USUAL, (head, body) -> {
-            refuseErrors(ping, head, body);
+        return exchange.send(ping, DEFAULT_TIMEOUT, (head, body) -> {
+            checkStatus(ping, head, body);
             return version(head);
         });
     }
 
     private ApiVersion version(HttpHead head) throws RemoteException {
         ApiVersion version =
-                ApiVersion.parse(head.header("api-version").orElse("1.24")).spokenByBoth();
+                ApiVersion.parse(head.header("api-version").orElse("1.24")).negotiated();
         if (version.compareTo(ApiVersion.OLDEST) < 0) {
             throw new RemoteException(
                     host + ": the engine supports API " + version + ", but skep requires at least " + ApiVersion.OLDEST + " (Docker Engine 19.03). Set a newer engine version",
@@ -205,37 +205,37 @@ public class EngineReader {
         return version;
     }
 
-    private void refuseErrors(ApiRequest request, HttpHead head, InputStream body) throws IOException, RemoteException {
+    private void checkStatus(ApiRequest request, HttpHead head, InputStream body) throws IOException, RemoteException {
         int status = head.status();
         if (status >= 400) {
-            throw new EngineError(host, request.toString(), status, words(bytes(body)));
+            throw new EngineError(host, request.toString(), status, errorMessage(readBody(body)));
         }
     }
 
-    private JsonNode document(ApiRequest request, InputStream body) throws IOException, RemoteException {
+    private JsonNode readDocument(ApiRequest request, InputStream body) throws IOException, RemoteException {
         try {
-            return EngineJson.parse(bytes(body));
-        } catch (IllegalArgumentException broken) {
-            throw new RemoteException(host + ": the engine's response to " + request + " is not JSON", false, broken);
+            return EngineJson.parse(readBody(body));
+        } catch (IllegalArgumentException e) {
+            throw new RemoteException(host + ": the engine's response to " + request + " is not JSON", false, e);
         }
     }
 
-    private static String words(byte[] body) {
+    private static String errorMessage(byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8).strip();
         try {
             return EngineJson.parse(text).path("message").asString(text);
-        } catch (IllegalArgumentException plain) {
+        } catch (IllegalArgumentException e) {
             return text;
         }
     }
 
-    private static byte[] bytes(InputStream body) throws IOException {
+    private static byte[] readBody(InputStream body) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        byte[] part = new byte[PART];
-        for (int count = body.read(part); count >= 0; count = body.read(part)) {
-            bytes.write(part, 0, count);
-            if (bytes.size() > DOCUMENT_LIMIT) {
-                throw new IOException("the response is longer than " + DOCUMENT_LIMIT + " bytes");
+        byte[] buffer = new byte[BUFFER_SIZE];
+        for (int count = body.read(buffer); count >= 0; count = body.read(buffer)) {
+            bytes.write(buffer, 0, count);
+            if (bytes.size() > MAX_DOCUMENT_BYTES) {
+                throw new IOException("the response is longer than " + MAX_DOCUMENT_BYTES + " bytes");
             }
         }
         return bytes.toByteArray();
@@ -243,9 +243,9 @@ public class EngineReader {
 
     private static String nextLine(InputStream body) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
-        for (int letter = body.read(); letter >= 0 && (letter != '\n' || line.size() == 0); letter = body.read()) {
-            if (letter > ' ' || line.size() > 0) {
-                line.write(letter);
+        for (int nextByte = body.read(); nextByte >= 0 && (nextByte != '\n' || line.size() == 0); nextByte = body.read()) {
+            if (nextByte > ' ' || line.size() > 0) {
+                line.write(nextByte);
             }
         }
         return line.toString(StandardCharsets.UTF_8).strip();

@@ -8,29 +8,29 @@ import java.io.InputStream;
 final class FixedInput extends InputStream {
 
     private final InputStream in;
-    private long left;
+    private long remaining;
 
     FixedInput(InputStream in, long length) {
         this.in = in;
-        this.left = length;
+        this.remaining = length;
     }
 
     @Override
     public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        byte[] single = new byte[1];
+        return read(single, 0, 1) < 0 ? -1 : single[0] & 0xff;
     }
 
     @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
-        if (left == 0) {
+    public int read(byte[] target, int offset, int length) throws IOException {
+        if (remaining == 0) {
             return -1;
         }
-        int count = in.read(into, offset, (int) Math.min(length, left));
+        int count = in.read(target, offset, (int) Math.min(length, remaining));
         if (count < 0) {
             throw new EOFException("the engine closed the connection before the response was complete");
         }
-        left -= count;
+        remaining -= count;
         return count;
     }
 }

@@ -17,10 +17,10 @@ import java.util.regex.Pattern;
  *
  * @param headers the header values by lowercase name
  */
-public record HttpHead(String start, SortedMap<String, String> headers) {
+public record HttpHead(String startLine, SortedMap<String, String> headers) {
 
-    private static final int LIMIT = 64 * 1024;
-    private static final int USUAL = 64;
+    private static final int MAX_BYTES = 64 * 1024;
+    private static final int INITIAL_LINE_CAPACITY = 64;
     private static final Pattern STATUS = Pattern.compile("\\d{3}");
     private static final Pattern LENGTH = Pattern.compile("\\d{1,18}");
 
@@ -28,16 +28,16 @@ public record HttpHead(String start, SortedMap<String, String> headers) {
      * Reads through the empty line that ends the headers. Fails if the stream ends first or the headers exceed 64 KiB.
      */
     public static HttpHead read(InputStream in) throws IOException {
-        int room = LIMIT;
-        String start = line(in, room);
-        room -= start.length();
+        int remaining = MAX_BYTES;
+        String startLine = readLine(in, remaining);
+        remaining -= startLine.length();
         TreeMap<String, String> headers = new TreeMap<>();
         while (true) {
-            String line = line(in, room);
+            String line = readLine(in, remaining);
             if (line.isEmpty()) {
-                return new HttpHead(start, headers);
+                return new HttpHead(startLine, headers);
             }
-            room -= line.length();
+            remaining -= line.length();
             int colon = line.indexOf(':');
             if (colon <= 0) {
                 throw new ProtocolException("an HTTP header line has no colon");
@@ -55,33 +55,33 @@ public record HttpHead(String start, SortedMap<String, String> headers) {
 
     /** Returns the status code of a response. */
     int status() throws ProtocolException {
-        String[] words = start.split(" ", 3);
-        if (words.length < 2
-                || !words[0].startsWith("HTTP/1.")
-                || !STATUS.matcher(words[1]).matches()) {
+        String[] parts = startLine.split(" ", 3);
+        if (parts.length < 2
+                || !parts[0].startsWith("HTTP/1.")
+                || !STATUS.matcher(parts[1]).matches()) {
             throw new ProtocolException("not an HTTP response");
         }
-        return Integer.parseInt(words[1]);
+        return Integer.parseInt(parts[1]);
     }
 
     /**
      * Returns the body that follows the headers. It has a fixed length, is chunked, or extends to the end of the
      * stream.
      */
-    public InputStream body(InputStream in, boolean request) throws IOException {
+    public InputStream body(InputStream in, boolean isRequest) throws IOException {
         if (header("transfer-encoding")
-                .filter(how -> how.toLowerCase(Locale.ROOT).contains("chunked"))
+                .filter(encoding -> encoding.toLowerCase(Locale.ROOT).contains("chunked"))
                 .isPresent()) {
             return new ChunkedInput(in);
         }
         Optional<String> length = header("content-length");
         if (length.isPresent()) {
-            return new FixedInput(in, parsed(length.get()));
+            return new FixedInput(in, parseLength(length.get()));
         }
-        return request ? InputStream.nullInputStream() : in;
+        return isRequest ? InputStream.nullInputStream() : in;
     }
 
-    private static long parsed(String length) throws ProtocolException {
+    private static long parseLength(String length) throws ProtocolException {
         if (!LENGTH.matcher(length).matches()) {
             throw new ProtocolException("the Content-Length header is not a number");
         }
@@ -91,18 +91,18 @@ public record HttpHead(String start, SortedMap<String, String> headers) {
     /**
      * Reads a line that ends with CRLF or LF and returns it without the terminator. Used for headers and chunk sizes.
      */
-    static String line(InputStream in, int limit) throws IOException {
-        byte[] line = new byte[USUAL];
+    static String readLine(InputStream in, int limit) throws IOException {
+        byte[] line = new byte[INITIAL_LINE_CAPACITY];
         int length = 0;
-        for (int letter = in.read(); letter != '\n'; letter = in.read()) {
-            if (letter < 0) {
+        for (int nextByte = in.read(); nextByte != '\n'; nextByte = in.read()) {
+            if (nextByte < 0) {
                 throw new EOFException("the engine closed the connection early");
             }
             if (length >= limit) {
-                throw new ProtocolException("the response headers are longer than " + LIMIT + " bytes");
+                throw new ProtocolException("the response headers are longer than " + MAX_BYTES + " bytes");
             }
             line = length < line.length ? line : Arrays.copyOf(line, 2 * length);
-            line[length++] = (byte) letter;
+            line[length++] = (byte) nextByte;
         }
         int end = length > 0 && line[length - 1] == '\r' ? length - 1 : length;
         return new String(line, 0, end, StandardCharsets.UTF_8);

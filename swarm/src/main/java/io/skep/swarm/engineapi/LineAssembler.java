@@ -10,9 +10,9 @@ import java.util.function.BiConsumer;
  * Assembles frames into lines of text, separately for each channel. A line may be split across frames at any byte. Not
  * thread-safe.
  */
-public final class LineAssembler implements MultiplexedStream.Hearing {
+public final class LineAssembler implements MultiplexedStream.FrameListener {
 
-    private final Map<MultiplexedStream.Channel, ByteArrayOutputStream> rest = new EnumMap<>(MultiplexedStream.Channel.class);
+    private final Map<MultiplexedStream.Channel, ByteArrayOutputStream> buffers = new EnumMap<>(MultiplexedStream.Channel.class);
     private final BiConsumer<MultiplexedStream.Channel, String> lines;
 
     /**
@@ -23,41 +23,41 @@ public final class LineAssembler implements MultiplexedStream.Hearing {
     public LineAssembler(BiConsumer<MultiplexedStream.Channel, String> lines) {
         this.lines = lines;
         for (MultiplexedStream.Channel channel : MultiplexedStream.Channel.values()) {
-            rest.put(channel, new ByteArrayOutputStream());
+            buffers.put(channel, new ByteArrayOutputStream());
         }
     }
 
     @Override
-    public void heard(MultiplexedStream.Channel channel, byte[] bytes) {
-        ByteArrayOutputStream line = rest(channel);
-        for (byte letter : bytes) {
-            if (letter == '\n') {
-                tell(channel, line);
+    public void onFrame(MultiplexedStream.Channel channel, byte[] bytes) {
+        ByteArrayOutputStream line = bufferFor(channel);
+        for (byte nextByte : bytes) {
+            if (nextByte == '\n') {
+                emit(channel, line);
             } else {
-                line.write(letter);
+                line.write(nextByte);
             }
         }
     }
 
     @Override
-    public void cut(MultiplexedStream.Channel channel, byte[] part) {
-        heard(channel, part);
+    public void onTruncatedFrame(MultiplexedStream.Channel channel, byte[] part) {
+        onFrame(channel, part);
     }
 
     /** Emits any final lines that lack a line feed. Call this when the stream has ended. */
-    public void end() {
-        rest.forEach((channel, line) -> {
+    public void finish() {
+        buffers.forEach((channel, line) -> {
             if (line.size() > 0) {
-                tell(channel, line);
+                emit(channel, line);
             }
         });
     }
 
-    private ByteArrayOutputStream rest(MultiplexedStream.Channel channel) {
-        return rest.getOrDefault(channel, new ByteArrayOutputStream());
+    private ByteArrayOutputStream bufferFor(MultiplexedStream.Channel channel) {
+        return buffers.getOrDefault(channel, new ByteArrayOutputStream());
     }
 
-    private void tell(MultiplexedStream.Channel channel, ByteArrayOutputStream line) {
+    private void emit(MultiplexedStream.Channel channel, ByteArrayOutputStream line) {
         String text = line.toString(StandardCharsets.UTF_8);
         line.reset();
         lines.accept(channel, text.endsWith("\r") ? text.substring(0, text.length() - 1) : text);

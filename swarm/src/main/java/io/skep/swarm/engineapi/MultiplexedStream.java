@@ -14,9 +14,9 @@ import java.util.Arrays;
  */
 public final class MultiplexedStream {
 
-    private static final int HEAD = 8;
-    private static final int LIMIT = 16 * 1024 * 1024;
-    private static final int PART = 8192;
+    private static final int HEADER_SIZE = 8;
+    private static final int MAX_FRAME_SIZE = 16 * 1024 * 1024;
+    private static final int BUFFER_SIZE = 8192;
 
     private MultiplexedStream() {}
 
@@ -31,13 +31,13 @@ public final class MultiplexedStream {
     }
 
     /** Receives the output of a stream. Called from a single thread. */
-    public interface Hearing {
+    public interface FrameListener {
 
         /** Receives a complete frame or, for a TTY, the bytes that have arrived. */
-        void heard(Channel channel, byte[] bytes) throws IOException;
+        void onFrame(Channel channel, byte[] bytes) throws IOException;
 
         /** Receives the part of a frame that arrived before the connection closed. */
-        default void cut(Channel channel, byte[] part) throws IOException {}
+        default void onTruncatedFrame(Channel channel, byte[] part) throws IOException {}
     }
 
     /**
@@ -45,52 +45,52 @@ public final class MultiplexedStream {
      *
      * @throws EOFException if the stream ends inside a frame
      */
-    public static void read(InputStream in, Hearing hearing) throws IOException {
+    public static void read(InputStream in, FrameListener listener) throws IOException {
         while (true) {
-            byte[] head = some(in, HEAD);
-            if (head.length == 0) {
+            byte[] header = readUpTo(in, HEADER_SIZE);
+            if (header.length == 0) {
                 return;
             }
-            if (head.length < HEAD) {
+            if (header.length < HEADER_SIZE) {
                 throw new EOFException("the stream ended inside a frame header");
             }
-            Channel channel = channel(head);
-            int size = size(head);
-            byte[] bytes = some(in, size);
+            Channel channel = parseChannel(header);
+            int size = parseSize(header);
+            byte[] bytes = readUpTo(in, size);
             if (bytes.length < size) {
-                hearing.cut(channel, bytes);
+                listener.onTruncatedFrame(channel, bytes);
                 throw new EOFException("the stream ended inside a frame");
             }
-            hearing.heard(channel, bytes);
+            listener.onFrame(channel, bytes);
         }
     }
 
     /** Reads unframed TTY output until the stream ends. */
-    public static void readTerminal(InputStream in, Hearing hearing) throws IOException {
-        byte[] part = new byte[PART];
-        for (int count = in.read(part, 0, PART); count >= 0; count = in.read(part, 0, PART)) {
-            hearing.heard(Channel.OUT, Arrays.copyOf(part, count));
+    public static void readTerminal(InputStream in, FrameListener listener) throws IOException {
+        byte[] buffer = new byte[BUFFER_SIZE];
+        for (int count = in.read(buffer, 0, BUFFER_SIZE); count >= 0; count = in.read(buffer, 0, BUFFER_SIZE)) {
+            listener.onFrame(Channel.OUT, Arrays.copyOf(buffer, count));
         }
     }
 
-    private static Channel channel(byte[] head) throws ProtocolException {
-        if (head[1] != 0 || head[2] != 0 || head[3] != 0) {
+    private static Channel parseChannel(byte[] header) throws ProtocolException {
+        if (header[1] != 0 || header[2] != 0 || header[3] != 0) {
             throw new ProtocolException("a frame has an invalid header");
         }
-        return switch (head[0]) {
+        return switch (header[0]) {
             case 0, 1 -> Channel.OUT;
             case 2 -> Channel.ERR;
             case 3 -> Channel.ENGINE;
-            default -> throw new ProtocolException("a frame has the unknown stream type " + head[0]);
+            default -> throw new ProtocolException("a frame has the unknown stream type " + header[0]);
         };
     }
 
-    private static int size(byte[] head) throws ProtocolException {
+    private static int parseSize(byte[] header) throws ProtocolException {
         long size = 0;
-        for (int index = HEAD / 2; index < HEAD; index++) {
-            size = (size << Byte.SIZE) | (head[index] & 0xff);
+        for (int index = HEADER_SIZE / 2; index < HEADER_SIZE; index++) {
+            size = (size << Byte.SIZE) | (header[index] & 0xff);
         }
-        if (size > LIMIT) {
+        if (size > MAX_FRAME_SIZE) {
             throw new ProtocolException("a frame of " + size + " bytes exceeds the size limit");
         }
         return (int) size;
@@ -100,23 +100,23 @@ public final class MultiplexedStream {
      * Reads {@code size} bytes, or fewer if the stream ends. A truncated HTTP body signals its end with an exception,
      * which is rethrown only if no bytes were read.
      */
-    private static byte[] some(InputStream in, int size) throws IOException {
+    private static byte[] readUpTo(InputStream in, int size) throws IOException {
         byte[] bytes = new byte[size];
-        int have = 0;
-        while (have < size) {
+        int total = 0;
+        while (total < size) {
             int count;
             try {
-                count = in.read(bytes, have, size - have);
-            } catch (EOFException early) {
-                if (have == 0) {
-                    throw early;
+                count = in.read(bytes, total, size - total);
+            } catch (EOFException e) {
+                if (total == 0) {
+                    throw e;
                 }
                 count = -1;
             }
             if (count < 0) {
-                return Arrays.copyOf(bytes, have);
+                return Arrays.copyOf(bytes, total);
             }
-            have += count;
+            total += count;
         }
         return bytes;
     }

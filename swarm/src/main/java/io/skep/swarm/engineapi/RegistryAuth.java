@@ -22,14 +22,14 @@ public final class RegistryAuth {
     }
 
     /** Encodes the credentials for a registry server. */
-    public static RegistryAuth of(String server, RegistryCredentials login) {
+    public static RegistryAuth of(String server, RegistryCredentials credentials) {
         ObjectNode document = EngineJson.object().put("serveraddress", server);
-        login.revealToken()
+        credentials.revealToken()
                 .ifPresentOrElse(
                         token -> document.put("identitytoken", token),
-                        () -> document.put("username", login.user()).put("password", login.revealPassword()));
-        byte[] text = EngineJson.write(document).getBytes(StandardCharsets.UTF_8);
-        return new RegistryAuth(Optional.of(Base64.getUrlEncoder().encodeToString(text)));
+                        () -> document.put("username", credentials.user()).put("password", credentials.revealPassword()));
+        byte[] json = EngineJson.write(document).getBytes(StandardCharsets.UTF_8);
+        return new RegistryAuth(Optional.of(Base64.getUrlEncoder().encodeToString(json)));
     }
 
     /** Returns the header value, or empty if no header should be sent. */

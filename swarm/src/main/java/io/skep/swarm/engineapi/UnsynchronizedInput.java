@@ -11,7 +11,7 @@ final class UnsynchronizedInput extends InputStream {
 
     private final InputStream in;
     private final byte[] buffer = new byte[2048];
-    private int next;
+    private int position;
     private int end;
 
     UnsynchronizedInput(InputStream in) {
@@ -20,32 +20,32 @@ final class UnsynchronizedInput extends InputStream {
 
     @Override
     public int read() throws IOException {
-        return arrived() ? buffer[next++] & 0xff : -1;
+        return fillBuffer() ? buffer[position++] & 0xff : -1;
     }
 
     /** Returns the bytes that are available, and blocks only if there are none. */
     @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
+    public int read(byte[] target, int offset, int length) throws IOException {
         if (length == 0) {
             return 0;
         }
-        if (next == end && length >= buffer.length) {
-            return in.read(into, offset, length);
+        if (position == end && length >= buffer.length) {
+            return in.read(target, offset, length);
         }
-        if (!arrived()) {
+        if (!fillBuffer()) {
             return -1;
         }
-        int count = Math.min(length, end - next);
-        System.arraycopy(buffer, next, into, offset, count);
-        next += count;
+        int count = Math.min(length, end - position);
+        System.arraycopy(buffer, position, target, offset, count);
+        position += count;
         return count;
     }
 
-    private boolean arrived() throws IOException {
-        if (next == end) {
-            next = 0;
+    private boolean fillBuffer() throws IOException {
+        if (position == end) {
+            position = 0;
             end = Math.max(0, in.read(buffer, 0, buffer.length));
         }
-        return next < end;
+        return position < end;
     }
 }

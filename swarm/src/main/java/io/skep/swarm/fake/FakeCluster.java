@@ -12,47 +12,47 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class FakeCluster {
 
-    private static final String USUAL = """
+    private static final String DEFAULT_SPEC = """
             {"Labels":{},"Orchestration":{"TaskHistoryRetentionLimit":5},"Raft":{"SnapshotInterval":10000,"KeepOldSnapshots":0,\
             "LogEntriesForSlowFollowers":500,"ElectionTick":10,"HeartbeatTick":1},"Dispatcher":{"HeartbeatPeriod":5000000000},\
             "CAConfig":{"NodeCertExpiry":7776000000000000},"TaskDefaults":{},"EncryptionConfig":{"AutoLockManagers":false}}""";
 
-    private static final long HOUR = 3_600_000_000_000L;
+    private static final long HOUR_NANOS = 3_600_000_000_000L;
     /** The number of times that the swarm must be inspected before a root CA rotation completes on all nodes. */
-    private static final int READINGS = 2;
+    private static final int READS_PER_ROTATION = 2;
 
     private final String id;
-    private final ObjectNode begun;
-    private final Runnable keep;
+    private final ObjectNode document;
+    private final Runnable save;
 
     /** Creates a cluster from the body of an init request or from a previously saved document. */
-    FakeCluster(String id, ObjectNode begun, Runnable keep) {
+    FakeCluster(String id, ObjectNode document, Runnable save) {
         this.id = id;
-        this.begun = begun;
-        this.keep = keep;
-        if (!begun.has("Made")) {
-            ObjectNode spec = (ObjectNode) EngineJson.parse(USUAL);
-            merge(spec, begun.path("Spec"));
-            begun.set("Spec", spec);
-            begun.putObject("Made").put("Root", pem(id)).put("Version", 1);
-            certificates(spec, 0);
-            key(false);
+        this.document = document;
+        this.save = save;
+        if (!document.has("Made")) {
+            ObjectNode spec = (ObjectNode) EngineJson.parse(DEFAULT_SPEC);
+            merge(spec, document.path("Spec"));
+            document.set("Spec", spec);
+            document.putObject("Made").put("Root", pem(id)).put("Version", 1);
+            applyCaConfig(spec, 0);
+            updateUnlockKey(false);
         }
     }
 
     /** Merges the overrides into the default spec, as the engine does once when it initializes a swarm. */
-    private static void merge(ObjectNode into, JsonNode over) {
-        over.properties().forEach(each -> {
-            if (each.getValue() instanceof ObjectNode inner && into.get(each.getKey()) instanceof ObjectNode old) {
-                merge(old, inner);
+    private static void merge(ObjectNode target, JsonNode overrides) {
+        overrides.properties().forEach(entry -> {
+            if (entry.getValue() instanceof ObjectNode inner && target.get(entry.getKey()) instanceof ObjectNode existing) {
+                merge(existing, inner);
             } else {
-                into.set(each.getKey(), each.getValue().deepCopy());
+                target.set(entry.getKey(), entry.getValue().deepCopy());
             }
         });
     }
 
-    boolean autolocked() {
-        return begun.path("Spec")
+    boolean isAutolocked() {
+        return document.path("Spec")
                 .path("EncryptionConfig")
                 .path("AutoLockManagers")
                 .asBoolean(false);
@@ -60,73 +60,73 @@ final class FakeCluster {
 
     /** Returns the unlock key, or an empty string if autolock is off. */
     String unlockKey() {
-        int count = made().path("Key").asInt(0);
+        int count = generatedState().path("Key").asInt(0);
         return count == 0 ? "" : "SWMKEY-1-" + id + "keynumber" + count;
     }
 
     String token(String role) {
-        int count = made().path(role).asInt(0);
-        return "SWMTKN-1-" + Cluster.digest(made().path("Root").asString("")) + "-" + id + "secretof" + role
+        int count = generatedState().path(role).asInt(0);
+        return "SWMTKN-1-" + Cluster.digest(generatedState().path("Root").asString("")) + "-" + id + "secretof" + role
                 + (count == 0 ? "" : count);
     }
 
-    ObjectNode description(boolean tokens) {
+    ObjectNode description(boolean includeTokens) {
         ObjectNode description = EngineJson.object().put("ID", id);
         description.set(
-                "Version", EngineJson.object().put("Index", made().path("Version").asInt(1)));
-        description.set("Spec", begun.path("Spec").deepCopy());
+                "Version", EngineJson.object().put("Index", generatedState().path("Version").asInt(1)));
+        description.set("Spec", document.path("Spec").deepCopy());
         description.set(
-                "TLSInfo", EngineJson.object().put("TrustRoot", made().path("Root").asString("")));
-        description.put("RootRotationInProgress", rotating());
-        description.set("DefaultAddrPool", begun.path("DefaultAddrPool"));
-        description.put("SubnetSize", begun.path("SubnetSize").asInt(24));
-        description.put("DataPathPort", begun.path("DataPathPort").asInt(4789));
-        if (tokens) {
+                "TLSInfo", EngineJson.object().put("TrustRoot", generatedState().path("Root").asString("")));
+        description.put("RootRotationInProgress", isRotating());
+        description.set("DefaultAddrPool", document.path("DefaultAddrPool"));
+        description.put("SubnetSize", document.path("SubnetSize").asInt(24));
+        description.put("DataPathPort", document.path("DataPathPort").asInt(4789));
+        if (includeTokens) {
             description.set(
                     "JoinTokens", EngineJson.object().put("Manager", token("manager")).put("Worker", token("worker")));
         }
         return description;
     }
 
-    FakeResponse update(Map<String, String> query, ObjectNode wanted) {
-        if (!query.getOrDefault("version", "").equals(made().path("Version").asString(""))) {
-            return FakeResponse.refused(500, "rpc error: code = Unknown desc = update out of sequence");
+    FakeResponse update(Map<String, String> query, ObjectNode desired) {
+        if (!query.getOrDefault("version", "").equals(generatedState().path("Version").asString(""))) {
+            return FakeResponse.error(500, "rpc error: code = Unknown desc = update out of sequence");
         }
-        JsonNode config = wanted.path("CAConfig");
-        if (config.path("NodeCertExpiry").asLong(HOUR) < HOUR) {
-            return invalid("minimum certificate expiry time is: 1h0m0s");
+        JsonNode config = desired.path("CAConfig");
+        if (config.path("NodeCertExpiry").asLong(HOUR_NANOS) < HOUR_NANOS) {
+            return invalidArgument("minimum certificate expiry time is: 1h0m0s");
         } else if (config.has("SigningCAKey") && !config.has("SigningCACert")) {
-            return invalid("if a signing CA key is provided, the signing CA cert must also be provided");
+            return invalidArgument("if a signing CA key is provided, the signing CA cert must also be provided");
         }
-        ObjectNode spec = wanted.deepCopy();
-        long rotated = begun.path("Spec").path("CAConfig").path("ForceRotate").asLong(0);
-        begun.set("Spec", spec);
-        certificates(spec, rotated);
-        key(query.containsKey("rotateManagerUnlockKey"));
+        ObjectNode spec = desired.deepCopy();
+        long previousForceRotate = document.path("Spec").path("CAConfig").path("ForceRotate").asLong(0);
+        document.set("Spec", spec);
+        applyCaConfig(spec, previousForceRotate);
+        updateUnlockKey(query.containsKey("rotateManagerUnlockKey"));
         if (query.containsKey("rotateWorkerToken")) {
-            count("worker");
+            increment("worker");
         }
         if (query.containsKey("rotateManagerToken")) {
-            count("manager");
+            increment("manager");
         }
-        count("Version");
-        keep.run();
-        return FakeResponse.done();
+        increment("Version");
+        save.run();
+        return FakeResponse.empty();
     }
 
-    boolean rotating() {
-        return made().has("Next");
+    boolean isRotating() {
+        return generatedState().has("Next");
     }
 
     /** Advances a root CA rotation. The old certificate is retired only after every node has received the new one. */
-    void goOn(boolean everybodyThere) {
-        if (rotating() && everybodyThere && count("Readings") >= READINGS) {
-            made().put("Root", made().path("Next").asString(""));
-            made().remove("Next");
-            count("worker");
-            count("manager");
-            count("Version");
-            keep.run();
+    void advanceRotation(boolean allNodesReady) {
+        if (isRotating() && allNodesReady && increment("Readings") >= READS_PER_ROTATION) {
+            generatedState().put("Root", generatedState().path("Next").asString(""));
+            generatedState().remove("Next");
+            increment("worker");
+            increment("manager");
+            increment("Version");
+            save.run();
         }
     }
 
@@ -134,53 +134,53 @@ final class FakeCluster {
      * Starts a root CA rotation if the spec requests one. Removes the fields that Docker never returns: the signing
      * certificate, the signing key and the task defaults.
      */
-    private void certificates(ObjectNode spec, long rotated) {
+    private void applyCaConfig(ObjectNode spec, long previousForceRotate) {
         // Docker Engine accepts task defaults but does not store them.
         spec.set("TaskDefaults", EngineJson.object());
         if (!(spec.path("CAConfig") instanceof ObjectNode config)) {
             return;
         }
-        String own = config.path("SigningCACert").asString("");
+        String signingCert = config.path("SigningCACert").asString("");
         config.remove("SigningCACert");
         config.remove("SigningCAKey");
-        if (!own.isEmpty()) {
-            next(own.strip() + "\n");
-        } else if (config.path("ForceRotate").asLong(0) != rotated) {
-            next(pem(id + "root" + count("Roots")));
+        if (!signingCert.isEmpty()) {
+            rotateTo(signingCert.strip() + "\n");
+        } else if (config.path("ForceRotate").asLong(0) != previousForceRotate) {
+            rotateTo(pem(id + "root" + increment("Roots")));
         }
     }
 
-    private void next(String root) {
-        if (!root.equals(made().path("Root").asString(""))) {
-            made().put("Next", root).put("Readings", 0);
+    private void rotateTo(String root) {
+        if (!root.equals(generatedState().path("Root").asString(""))) {
+            generatedState().put("Next", root).put("Readings", 0);
         } else {
-            made().remove("Next");
+            generatedState().remove("Next");
         }
     }
 
-    private void key(boolean rotated) {
-        if (!autolocked()) {
-            made().remove("Key");
-        } else if (rotated || !made().has("Key")) {
-            made().put("Key", count("Keys"));
+    private void updateUnlockKey(boolean rotate) {
+        if (!isAutolocked()) {
+            generatedState().remove("Key");
+        } else if (rotate || !generatedState().has("Key")) {
+            generatedState().put("Key", increment("Keys"));
         }
     }
 
-    private int count(String name) {
-        int next = made().path(name).asInt(0) + 1;
-        made().put(name, next);
+    private int increment(String name) {
+        int next = generatedState().path(name).asInt(0) + 1;
+        generatedState().put(name, next);
         return next;
     }
 
-    private ObjectNode made() {
-        return (ObjectNode) begun.path("Made");
+    private ObjectNode generatedState() {
+        return (ObjectNode) document.path("Made");
     }
 
     private static String pem(String content) {
         return "-----BEGIN CERTIFICATE-----\n" + content + "\n-----END CERTIFICATE-----\n";
     }
 
-    private static FakeResponse invalid(String why) {
-        return FakeResponse.refused(400, "rpc error: code = InvalidArgument desc = " + why);
+    private static FakeResponse invalidArgument(String reason) {
+        return FakeResponse.error(400, "rpc error: code = InvalidArgument desc = " + reason);
     }
 }

@@ -21,14 +21,14 @@ import tools.jackson.databind.node.ObjectNode;
 public final class FakeContainers {
 
     private final TreeMap<String, ObjectNode> containers = new TreeMap<>();
-    private final Set<String> lacking = new TreeSet<>();
-    private final Consumer<FakeContainers> changed;
-    private int count;
-    private boolean crashing;
+    private final Set<String> missingImages = new TreeSet<>();
+    private final Consumer<FakeContainers> changeListener;
+    private int lastId;
+    private boolean crashOnStart;
 
     /** Creates an empty set of containers that notifies the listener after every change, so that it can be saved. */
-    FakeContainers(Consumer<FakeContainers> changed) {
-        this.changed = changed;
+    FakeContainers(Consumer<FakeContainers> changeListener) {
+        this.changeListener = changeListener;
     }
 
     /** Returns a copy of every container in the format of {@code docker inspect}. */
@@ -37,50 +37,50 @@ public final class FakeContainers {
     }
 
     /** Returns a copy of the container with the given name or ID, if there is one. */
-    public synchronized Optional<ObjectNode> named(String name) {
+    public synchronized Optional<ObjectNode> findByName(String name) {
         return find(name).map(ObjectNode::deepCopy);
     }
 
     /** Simulates {@code docker run} outside skep and returns the container ID. The body is that of a create request. */
-    public synchronized String runByHand(String name, ObjectNode body) {
+    public synchronized String runExternally(String name, ObjectNode body) {
         String id = create(name, body);
-        set(find(id).orElseThrow(), true);
+        setRunning(find(id).orElseThrow(), true);
         return id;
     }
 
     /** Simulates a change to a container outside skep. */
-    public synchronized void byHand(String name, Consumer<ObjectNode> change) {
+    public synchronized void updateExternally(String name, Consumer<ObjectNode> change) {
         change.accept(find(name).orElseThrow());
-        changed.accept(this);
+        changeListener.accept(this);
     }
 
     /** Simulates the removal of a container outside skep. */
-    public synchronized void removeByHand(String name) {
+    public synchronized void removeExternally(String name) {
         containers.remove(id(find(name).orElseThrow()));
-        changed.accept(this);
+        changeListener.accept(this);
     }
 
     /** Makes an image unavailable, both on the engine and in every registry. */
-    public synchronized void lacks(String image) {
-        lacking.add(image);
+    public synchronized void markImageMissing(String image) {
+        missingImages.add(image);
     }
 
     /** Sets whether containers that are started from now on exit immediately. */
-    public synchronized void crash(boolean atOnce) {
-        crashing = atOnce;
+    public synchronized void setCrashOnStart(boolean enabled) {
+        crashOnStart = enabled;
     }
 
     /** Handles a request whose path starts with {@code /containers} or {@code /images}. */
-    synchronized FakeResponse answer(String method, String path, Map<String, String> query, JsonNode body) {
+    synchronized FakeResponse handle(String method, String path, Map<String, String> query, JsonNode body) {
         String[] parts = path.substring(1).split("/", -1);
         if (parts[0].equals("images")) {
-            return image(method, path, query);
+            return handleImageRequest(method, path, query);
         } else if (parts[1].equals("json")) {
             ArrayNode list = EngineJson.array();
-            containers.values().forEach(each -> list.add(listed(each)));
+            containers.values().forEach(each -> list.add(toSummary(each)));
             return FakeResponse.ok(list);
         } else if (parts[1].equals("create")) {
-            return created(query.getOrDefault("name", ""), (ObjectNode) body);
+            return handleCreate(query.getOrDefault("name", ""), (ObjectNode) body);
         }
         Optional<ObjectNode> found = find(parts[1]);
         if (found.isEmpty()) {
@@ -88,18 +88,18 @@ public final class FakeContainers {
         }
         return switch (method + " " + (parts.length > 2 ? parts[2] : "")) {
             case "GET json" -> FakeResponse.ok(found.get());
-            case "POST start" -> set(found.get(), !crashing);
-            case "POST stop" -> set(found.get(), false);
-            case "DELETE " -> removed(found.get(), query.containsKey("force"));
+            case "POST start" -> setRunning(found.get(), !crashOnStart);
+            case "POST stop" -> setRunning(found.get(), false);
+            case "DELETE " -> handleRemove(found.get(), query.containsKey("force"));
             default -> FakeResponse.notFound("page");
         };
     }
 
-    private FakeResponse image(String method, String path, Map<String, String> query) {
+    private FakeResponse handleImageRequest(String method, String path, Map<String, String> query) {
         String name = method.equals("POST")
                 ? query.getOrDefault("fromImage", "")
                 : path.substring("/images/".length(), path.length() - "/json".length());
-        if (!lacking.contains(name)) {
+        if (!missingImages.contains(name)) {
             return FakeResponse.ok(EngineJson.object().put("Id", "sha256:" + name));
         }
         return method.equals("POST")
@@ -107,52 +107,52 @@ public final class FakeContainers {
                 : FakeResponse.notFound("No such image: " + name);
     }
 
-    private FakeResponse created(String name, ObjectNode body) {
+    private FakeResponse handleCreate(String name, ObjectNode body) {
         if (find(name).isPresent()) {
-            return FakeResponse.refused(
+            return FakeResponse.error(
                     409, "Conflict. The container name \"/" + name + "\" is already in use by container");
-        } else if (lacking.contains(body.path("Image").asString(""))) {
+        } else if (missingImages.contains(body.path("Image").asString(""))) {
             return FakeResponse.notFound("No such image: " + body.path("Image").asString(""));
         }
         return new FakeResponse(201, EngineJson.write(EngineJson.object().put("Id", create(name, body))));
     }
 
     private String create(String name, ObjectNode body) {
-        String id = "container" + String.format("%04d", ++count);
+        String id = "container" + String.format("%04d", ++lastId);
         ObjectNode container = EngineJson.object().put("Id", id).put("Name", "/" + name);
         ObjectNode config = body.deepCopy();
-        JsonNode host = config.remove("HostConfig");
+        JsonNode hostConfig = config.remove("HostConfig");
         container.set("Config", config);
-        container.set("HostConfig", host == null ? EngineJson.object() : host);
+        container.set("HostConfig", hostConfig == null ? EngineJson.object() : hostConfig);
         containers.put(id, container);
-        set(container, false);
+        setRunning(container, false);
         return id;
     }
 
-    private FakeResponse set(ObjectNode container, boolean running) {
+    private FakeResponse setRunning(ObjectNode container, boolean running) {
         container.set(
                 "State",
                 EngineJson.object()
                         .put("Running", running)
-                        .put("Restarting", crashing)
-                        .put("ExitCode", crashing ? 1 : 0));
-        changed.accept(this);
-        return FakeResponse.done();
+                        .put("Restarting", crashOnStart)
+                        .put("ExitCode", crashOnStart ? 1 : 0));
+        changeListener.accept(this);
+        return FakeResponse.empty();
     }
 
-    private FakeResponse removed(ObjectNode container, boolean force) {
+    private FakeResponse handleRemove(ObjectNode container, boolean force) {
         if (container.path("State").path("Running").asBoolean(false) && !force) {
-            return FakeResponse.refused(409, "cannot remove a running container");
+            return FakeResponse.error(409, "cannot remove a running container");
         }
         containers.remove(id(container));
-        changed.accept(this);
-        return FakeResponse.done();
+        changeListener.accept(this);
+        return FakeResponse.empty();
     }
 
-    private Optional<ObjectNode> find(String text) {
+    private Optional<ObjectNode> find(String nameOrId) {
         return containers.values().stream()
                 .filter(each ->
-                        id(each).equals(text) || each.path("Name").asString("").equals("/" + text))
+                        id(each).equals(nameOrId) || each.path("Name").asString("").equals("/" + nameOrId))
                 .findFirst();
     }
 
@@ -160,29 +160,29 @@ public final class FakeContainers {
         return container.path("Id").asString("");
     }
 
-    private static ObjectNode listed(ObjectNode container) {
-        ObjectNode listed = EngineJson.object().put("Id", id(container));
-        listed.putArray("Names").add(container.path("Name"));
-        listed.set("Image", container.path("Config").path("Image"));
-        listed.set("Labels", container.path("Config").path("Labels"));
-        return listed;
+    private static ObjectNode toSummary(ObjectNode container) {
+        ObjectNode summary = EngineJson.object().put("Id", id(container));
+        summary.putArray("Names").add(container.path("Name"));
+        summary.set("Image", container.path("Config").path("Image"));
+        summary.set("Labels", container.path("Config").path("Labels"));
+        return summary;
     }
 
     /** Returns all containers as one JSON document for saving. */
-    synchronized ArrayNode document() {
+    synchronized ArrayNode toJson() {
         ArrayNode document = EngineJson.array();
         containers.values().forEach(document::add);
         return document;
     }
 
-    /** Restores the containers from a document that {@link #document} returned. */
+    /** Restores the containers from a document that {@link #toJson} returned. */
     synchronized void restore(JsonNode document) {
         List<JsonNode> all = new ArrayList<>();
         document.forEach(all::add);
         for (JsonNode each : all) {
             ObjectNode container = (ObjectNode) each;
             containers.put(id(container), container);
-            count = Math.max(count, Integer.parseInt(id(container).replaceAll("\\D", "")));
+            lastId = Math.max(lastId, Integer.parseInt(id(container).replaceAll("\\D", "")));
         }
     }
 }

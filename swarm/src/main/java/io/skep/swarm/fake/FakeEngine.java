@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class FakeEngine implements Connection {
 
     /** The header of a DNS response with one answer, in hexadecimal. */
-    private static final String ONE_ADDRESS = " 12 67 81 80 00 01 00 01 00 00 00 00\n";
+    private static final String DNS_RESPONSE_HEADER = " 12 67 81 80 00 01 00 01 00 00 00 00\n";
 
     /** An engine log line about a Raft vote. It shows the engine's own log position, then the candidate's. */
-    private static final String VOTE =
+    private static final String VOTE_LOG_LINE =
             "time=\"2026-01-01T00:00:00Z\" level=info msg=\"5c3a1f0b7e21d4c9 [logterm: 2, index: 40, vote: 0] rejected"
                     + " MsgVote from 1b9d04e2aa73c855 [logterm: 2, index: 38] at term 3\" module=raft\n";
 
@@ -37,17 +37,17 @@ public final class FakeEngine implements Connection {
     private final String name;
     private final String address;
     private final FakeRoutes routes;
-    private final boolean remembers;
+    private final boolean recordsRequests;
     private final FakeRegistry registry = new FakeRegistry();
     private final FakeExecs execs = new FakeExecs();
     private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     private final List<String> commands = Collections.synchronizedList(new ArrayList<>());
     private final Map<String, CommandResult> answers = new ConcurrentHashMap<>();
-    private final Map<String, Runnable> happenings = new ConcurrentHashMap<>();
+    private final Map<String, Runnable> sideEffects = new ConcurrentHashMap<>();
     private volatile boolean silent;
     private volatile Duration skew = Duration.ZERO;
     private volatile String clusterStore = "";
-    private volatile boolean keptCopy;
+    private volatile boolean hasRaftCopy;
     private volatile ApiVersion version = ApiVersion.NEWEST;
 
     /** Creates a host in the default simulation, which all engines created with this constructor share. */
@@ -62,7 +62,7 @@ public final class FakeEngine implements Connection {
     public FakeEngine(String name, String address, FakeSwarms swarms) {
         this.name = name;
         this.address = address;
-        this.remembers = swarms == SHARED;
+        this.recordsRequests = swarms == SHARED;
         this.routes = new FakeRoutes(this, swarms);
         swarms.restore(this, member());
     }
@@ -78,18 +78,18 @@ public final class FakeEngine implements Connection {
     /** Makes the host unreachable. Its swarm reports the node as down. */
     public void silence() {
         silent = true;
-        member().stirred();
+        member().markDirty();
     }
 
     /** Makes the host reachable again. */
     public void wake() {
         silent = false;
-        member().stirred();
+        member().markDirty();
     }
 
     /** Restarts the engine. A manager of an autolocked swarm is locked afterward. */
     public void restart() {
-        member().startAgain();
+        member().restart();
     }
 
     /** Returns how far the host's clock is ahead. A negative duration means that it is behind. */
@@ -98,8 +98,8 @@ public final class FakeEngine implements Connection {
     }
 
     /** Sets how far the host's clock is ahead. */
-    public void skew(Duration now) {
-        skew = now;
+    public void skew(Duration offset) {
+        skew = offset;
     }
 
     /** Returns whether the host is currently unreachable. */
@@ -111,8 +111,8 @@ public final class FakeEngine implements Connection {
      * Returns whether the manager listens on the given {@code address:port}, which may be its own or its advertised
      * address.
      */
-    boolean listensAt(String to) {
-        return to.equals(address + ":2377") || to.equals(member().advertised() + ":2377");
+    boolean listensOn(String endpoint) {
+        return endpoint.equals(address + ":2377") || endpoint.equals(member().advertiseAddress() + ":2377");
     }
 
     /** Returns the registries that this engine can reach. */
@@ -138,15 +138,15 @@ public final class FakeEngine implements Connection {
     }
 
     /** Stubs the exit code and output of a command that is executed in any container of this engine. */
-    public void containersAnswer(List<String> words, int exit, String out, String err) {
-        execs.answers(words, exit, out, err);
+    public void containersAnswer(List<String> args, int exit, String out, String err) {
+        execs.stub(args, exit, out, err);
     }
 
     FakeExecs execs() {
         return execs;
     }
 
-    boolean silent() {
+    boolean isUnreachable() {
         return silent;
     }
 
@@ -171,9 +171,9 @@ public final class FakeEngine implements Connection {
     }
 
     /** Stubs a command to succeed, and runs the side effect the first time that the command is executed. */
-    public void answers(Command command, Runnable happening) {
+    public void answers(Command command, Runnable sideEffect) {
         answers(command, new CommandResult(0, "", ""));
-        happenings.put(command.line(), happening);
+        sideEffects.put(command.line(), sideEffect);
     }
 
     /**
@@ -183,7 +183,7 @@ public final class FakeEngine implements Connection {
     public Optional<CommandResult> answer(Command command) {
         String line = command.line();
         if (line.startsWith("timeout 3 nsenter --net=/proc/")) {
-            return Optional.of(new CommandResult(0, ONE_ADDRESS, ""));
+            return Optional.of(new CommandResult(0, DNS_RESPONSE_HEADER, ""));
         }
         if (line.contains("netns/ingress_sbox")) {
             return Optional.of(new CommandResult(1, "", "nsenter: No such file or directory\n"));
@@ -194,27 +194,27 @@ public final class FakeEngine implements Connection {
             return Optional.of(new CommandResult(0, "default via 192.0.2.1 dev eth0\n", ""));
         }
         if (line.startsWith("journalctl -u docker -n 20000 ")) {
-            return Optional.of(new CommandResult(0, VOTE, ""));
+            return Optional.of(new CommandResult(0, VOTE_LOG_LINE, ""));
         } else if (line.startsWith("grep -q ENCRYPTED ")) {
             return Optional.of(new CommandResult(1, "", ""));
         }
-        if (translates(line)) {
-            return Optional.of(member().tables(line));
+        if (isNatCommand(line)) {
+            return Optional.of(member().runIptables(line));
         } else if (line.startsWith("curl -4 ")) {
             return Optional.of(FakeLegacySwarm.info(containers().all(), line));
         }
         if (line.startsWith("find ") && line.contains("swarm-before-")) {
-            return Optional.of(new CommandResult(0, keptCopy ? "/var/lib/docker/swarm-before-now\n" : "", ""));
+            return Optional.of(new CommandResult(0, hasRaftCopy ? "/var/lib/docker/swarm-before-now\n" : "", ""));
         } else if (line.contains("/swarm-before-")) {
-            keptCopy = true;
+            hasRaftCopy = true;
             return Optional.of(new CommandResult(0, "", ""));
         }
-        boolean known = line.equals("test -e /proc/net/ip_vs || test -d /sys/module/ip_vs")
+        boolean succeeds = line.equals("test -e /proc/net/ip_vs || test -d /sys/module/ip_vs")
                 || line.startsWith("timeout 3 bash -c 'exec 3<>/dev/tcp/");
-        return known ? Optional.of(new CommandResult(0, "", "")) : Optional.empty();
+        return succeeds ? Optional.of(new CommandResult(0, "", "")) : Optional.empty();
     }
 
-    private static boolean translates(String line) {
+    private static boolean isNatCommand(String line) {
         return line.startsWith("iptables -w 10 -t nat ") || line.startsWith("ip6tables -w 10 -t nat ");
     }
 
@@ -228,7 +228,7 @@ public final class FakeEngine implements Connection {
         return requests().stream()
                 .filter(request -> !request.startsWith("GET "))
                 .map(request -> request.split(" ", 3))
-                .map(words -> words[0] + " " + words[1].replaceAll("^/v[0-9.]+|\\?.*", ""))
+                .map(args -> args[0] + " " + args[1].replaceAll("^/v[0-9.]+|\\?.*", ""))
                 .toList();
     }
 
@@ -237,8 +237,8 @@ public final class FakeEngine implements Connection {
         return List.copyOf(commands);
     }
 
-    void remember(String request) {
-        if (remembers) {
+    void recordRequest(String request) {
+        if (recordsRequests) {
             requests.add(request);
         }
     }
@@ -253,7 +253,7 @@ public final class FakeEngine implements Connection {
 
     @Override
     public CommandResult look(Command command) throws RemoteException {
-        if (command.changes()) {
+        if (command.mutates()) {
             throw new IllegalArgumentException(command + " is not a read-only command");
         }
         return run(command);
@@ -265,9 +265,9 @@ public final class FakeEngine implements Connection {
             throw new RemoteException(name + ": no route to host", true);
         }
         commands.add(command.line());
-        Optional.ofNullable(happenings.remove(command.line())).ifPresent(Runnable::run);
-        return translates(command.line())
-                ? member().tables(command.line())
+        Optional.ofNullable(sideEffects.remove(command.line())).ifPresent(Runnable::run);
+        return isNatCommand(command.line())
+                ? member().runIptables(command.line())
                 : answers.getOrDefault(command.line(), new CommandResult(1, "", ""));
     }
 

@@ -15,14 +15,14 @@ import tools.jackson.databind.JsonNode;
  */
 final class FakeExecs {
 
-    private final Map<String, List<String>> begun = new ConcurrentHashMap<>();
-    private final Map<String, Prepared> prepared = new ConcurrentHashMap<>();
+    private final Map<String, List<String>> argsByExecId = new ConcurrentHashMap<>();
+    private final Map<String, ExecResult> stubs = new ConcurrentHashMap<>();
 
-    private record Prepared(int exit, String out, String err) {}
+    private record ExecResult(int exit, String out, String err) {}
 
     /** Stubs the exit code and output of a command. */
-    void answers(List<String> words, int exit, String out, String err) {
-        prepared.put(String.join(" ", words), new Prepared(exit, out, err));
+    void stub(List<String> words, int exit, String out, String err) {
+        stubs.put(String.join(" ", words), new ExecResult(exit, out, err));
     }
 
     /**
@@ -30,33 +30,33 @@ final class FakeExecs {
      *
      * @param parts the path segments: {@code containers ID exec}, {@code exec ID start} or {@code exec ID json}
      */
-    FakeResponse answer(String[] parts, JsonNode body) {
+    FakeResponse handle(String[] parts, JsonNode body) {
         if (parts.length == 3 && parts[0].equals("containers") && parts[2].equals("exec")) {
             List<String> words = new ArrayList<>();
-            body.path("Cmd").forEach(word -> words.add(word.asString("")));
-            String id = "exec" + (begun.size() + 1) + parts[1];
-            begun.put(id, words);
+            body.path("Cmd").forEach(arg -> words.add(arg.asString("")));
+            String id = "exec" + (argsByExecId.size() + 1) + parts[1];
+            argsByExecId.put(id, words);
             return new FakeResponse(201, EngineJson.write(EngineJson.object().put("Id", id)));
         }
-        List<String> words = parts.length == 3 ? begun.get(parts[1]) : null;
+        List<String> words = parts.length == 3 ? argsByExecId.get(parts[1]) : null;
         if (words == null) {
             return FakeResponse.notFound("exec instance");
         }
-        Prepared ending = prepared.getOrDefault(
+        ExecResult result = stubs.getOrDefault(
                 String.join(" ", words),
-                new Prepared(127, "", "exec: \"" + words.getFirst() + "\": executable file not found in $PATH\n"));
+                new ExecResult(127, "", "exec: \"" + words.getFirst() + "\": executable file not found in $PATH\n"));
         return parts[2].equals("start")
-                ? new FakeResponse(200, frames(ending), StandardCharsets.ISO_8859_1, false)
-                : FakeResponse.ok(EngineJson.object().put("Running", false).put("ExitCode", ending.exit()));
+                ? new FakeResponse(200, frames(result), StandardCharsets.ISO_8859_1, false)
+                : FakeResponse.ok(EngineJson.object().put("Running", false).put("ExitCode", result.exit()));
     }
 
     /** Encodes the output as stream frames. Standard output is split in the middle of a line, as real engines do. */
-    private static String frames(Prepared ending) {
-        String out = FakeLogs.bytes(ending.out());
+    private static String frames(ExecResult result) {
+        String out = FakeLogs.toByteString(result.out());
         int middle = out.length() / 2;
         String frames = out.isEmpty()
                 ? ""
                 : FakeLogs.frame(1, out.substring(0, middle)) + FakeLogs.frame(1, out.substring(middle));
-        return ending.err().isEmpty() ? frames : frames + FakeLogs.frame(2, FakeLogs.bytes(ending.err()));
+        return result.err().isEmpty() ? frames : frames + FakeLogs.frame(2, FakeLogs.toByteString(result.err()));
     }
 }

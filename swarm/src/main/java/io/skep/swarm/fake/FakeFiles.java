@@ -11,13 +11,13 @@ final class FakeFiles {
     private FakeFiles() {}
 
     /** Returns the name of a service that uses the object, if any. The kind is {@code secrets} or {@code configs}. */
-    static Optional<String> user(List<ObjectNode> services, String kind, String id) {
-        String list = kind.equals("secrets") ? "Secrets" : "Configs";
-        String key = kind.equals("secrets") ? "SecretID" : "ConfigID";
+    static Optional<String> findServiceUsing(List<ObjectNode> services, String kind, String id) {
+        String listField = kind.equals("secrets") ? "Secrets" : "Configs";
+        String idField = kind.equals("secrets") ? "SecretID" : "ConfigID";
         for (ObjectNode service : services) {
             JsonNode container = service.path("Spec").path("TaskTemplate").path("ContainerSpec");
-            for (JsonNode each : container.path(list)) {
-                if (each.path(key).asString("").equals(id)) {
+            for (JsonNode reference : container.path(listField)) {
+                if (reference.path(idField).asString("").equals(id)) {
                     return Optional.of(service.path("Spec").path("Name").asString(""));
                 }
             }

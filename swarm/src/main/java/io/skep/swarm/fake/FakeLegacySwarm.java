@@ -20,19 +20,19 @@ final class FakeLegacySwarm {
     static CommandResult info(List<ObjectNode> containers, String line) {
         Optional<ObjectNode> manager = containers.stream()
                 .filter(each -> each.path("State").path("Running").asBoolean(false))
-                .filter(each -> words(each).contains("manage"))
+                .filter(each -> commandArgs(each).contains("manage"))
                 .findFirst();
-        return manager.map(each -> new CommandResult(0, EngineJson.write(info(words(each))), ""))
+        return manager.map(each -> new CommandResult(0, EngineJson.write(info(commandArgs(each))), ""))
                 .orElseGet(
                         () -> new CommandResult(7, "", "curl: (7) Failed to connect to " + line.replaceAll(".*//|/info", "")));
     }
 
-    private static List<String> words(JsonNode container) {
+    private static List<String> commandArgs(JsonNode container) {
         return container
                 .path("Config")
                 .path("Cmd")
                 .valueStream()
-                .map(word -> word.asString(""))
+                .map(arg -> arg.asString(""))
                 .toList();
     }
 

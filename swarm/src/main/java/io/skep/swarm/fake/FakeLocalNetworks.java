@@ -10,36 +10,36 @@ import tools.jackson.databind.node.ObjectNode;
 /** Simulates the config-only networks that are local to one fake engine. Guarded by the lock of the engine's swarm. */
 final class FakeLocalNetworks {
 
-    private static final String ROOT = "/networks/";
+    private static final String PATH_PREFIX = "/networks/";
 
     private final TreeMap<String, ObjectNode> byName = new TreeMap<>();
-    private final Runnable changed;
+    private final Runnable changeListener;
 
-    FakeLocalNetworks(Runnable changed) {
-        this.changed = changed;
+    FakeLocalNetworks(Runnable changeListener) {
+        this.changeListener = changeListener;
     }
 
     /** Handles a network request. Returns empty if the swarm must handle the request instead. */
-    synchronized Optional<FakeResponse> answer(String method, String path, Map<String, String> query, JsonNode body) {
+    synchronized Optional<FakeResponse> handle(String method, String path, Map<String, String> query, JsonNode body) {
         if (method.equals("POST")) {
             return body.path("ConfigOnly").asBoolean(false) ? Optional.of(create(body)) : Optional.empty();
         }
         boolean local = query.getOrDefault("scope", "").equals("local");
-        if (!path.startsWith(ROOT)) {
+        if (!path.startsWith(PATH_PREFIX)) {
             return Optional.empty();
         }
-        String asked = path.substring(ROOT.length());
+        String nameOrId = path.substring(PATH_PREFIX.length());
         Optional<ObjectNode> found = byName.values().stream()
-                .filter(each -> each.path("Id").asString("").equals(asked)
-                        || (local && each.path("Name").asString("").equals(asked)))
+                .filter(each -> each.path("Id").asString("").equals(nameOrId)
+                        || (local && each.path("Name").asString("").equals(nameOrId)))
                 .findFirst();
         if (found.isEmpty()) {
-            return local ? Optional.of(FakeResponse.notFound("network " + asked)) : Optional.empty();
+            return local ? Optional.of(FakeResponse.notFound("network " + nameOrId)) : Optional.empty();
         }
         if (method.equals("DELETE")) {
             byName.remove(found.get().path("Name").asString(""));
-            changed.run();
-            return Optional.of(FakeResponse.done());
+            changeListener.run();
+            return Optional.of(FakeResponse.empty());
         }
         return Optional.of(FakeResponse.ok(found.get()));
     }
@@ -47,18 +47,18 @@ final class FakeLocalNetworks {
     private FakeResponse create(JsonNode body) {
         String name = body.path("Name").asString("");
         if (byName.containsKey(name)) {
-            return FakeResponse.refused(409, "network with name " + name + " already exists");
+            return FakeResponse.error(409, "network with name " + name + " already exists");
         }
         ObjectNode network = (ObjectNode) body.deepCopy();
         network.remove("CheckDuplicate");
         network.put("Id", "local-" + name).put("Scope", "local").put("Driver", "null");
         byName.put(name, network);
-        changed.run();
+        changeListener.run();
         return new FakeResponse(201, EngineJson.write(EngineJson.object().put("Id", "local-" + name)));
     }
 
     /** Returns all networks as one JSON document for saving. */
-    synchronized ObjectNode document() {
+    synchronized ObjectNode toJson() {
         ObjectNode document = EngineJson.object();
         byName.forEach(document::set);
         return document;

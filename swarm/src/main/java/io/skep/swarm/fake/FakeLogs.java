@@ -13,46 +13,46 @@ import tools.jackson.databind.JsonNode;
  */
 final class FakeLogs {
 
-    private static final Instant FIRST = Instant.parse("2026-01-01T00:00:00.000000001Z");
+    private static final Instant FIRST_TIMESTAMP = Instant.parse("2026-01-01T00:00:00.000000001Z");
 
     private final FakeStore store;
-    private final List<Printed> printed = new ArrayList<>();
-    private int cutAfter = -1;
+    private final List<LogEntry> entries = new ArrayList<>();
+    private int disconnectAfter = -1;
 
     /** A log message: either a line including its line feed, or part of a long line. */
-    private record Printed(String task, int channel, Instant at, String text) {}
+    private record LogEntry(String task, int channel, Instant timestamp, String text) {}
 
     FakeLogs(FakeStore store) {
         this.store = store;
     }
 
     /** Appends a message to a task's log, with a timestamp one second after that of the previous message. */
-    void prints(String task, int channel, String text) {
-        printed.add(new Printed(task, channel, FIRST.plusSeconds(printed.size()), text));
+    void append(String task, int channel, String text) {
+        entries.add(new LogEntry(task, channel, FIRST_TIMESTAMP.plusSeconds(entries.size()), text));
     }
 
     /**
      * Makes the next reader's connection break partway through a message, after the given number of complete messages.
      */
     void breakAfter(int messages) {
-        cutAfter = messages;
+        disconnectAfter = messages;
     }
 
-    FakeResponse answer(JsonNode service, Map<String, String> query) {
+    FakeResponse handle(JsonNode service, Map<String, String> query) {
         String id = FakeStore.idOf(service);
-        boolean terminal = service.path("Spec")
+        boolean tty = service.path("Spec")
                 .path("TaskTemplate")
                 .path("ContainerSpec")
                 .path("TTY")
                 .asBoolean(false);
         StringBuilder body = new StringBuilder();
         int sent = 0;
-        for (Printed each : wanted(id, query)) {
-            String text = bytes(each.at() + " com.docker.swarm.node.id=n,com.docker.swarm.service.id=" + id
-                    + ",com.docker.swarm.task.id=" + each.task() + " " + each.text());
-            String frame = terminal ? text : frame(each.channel(), text);
-            if (sent == cutAfter) {
-                cutAfter = -1;
+        for (LogEntry entry : selectEntries(id, query)) {
+            String text = toByteString(entry.timestamp() + " com.docker.swarm.node.id=n,com.docker.swarm.service.id=" + id
+                    + ",com.docker.swarm.task.id=" + entry.task() + " " + entry.text());
+            String frame = tty ? text : frame(entry.channel(), text);
+            if (sent == disconnectAfter) {
+                disconnectAfter = -1;
                 body.append(frame, 0, frame.length() - 3);
                 return new FakeResponse(200, body.toString(), StandardCharsets.ISO_8859_1, true);
             }
@@ -62,9 +62,9 @@ final class FakeLogs {
         return new FakeResponse(200, body.toString(), StandardCharsets.ISO_8859_1, false);
     }
 
-    private List<Printed> wanted(String service, Map<String, String> query) {
-        List<Printed> wanted = new ArrayList<>(printed.stream()
-                .filter(each -> store.find("tasks", each.task())
+    private List<LogEntry> selectEntries(String service, Map<String, String> query) {
+        List<LogEntry> selected = new ArrayList<>(entries.stream()
+                .filter(entry -> store.find("tasks", entry.task())
                         .filter(task -> task.path("ServiceID").asString("").equals(service))
                         .isPresent())
                 .toList());
@@ -72,32 +72,32 @@ final class FakeLogs {
         if (!since.isEmpty()) {
             String[] parts = since.split("\\.", 2);
             Instant start = Instant.ofEpochSecond(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
-            wanted.removeIf(each -> each.at().isBefore(start));
+            selected.removeIf(entry -> entry.timestamp().isBefore(start));
         }
         String tail = query.getOrDefault("tail", "all");
         return tail.equals("all")
-                ? List.copyOf(wanted)
-                : wanted.stream()
-                        .filter(each -> wanted.stream()
-                                        .filter(other -> other.task().equals(each.task())
-                                                && other.at().isAfter(each.at()))
+                ? List.copyOf(selected)
+                : selected.stream()
+                        .filter(entry -> selected.stream()
+                                        .filter(other -> other.task().equals(entry.task())
+                                                && other.timestamp().isAfter(entry.timestamp()))
                                         .count()
                                 < Integer.parseInt(tail))
                         .toList();
     }
 
     /** Returns a stream frame. The payload and the result hold one byte per character. */
-    static String frame(int channel, String bytes) {
-        int size = bytes.length();
+    static String frame(int channel, String payload) {
+        int size = payload.length();
         StringBuilder frame = new StringBuilder().append((char) channel).append("\0\0\0");
         for (int shift = 24; shift >= 0; shift -= 8) {
             frame.append((char) ((size >>> shift) & 0xff));
         }
-        return frame + bytes;
+        return frame + payload;
     }
 
     /** Returns the UTF-8 encoding of the text as a string with one byte per character. */
-    static String bytes(String text) {
+    static String toByteString(String text) {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 }

@@ -17,24 +17,24 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class FakeMember {
 
-    private static final Pattern DETOUR = Pattern.compile("-d (\\S+) --dport (\\d+) .*--to-destination (\\S+)");
+    private static final Pattern DNAT_RULE = Pattern.compile("-d (\\S+) --dport (\\d+) .*--to-destination (\\S+)");
 
     private String state = "inactive";
     private String nodeId = "";
-    private String trouble = "";
+    private String error = "";
     private @Nullable FakeSwarm swarm;
-    private boolean unaware;
-    private String key = "";
-    private String advertised = "";
+    private boolean staleManagerRole;
+    private String unlockKey = "";
+    private String advertiseAddress = "";
     private List<String> managers = List.of();
-    private final List<String> rules = new ArrayList<>();
-    private final Runnable changed;
+    private final List<String> natRules = new ArrayList<>();
+    private final Runnable changeListener;
     private final FakeLocalNetworks networks;
 
     /** Creates an inactive member that notifies the listener after every change, so that it can be saved. */
-    FakeMember(Consumer<FakeMember> changed) {
-        this.changed = () -> changed.accept(this);
-        this.networks = new FakeLocalNetworks(this.changed);
+    FakeMember(Consumer<FakeMember> changeListener) {
+        this.changeListener = () -> changeListener.accept(this);
+        this.networks = new FakeLocalNetworks(this.changeListener);
     }
 
     /** Returns the engine's local networks, which remain after it leaves the swarm. */
@@ -50,8 +50,8 @@ public final class FakeMember {
         return nodeId;
     }
 
-    String trouble() {
-        return trouble;
+    String error() {
+        return error;
     }
 
     @Nullable
@@ -64,79 +64,79 @@ public final class FakeMember {
         return managers;
     }
 
-    void hears(List<String> addresses) {
+    void updateManagers(List<String> addresses) {
         if (!addresses.isEmpty() && !addresses.equals(managers)) {
             managers = List.copyOf(addresses);
-            changed.run();
+            changeListener.run();
         }
     }
 
     /** Sets the node's state, ID and swarm. The swarm is null if it is not part of the simulation. */
-    public void become(String newState, String newNodeId, @Nullable FakeSwarm newSwarm) {
-        stirred();
+    public void setMembership(String newState, String newNodeId, @Nullable FakeSwarm newSwarm) {
+        markDirty();
         state = newState;
         nodeId = newNodeId;
         swarm = newSwarm;
-        stirred();
-        changed.run();
+        markDirty();
+        changeListener.run();
     }
 
     /** Sets the address that the node advertises to other nodes. */
-    void advertises(String address) {
-        advertised = address;
-        changed.run();
+    void setAdvertiseAddress(String address) {
+        advertiseAddress = address;
+        changeListener.run();
     }
 
     /** Returns the advertised address, or an empty string if the engine is not in a swarm. */
-    String advertised() {
-        return advertised;
+    String advertiseAddress() {
+        return advertiseAddress;
     }
 
     /** Simulates a command on the host's NAT table, such as {@code iptables -w 10 -t nat -I OUTPUT ...}. */
-    CommandResult tables(String line) {
+    CommandResult runIptables(String line) {
         String[] words = line.split(" ", 7);
         String rule = words.length > 6 ? words[6] : "";
-        boolean there = rules.contains(rule);
+        boolean exists = natRules.contains(rule);
         switch (words[5]) {
             case "-S" -> {
                 return new CommandResult(
                         0,
                         "-P OUTPUT ACCEPT\n"
-                                + rules.stream()
+                                + natRules.stream()
                                         .map(each -> "-A " + each + "\n")
                                         .collect(Collectors.joining()),
                         "");
             }
             case "-C" -> {
-                return new CommandResult(there ? 0 : 1, "", "");
+                return new CommandResult(exists ? 0 : 1, "", "");
             }
-            case "-D" -> rules.remove(rule);
-            default -> rules.add(rule);
+            case "-D" -> natRules.remove(rule);
+            default -> natRules.add(rule);
         }
-        changed.run();
+        changeListener.run();
         return new CommandResult(0, "", "");
     }
 
     /** Returns the endpoint that a connection to the given endpoint reaches after the NAT rules are applied. */
-    String led(String to) {
-        return rules.stream()
-                .map(DETOUR::matcher)
-                .filter(rule -> rule.find() && to.equals(rule.group(1) + ":" + rule.group(2)))
+    String applyNat(String endpoint) {
+        return natRules.stream()
+                .map(DNAT_RULE::matcher)
+                .filter(rule -> rule.find() && endpoint.equals(rule.group(1) + ":" + rule.group(2)))
                 .map(rule -> rule.group(3))
                 .findFirst()
-                .orElse(to);
+                .orElse(endpoint);
     }
 
     /**
      * Simulates an engine restart. A manager of an autolocked swarm then needs the unlock key that was valid when it
      * stopped.
      */
-    void startAgain() {
-        FakeSwarm known = swarm;
-        if (known != null && state.equals("active") && known.manages(nodeId)) {
-            key = known.unlockKey();
-            if (!key.isEmpty()) {
-                inTrouble(
+    void restart() {
+        FakeSwarm currentSwarm = swarm;
+        if (currentSwarm != null && state.equals("active") && currentSwarm.isManager(nodeId)) {
+            unlockKey = currentSwarm.unlockKey();
+            if (!unlockKey.isEmpty()) {
+                setStateAndError(
                         "locked",
                         "Swarm is encrypted and needs to be unlocked before it can be used. Please use \"docker swarm"
                                 + " unlock\" to unlock it.");
@@ -145,84 +145,84 @@ public final class FakeMember {
     }
 
     /** Unlocks the node if the key is correct, and returns whether it was. */
-    public boolean unlock(String given) {
-        if (!given.equals(key)) {
+    public boolean unlock(String candidateKey) {
+        if (!candidateKey.equals(unlockKey)) {
             return false;
         }
-        inTrouble("active", "");
+        setStateAndError("active", "");
         return true;
     }
 
     /**
      * Returns whether the engine knows its node ID. An engine in the state {@code locked} or {@code error} does not.
      */
-    boolean knowsItself() {
+    boolean knowsNodeId() {
         return !state.equals("locked") && !state.equals("error");
     }
 
     /** Tells the swarm to reevaluate the status of this node. */
-    void stirred() {
-        FakeSwarm known = swarm;
-        if (known != null) {
-            known.stir(nodeId);
+    void markDirty() {
+        FakeSwarm currentSwarm = swarm;
+        if (currentSwarm != null) {
+            currentSwarm.markDirty(nodeId);
         }
     }
 
-    ObjectNode document() {
-        FakeSwarm known = swarm;
+    ObjectNode toJson() {
+        FakeSwarm currentSwarm = swarm;
         ObjectNode document = EngineJson.object()
                 .put("state", state)
                 .put("nodeId", nodeId)
-                .put("trouble", trouble)
-                .put("key", key)
-                .put("advertised", advertised)
-                .put("swarm", known == null ? "" : known.id())
+                .put("trouble", error)
+                .put("key", unlockKey)
+                .put("advertised", advertiseAddress)
+                .put("swarm", currentSwarm == null ? "" : currentSwarm.id())
                 .put("managers", String.join(" ", managers))
-                .put("rules", String.join("\n", rules));
-        document.set("networks", networks.document());
+                .put("rules", String.join("\n", natRules));
+        document.set("networks", networks.toJson());
         return document;
     }
 
-    void restore(JsonNode document, @Nullable FakeSwarm known) {
+    void restore(JsonNode document, @Nullable FakeSwarm currentSwarm) {
         state = document.path("state").asString("inactive");
         nodeId = document.path("nodeId").asString("");
-        trouble = document.path("trouble").asString("");
-        key = document.path("key").asString("");
-        advertised = document.path("advertised").asString("");
-        swarm = known;
+        error = document.path("trouble").asString("");
+        unlockKey = document.path("key").asString("");
+        advertiseAddress = document.path("advertised").asString("");
+        swarm = currentSwarm;
         networks.restore(document.path("networks"));
-        rules.clear();
-        document.path("rules").asString("").lines().forEach(rules::add);
+        natRules.clear();
+        document.path("rules").asString("").lines().forEach(natRules::add);
         managers = document.path("managers").asString("").isEmpty()
                 ? List.of()
                 : List.of(document.path("managers").asString("").split(" ", -1));
     }
 
     /** Sets the node's state and the error message that the engine reports. */
-    public void inTrouble(String newState, String words) {
+    public void setStateAndError(String newState, String message) {
         state = newState;
-        trouble = words;
-        stirred();
-        changed.run();
+        error = message;
+        markDirty();
+        changeListener.run();
     }
 
     /**
      * Sets whether the node still reports itself as a manager after its demotion, as a real engine does for a few
      * seconds.
      */
-    public void unaware(boolean still) {
-        unaware = still;
+    public void staleManagerRole(boolean stale) {
+        staleManagerRole = stale;
     }
 
-    boolean unaware() {
-        return unaware;
+    boolean staleManagerRole() {
+        return staleManagerRole;
     }
 
     void leave() {
-        trouble = "";
-        key = "";
-        advertised = "";
+        error = "";
+        unlockKey = "";
+        advertiseAddress = "";
         managers = List.of();
-        become("inactive", "", null);
+        setMembership("inactive", "", null);
     }
 }

@@ -21,40 +21,40 @@ final class FakeNetworks {
 
     private final FakeStore store;
     private final FakeTasks tasks;
-    private final JsonNode begun;
+    private final JsonNode initRequest;
 
-    FakeNetworks(FakeStore store, FakeTasks tasks, JsonNode begun) {
+    FakeNetworks(FakeStore store, FakeTasks tasks, JsonNode initRequest) {
         this.store = store;
         this.tasks = tasks;
-        this.begun = begun;
+        this.initRequest = initRequest;
     }
 
     /** Returns whether a network is the default ingress network that the engine creates when it initializes a swarm. */
-    static boolean enginesOwn(JsonNode network) {
+    static boolean isDefaultIngress(JsonNode network) {
         return network.path("Ingress").asBoolean(false)
                 && network.path("Labels").isEmpty();
     }
 
     /** Creates a network and returns its ID, or returns the engine's error response. */
     FakeResponse create(String prefix, ObjectNode body) {
-        if (body.path("Ingress").asBoolean(false) && ingress().isPresent()) {
-            return FakeResponse.refused(
+        if (body.path("Ingress").asBoolean(false) && findIngress().isPresent()) {
+            return FakeResponse.error(
                     409,
                     "rpc error: code = AlreadyExists desc = ingress network ("
-                            + FakeStore.idOf(ingress().get()) + ") is already present");
+                            + FakeStore.idOf(findIngress().get()) + ") is already present");
         }
-        boolean settled = !body.path("Labels").isEmpty()
+        boolean hasOwnSettings = !body.path("Labels").isEmpty()
                 || !body.path("Options").isEmpty()
                 || !body.path("IPAM").path("Config").isEmpty();
-        if (settled && !body.path("ConfigFrom").path("Network").asString("").isEmpty()) {
-            return FakeResponse.refused(
+        if (hasOwnSettings && !body.path("ConfigFrom").path("Network").asString("").isEmpty()) {
+            return FakeResponse.error(
                     403,
                     "user specified configurations are not supported if the network depends on a configuration network");
         }
         ObjectNode network = body.deepCopy();
         network.remove("CheckDuplicate");
         network.put("Scope", "swarm");
-        ObjectNode ipam = network.path("IPAM") instanceof ObjectNode given ? given : network.putObject("IPAM");
+        ObjectNode ipam = network.path("IPAM") instanceof ObjectNode existing ? existing : network.putObject("IPAM");
         if (!ipam.has("Driver")) {
             ipam.put("Driver", "default");
         }
@@ -70,17 +70,17 @@ final class FakeNetworks {
     }
 
     private boolean allocate(ObjectNode network, ObjectNode ipam) {
-        ArrayNode pools = ipam.path("Config") instanceof ArrayNode given ? given : EngineJson.array();
+        ArrayNode pools = ipam.path("Config") instanceof ArrayNode existing ? existing : EngineJson.array();
         if (pools.isEmpty()) {
-            pools.addObject().put("Subnet", free());
+            pools.addObject().put("Subnet", nextFreeSubnet());
         }
-        for (JsonNode each : pools) {
-            ObjectNode pool = (ObjectNode) each;
+        for (JsonNode element : pools) {
+            ObjectNode pool = (ObjectNode) element;
             // A swarm does not store auxiliary addresses.
             pool.remove("AuxiliaryAddresses");
-            Optional<Cidr> subnet = ipv4(pool.path("Subnet").asString(""));
+            Optional<Cidr> subnet = parseIpv4(pool.path("Subnet").asString(""));
             if (subnet.isPresent()) {
-                if (taken().stream().anyMatch(subnet.get()::overlaps)) {
+                if (allocatedSubnets().stream().anyMatch(subnet.get()::overlaps)) {
                     return false;
                 }
                 if (!pool.has("Gateway")) {
@@ -89,37 +89,37 @@ final class FakeNetworks {
             }
         }
         ipam.set("Config", pools);
-        ObjectNode options = network.path("Options") instanceof ObjectNode given ? given : network.putObject("Options");
-        options.put("com.docker.network.driver.overlay.vxlanid_list", Integer.toString(4096 + store.count()));
+        ObjectNode options = network.path("Options") instanceof ObjectNode existing ? existing : network.putObject("Options");
+        options.put("com.docker.network.driver.overlay.vxlanid_list", Integer.toString(4096 + store.revision()));
         return true;
     }
 
     /** Returns the error response for removing a network that is in use, or empty if it can be removed. */
-    Optional<FakeResponse> held(String id, JsonNode network) {
+    Optional<FakeResponse> removalError(String id, JsonNode network) {
         if (network.path("Ingress").asBoolean(false)) {
-            return user(service -> publishes(service.path("Spec").path("EndpointSpec")))
-                    .map(name -> FakeResponse.refused(
+            return findService(service -> publishesIngressPort(service.path("Spec").path("EndpointSpec")))
+                    .map(name -> FakeResponse.error(
                             400,
                             "rpc error: code = FailedPrecondition desc = ingress network cannot be removed because service "
                                     + name + " depends on it"));
         }
-        return user(service -> EngineJson.write(
+        return findService(service -> EngineJson.write(
                                 service.path("Spec").path("TaskTemplate").path("Networks"))
                         .contains(id))
                 .map(name -> "service " + name)
-                .or(() -> tasks.using(id) ? Optional.of("task x") : Optional.empty())
-                .map(user -> FakeResponse.refused(
+                .or(() -> tasks.isNetworkInUse(id) ? Optional.of("task x") : Optional.empty())
+                .map(user -> FakeResponse.error(
                         400, "rpc error: code = FailedPrecondition desc = network " + id + " is in use by " + user));
     }
 
-    private Optional<String> user(Predicate<ObjectNode> uses) {
+    private Optional<String> findService(Predicate<ObjectNode> predicate) {
         return store.list("services").stream()
-                .filter(uses)
+                .filter(predicate)
                 .map(service -> service.path("Spec").path("Name").asString(""))
                 .findFirst();
     }
 
-    private static boolean publishes(JsonNode endpoint) {
+    private static boolean publishesIngressPort(JsonNode endpoint) {
         for (JsonNode port : endpoint.path("Ports")) {
             if (!port.path("PublishMode").asString("ingress").equals("host")) {
                 return true;
@@ -128,36 +128,36 @@ final class FakeNetworks {
         return false;
     }
 
-    private Optional<ObjectNode> ingress() {
+    private Optional<ObjectNode> findIngress() {
         return store.list(KIND).stream()
                 .filter(network -> network.path("Ingress").asBoolean(false))
                 .findFirst();
     }
 
     /** Returns the next unallocated subnet of the default address pool. */
-    private String free() {
-        Cidr pool = ipv4(begun.path("DefaultAddrPool").path(0).asString("10.0.0.0/8"))
+    private String nextFreeSubnet() {
+        Cidr pool = parseIpv4(initRequest.path("DefaultAddrPool").path(0).asString("10.0.0.0/8"))
                 .orElseThrow(() -> new IllegalStateException("the fake engine supports only IPv4 address pools"));
-        List<Cidr> taken = taken();
+        List<Cidr> allocated = allocatedSubnets();
         Cidr next =
-                new Cidr(pool.network(), pool.bits(), begun.path("SubnetSize").asInt(24));
-        while (taken.stream().anyMatch(next::overlaps)) {
+                new Cidr(pool.network(), pool.bits(), initRequest.path("SubnetSize").asInt(24));
+        while (allocated.stream().anyMatch(next::overlaps)) {
             next = new Cidr(next.end(), next.bits(), next.prefixLength());
         }
         return next.toString();
     }
 
-    private List<Cidr> taken() {
-        List<Cidr> taken = new ArrayList<>();
+    private List<Cidr> allocatedSubnets() {
+        List<Cidr> allocated = new ArrayList<>();
         for (ObjectNode network : store.list(KIND)) {
             for (JsonNode pool : network.path("IPAM").path("Config")) {
-                ipv4(pool.path("Subnet").asString("")).ifPresent(taken::add);
+                parseIpv4(pool.path("Subnet").asString("")).ifPresent(allocated::add);
             }
         }
-        return taken;
+        return allocated;
     }
 
-    private static Optional<Cidr> ipv4(String text) {
+    private static Optional<Cidr> parseIpv4(String text) {
         return Cidr.parse(text).filter(block -> !block.isIpv6());
     }
 }

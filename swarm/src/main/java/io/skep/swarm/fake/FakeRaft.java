@@ -19,76 +19,76 @@ final class FakeRaft {
 
     private final FakeStore store;
     private final Map<String, FakeEngine> engines;
-    private final Set<String> stirred = new HashSet<>();
+    private final Set<String> dirtyNodes = new HashSet<>();
     private final TreeSet<String> managers = new TreeSet<>();
     private String leader = "";
-    private boolean restless = true;
+    private boolean membershipChanged = true;
 
     FakeRaft(FakeStore store, Map<String, FakeEngine> engines) {
         this.store = store;
         this.engines = engines;
-        store.list("nodes").forEach(node -> stirred.add(FakeStore.idOf(node)));
+        store.list("nodes").forEach(node -> dirtyNodes.add(FakeStore.idOf(node)));
     }
 
-    static boolean manager(JsonNode node) {
+    static boolean isManager(JsonNode node) {
         return node.path("Spec").path("Role").asString("").equals("manager")
                 && !node.path("Expelled").asBoolean(false);
     }
 
     /** Makes the given manager the only Raft member. The other managers remain in the node list. */
-    void goOnWith(String nodeId) {
+    void forceNewCluster(String nodeId) {
         for (ObjectNode node : store.list("nodes")) {
             String other = FakeStore.idOf(node);
-            if (manager(node) && !other.equals(nodeId)) {
+            if (isManager(node) && !other.equals(nodeId)) {
                 store.update("nodes", other, each -> each.put("Expelled", true));
-                stir(other);
+                markDirty(other);
             }
         }
-        stir(nodeId);
-        observe();
+        markDirty(nodeId);
+        refresh();
     }
 
     /** Returns whether the caller can connect to every reachable manager at the address that Raft stores for it. */
-    boolean leadsTo(FakeEngine caller) {
-        return managers.stream().filter(this::heard).allMatch(manager -> {
-            String told = store.find("nodes", manager)
+    boolean areManagersReachableFrom(FakeEngine caller) {
+        return managers.stream().filter(this::isReachable).allMatch(manager -> {
+            String raftAddress = store.find("nodes", manager)
                     .map(node -> node.path("ManagerStatus").path("Addr").asString(""))
                     .orElse("");
             FakeEngine engine = engines.get(manager);
-            return engine != null && engine.listensAt(caller.member().led(told));
+            return engine != null && engine.listensOn(caller.member().applyNat(raftAddress));
         });
     }
 
     /** Returns the Raft addresses of the managers. */
-    List<String> addresses() {
+    List<String> managerAddresses() {
         return managers.stream()
                 .flatMap(manager -> store.find("nodes", manager).stream())
                 .map(node -> node.path("ManagerStatus").path("Addr").asString(""))
                 .toList();
     }
 
-    /** Marks a node for reevaluation by the next call of {@link #observe}. */
-    void stir(String nodeId) {
-        stirred.add(nodeId);
+    /** Marks a node for reevaluation by the next call of {@link #refresh}. */
+    void markDirty(String nodeId) {
+        dirtyNodes.add(nodeId);
     }
 
     /** Returns whether any node was reevaluated since the last call, and clears that flag. */
-    boolean restless() {
-        boolean now = restless;
-        restless = false;
-        return now;
+    boolean pollMembershipChanged() {
+        boolean changed = membershipChanged;
+        membershipChanged = false;
+        return changed;
     }
 
     /** Updates the status of every dirty node, and elects a leader if necessary. */
-    void observe() {
-        if (stirred.isEmpty()) {
+    void refresh() {
+        if (dirtyNodes.isEmpty()) {
             return;
         }
-        restless = true;
-        for (String nodeId : stirred) {
+        membershipChanged = true;
+        for (String nodeId : dirtyNodes) {
             Optional<ObjectNode> node = store.find("nodes", nodeId);
-            boolean manages = node.filter(FakeRaft::manager).isPresent();
-            node.ifPresent(each -> tell((ObjectNode) each.path("Status"), nodeId));
+            boolean manages = node.filter(FakeRaft::isManager).isPresent();
+            node.ifPresent(each -> updateStatus((ObjectNode) each.path("Status"), nodeId));
             if (manages) {
                 managers.add(nodeId);
             } else {
@@ -96,21 +96,21 @@ final class FakeRaft {
                 node.ifPresent(each -> each.remove("ManagerStatus"));
             }
         }
-        stirred.clear();
-        if (!managers.contains(leader) || !heard(leader)) {
-            leader = managers.stream().filter(this::heard).findFirst().orElse("");
+        dirtyNodes.clear();
+        if (!managers.contains(leader) || !isReachable(leader)) {
+            leader = managers.stream().filter(this::isReachable).findFirst().orElse("");
         }
-        managers.forEach(this::show);
+        managers.forEach(this::updateManagerStatus);
     }
 
     /**
      * Updates a node's status. The status shows the engine's actual address, regardless of the address in the Raft log.
      */
-    private void tell(ObjectNode status, String nodeId) {
+    private void updateStatus(ObjectNode status, String nodeId) {
         FakeEngine engine = engines.get(nodeId);
-        boolean heard = heard(nodeId);
-        status.put("State", heard ? "ready" : "down");
-        if (heard && engine != null) {
+        boolean reachable = isReachable(nodeId);
+        status.put("State", reachable ? "ready" : "down");
+        if (reachable && engine != null) {
             status.put("Addr", engine.address());
         }
     }
@@ -122,15 +122,15 @@ final class FakeRaft {
 
     /** Returns whether a quorum of the managers is reachable. */
     boolean hasLeader() {
-        int heard = 0;
+        int reachable = 0;
         for (String manager : managers) {
-            heard += heard(manager) ? 1 : 0;
+            reachable += isReachable(manager) ? 1 : 0;
         }
-        return heard > managers.size() / 2;
+        return reachable > managers.size() / 2;
     }
 
     /** Returns whether all managers have left the swarm. */
-    boolean over() {
+    boolean isDissolved() {
         return managers.stream().noneMatch(nodeId -> {
             FakeEngine engine = engines.get(nodeId);
             return engine != null && engine.member().nodeId().equals(nodeId);
@@ -138,33 +138,33 @@ final class FakeRaft {
     }
 
     /** Returns whether the swarm would keep its quorum without the given node. */
-    boolean spares(String nodeId) {
+    boolean hasQuorumWithout(String nodeId) {
         long others = managers.stream()
                 .filter(each -> !each.equals(nodeId))
-                .filter(this::heard)
+                .filter(this::isReachable)
                 .count();
         return !managers.contains(nodeId) || others > managers.size() / 2;
     }
 
     /** Makes another reachable manager the leader, if there is one. */
     void changeLeader() {
-        observe();
+        refresh();
         Optional.ofNullable(managers.higher(leader))
-                .filter(this::heard)
-                .or(() -> managers.stream().filter(this::heard).findFirst())
+                .filter(this::isReachable)
+                .or(() -> managers.stream().filter(this::isReachable).findFirst())
                 .ifPresent(next -> {
                     leader = next;
-                    managers.forEach(this::show);
+                    managers.forEach(this::updateManagerStatus);
                 });
     }
 
-    private void show(String nodeId) {
+    private void updateManagerStatus(String nodeId) {
         ObjectNode node = store.find("nodes", nodeId).orElseThrow();
         // The Raft log keeps the address that the node had when it became a manager (moby/moby#48066).
-        String kept = node.path("ManagerStatus").path("Addr").asString(address(nodeId, node) + ":2377");
+        String raftAddress = node.path("ManagerStatus").path("Addr").asString(address(nodeId, node) + ":2377");
         ObjectNode status = EngineJson.object()
-                .put("Reachability", heard(nodeId) ? "reachable" : "unreachable")
-                .put("Addr", kept);
+                .put("Reachability", isReachable(nodeId) ? "reachable" : "unreachable")
+                .put("Addr", raftAddress);
         if (nodeId.equals(leader)) {
             status.put("Leader", true);
         }
@@ -173,16 +173,16 @@ final class FakeRaft {
 
     private String address(String nodeId, ObjectNode node) {
         return Optional.ofNullable(engines.get(nodeId))
-                .map(engine -> engine.member().advertised())
+                .map(engine -> engine.member().advertiseAddress())
                 .filter(advertised -> !advertised.isEmpty())
                 .orElseGet(() -> node.path("Status").path("Addr").asString(""));
     }
 
-    private boolean heard(String nodeId) {
+    private boolean isReachable(String nodeId) {
         FakeEngine engine = engines.get(nodeId);
         return engine != null
-                && !engine.silent()
+                && !engine.isUnreachable()
                 && engine.member().nodeId().equals(nodeId)
-                && engine.member().knowsItself();
+                && engine.member().knowsNodeId();
     }
 }

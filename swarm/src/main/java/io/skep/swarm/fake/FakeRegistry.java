@@ -14,39 +14,39 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class FakeRegistry {
 
-    private final Map<String, FakeResponse> answers = new ConcurrentHashMap<>();
-    private final List<String> told = Collections.synchronizedList(new ArrayList<>());
+    private final Map<String, FakeResponse> responses = new ConcurrentHashMap<>();
+    private final List<String> authHeaders = Collections.synchronizedList(new ArrayList<>());
 
     /** Stubs the digest of an image and the platforms that it supports, such as {@code linux/amd64}. */
-    public void offers(String image, String digest, String... platforms) {
-        ObjectNode answer = EngineJson.object();
-        answer.set("Descriptor", EngineJson.object().put("digest", digest));
-        ArrayNode list = answer.putArray("Platforms");
+    public void stubImage(String image, String digest, String... platforms) {
+        ObjectNode body = EngineJson.object();
+        body.set("Descriptor", EngineJson.object().put("digest", digest));
+        ArrayNode list = body.putArray("Platforms");
         for (String platform : platforms) {
             String[] parts = platform.split("/", 2);
             list.addObject().put("os", parts[0]).put("architecture", parts[1]);
         }
-        answers.put(image, FakeResponse.ok(answer));
+        responses.put(image, FakeResponse.ok(body));
     }
 
     /** Denies access to an image from now on. */
-    public void refuses(String image, String why) {
-        answers.put(image, FakeResponse.refused(403, why));
+    public void denyImage(String image, String reason) {
+        responses.put(image, FakeResponse.error(403, reason));
     }
 
     /**
      * Returns the path and {@code X-Registry-Auth} header of each request that had one: {@code /services/create
      * eyJ...}.
      */
-    public List<String> told() {
-        return List.copyOf(told);
+    public List<String> authHeaders() {
+        return List.copyOf(authHeaders);
     }
 
-    void hears(String path, String auth) {
-        told.add(path + " " + auth);
+    void recordAuthHeader(String path, String auth) {
+        authHeaders.add(path + " " + auth);
     }
 
-    FakeResponse answer(String image) {
-        return answers.getOrDefault(image, FakeResponse.ok(EngineJson.object()));
+    FakeResponse inspect(String image) {
+        return responses.getOrDefault(image, FakeResponse.ok(EngineJson.object()));
     }
 }

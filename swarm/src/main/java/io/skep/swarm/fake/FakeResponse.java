@@ -10,9 +10,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param body the body as text, because the objects that it was rendered from keep changing
  * @param charset the encoding of the body
- * @param cut whether the connection is lost before the response ends
+ * @param truncated whether the connection is lost before the response ends
  */
-record FakeResponse(int status, String body, Charset charset, boolean cut) {
+record FakeResponse(int status, String body, Charset charset, boolean truncated) {
 
     FakeResponse(int status, String body) {
         this(status, body, StandardCharsets.UTF_8, false);
@@ -22,15 +22,15 @@ record FakeResponse(int status, String body, Charset charset, boolean cut) {
         return new FakeResponse(200, EngineJson.write(body));
     }
 
-    static FakeResponse done() {
+    static FakeResponse empty() {
         return new FakeResponse(200, "");
     }
 
-    static FakeResponse refused(int status, String message) {
+    static FakeResponse error(int status, String message) {
         return new FakeResponse(status, EngineJson.write(EngineJson.object().put("message", message)));
     }
 
-    static FakeResponse notFound(String what) {
-        return refused(404, what + " not found");
+    static FakeResponse notFound(String subject) {
+        return error(404, subject + " not found");
     }
 }

@@ -14,32 +14,32 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class FakeServices {
 
-    private static final String CONTAINER = "/TaskTemplate/ContainerSpec";
-    private static final Set<String> TYPES = Set.of("bind", "volume", "tmpfs", "npipe", "cluster");
-    private static final List<String> KEPT =
+    private static final String CONTAINER_SPEC_POINTER = "/TaskTemplate/ContainerSpec";
+    private static final Set<String> MOUNT_TYPES = Set.of("bind", "volume", "tmpfs", "npipe", "cluster");
+    private static final List<String> SUPPORTED_MOUNT_FIELDS =
             List.of("Type", "Source", "Target", "ReadOnly", "BindOptions", "VolumeOptions", "TmpfsOptions");
 
     private FakeServices() {}
 
     /** Returns the error response for an invalid spec, or empty if the spec is valid or missing. */
-    static Optional<FakeResponse> refused(JsonNode spec) {
-        JsonNode container = spec.at(CONTAINER);
+    static Optional<FakeResponse> validate(JsonNode spec) {
+        JsonNode container = spec.at(CONTAINER_SPEC_POINTER);
         for (JsonNode mount : container.path("Mounts")) {
             String type = mount.path("Type").asString("");
-            if (!type.isEmpty() && !TYPES.contains(type)) {
-                return Optional.of(FakeResponse.refused(400, "invalid MountType: \"" + type + "\""));
+            if (!type.isEmpty() && !MOUNT_TYPES.contains(type)) {
+                return Optional.of(FakeResponse.error(400, "invalid MountType: \"" + type + "\""));
             }
         }
         String config = container.at("/Privileges/CredentialSpec/Config").asString("");
-        return config.isEmpty() || handedOver(container, config)
+        return config.isEmpty() || hasRuntimeReference(container, config)
                 ? Optional.empty()
-                : Optional.of(FakeResponse.refused(
+                : Optional.of(FakeResponse.error(
                         400,
                         "rpc error: code = InvalidArgument desc = CredentialSpec references config '" + config
                                 + "', but that config isn't in config references with RuntimeTarget"));
     }
 
-    private static boolean handedOver(JsonNode container, String config) {
+    private static boolean hasRuntimeReference(JsonNode container, String config) {
         for (JsonNode each : container.path("Configs")) {
             if (each.has("Runtime") && each.path("ConfigID").asString("").equals(config)) {
                 return true;
@@ -49,30 +49,30 @@ final class FakeServices {
     }
 
     /** Returns the spec as the swarm stores and reports it. */
-    static JsonNode kept(JsonNode spec) {
-        JsonNode kept = spec.deepCopy();
-        for (JsonNode each : kept.at(CONTAINER).path("Mounts")) {
+    static JsonNode normalize(JsonNode spec) {
+        JsonNode normalized = spec.deepCopy();
+        for (JsonNode each : normalized.at(CONTAINER_SPEC_POINTER).path("Mounts")) {
             if (each instanceof ObjectNode mount) {
-                mount.retain(KEPT);
-                bind(mount);
+                mount.retain(SUPPORTED_MOUNT_FIELDS);
+                normalizeBindOptions(mount);
             }
         }
-        return kept;
+        return normalized;
     }
 
     /**
      * Keeps only the bind options {@code Propagation} and {@code NonRecursive}. If {@code NonRecursive} is set, the
      * propagation defaults to {@code rprivate}.
      */
-    private static void bind(ObjectNode mount) {
-        JsonNode said = mount.path("BindOptions");
-        String propagation = said.path("Propagation").asString("");
-        boolean alone = said.path("NonRecursive").asBoolean(false);
+    private static void normalizeBindOptions(ObjectNode mount) {
+        JsonNode requested = mount.path("BindOptions");
+        String propagation = requested.path("Propagation").asString("");
+        boolean nonRecursive = requested.path("NonRecursive").asBoolean(false);
         mount.remove("BindOptions");
-        if (!propagation.isEmpty() || alone) {
+        if (!propagation.isEmpty() || nonRecursive) {
             ObjectNode bind = mount.putObject("BindOptions");
             bind.put("Propagation", propagation.isEmpty() ? "rprivate" : propagation);
-            if (alone) {
+            if (nonRecursive) {
                 bind.put("NonRecursive", true);
             }
         }

@@ -25,44 +25,44 @@ final class FakeStore {
      */
     private final TreeMap<String, ObjectNode> managers = new TreeMap<>();
 
-    private final SimulationStore keeper;
+    private final SimulationStore storage;
     private final String prefix;
-    private int count;
+    private int revision;
 
     /** Creates a store with the objects that were saved under the given key prefix. */
-    FakeStore(SortedMap<String, String> kept, SimulationStore keeper, String prefix) {
-        this.keeper = keeper;
+    FakeStore(SortedMap<String, String> saved, SimulationStore storage, String prefix) {
+        this.storage = storage;
         this.prefix = prefix + "/";
-        kept.tailMap(this.prefix).forEach((key, text) -> {
-            String[] words = key.split("/", -1);
+        saved.tailMap(this.prefix).forEach((key, text) -> {
+            String[] segments = key.split("/", -1);
             if (key.startsWith(this.prefix)) {
                 ObjectNode object = (ObjectNode) EngineJson.parse(text);
-                of(words[2]).put(words[3], object);
-                index(words[2], object);
-                count = Math.max(count, object.path("Version").path("Index").asInt(0));
+                objectsOfKind(segments[2]).put(segments[3], object);
+                index(segments[2], object);
+                revision = Math.max(revision, object.path("Version").path("Index").asInt(0));
             }
         });
     }
 
     /** Returns a counter that increases with every change. */
-    int count() {
-        return count;
+    int revision() {
+        return revision;
     }
 
     static String idOf(JsonNode object) {
         return object.path("ID").asString(object.path("Id").asString(""));
     }
 
-    String add(String kind, String prefix, ObjectNode object) {
-        String id = prefix + "x" + String.format("%04d", ++count);
+    String add(String kind, String idPrefix, ObjectNode object) {
+        String id = idPrefix + "x" + String.format("%04d", ++revision);
         object.put(kind.equals("networks") ? "Id" : "ID", id);
-        of(kind).put(id, object);
-        touch(kind, object);
+        objectsOfKind(kind).put(id, object);
+        commit(kind, object);
         return id;
     }
 
     List<ObjectNode> list(String kind) {
-        return new ArrayList<>(of(kind).values());
+        return new ArrayList<>(objectsOfKind(kind).values());
     }
 
     /** Returns a superset of the objects of a kind that match a request's filters, in the order of {@link #list}. */
@@ -74,11 +74,11 @@ final class FakeStore {
 
     /** Finds an object by ID, or else by name. */
     Optional<ObjectNode> find(String kind, String id) {
-        ObjectNode known = of(kind).get(id);
-        if (known != null || kind.equals("nodes")) {
-            return Optional.ofNullable(known);
+        ObjectNode byId = objectsOfKind(kind).get(id);
+        if (byId != null || kind.equals("nodes")) {
+            return Optional.ofNullable(byId);
         }
-        return of(kind).values().stream()
+        return objectsOfKind(kind).values().stream()
                 .filter(object -> object.path("Name").asString("").equals(id)
                         || object.path("Spec").path("Name").asString("").equals(id))
                 .findFirst();
@@ -87,28 +87,28 @@ final class FakeStore {
     void update(String kind, String id, Consumer<ObjectNode> change) {
         ObjectNode object = find(kind, id).orElseThrow();
         change.accept(object);
-        touch(kind, object);
+        commit(kind, object);
     }
 
-    FakeResponse revise(String kind, String id, String version, JsonNode spec) {
+    FakeResponse updateSpec(String kind, String id, String version, JsonNode spec) {
         ObjectNode object = find(kind, id).orElseThrow();
         if (!object.path("Version").path("Index").asString("").equals(version)) {
-            return FakeResponse.refused(500, "rpc error: code = Unknown desc = update out of sequence");
+            return FakeResponse.error(500, "rpc error: code = Unknown desc = update out of sequence");
         }
         object.remove("UpdateStatus");
         object.set("Spec", spec);
-        touch(kind, object);
-        return FakeResponse.done();
+        commit(kind, object);
+        return FakeResponse.empty();
     }
 
     void remove(String kind, String id) {
-        of(kind).remove(id);
+        objectsOfKind(kind).remove(id);
         managers.remove(id);
-        count++;
-        keeper.drop(prefix + kind + "/" + id);
+        revision++;
+        storage.remove(prefix + kind + "/" + id);
     }
 
-    private Map<String, ObjectNode> of(String kind) {
+    private Map<String, ObjectNode> objectsOfKind(String kind) {
         return objects.computeIfAbsent(kind, _ -> new TreeMap<>());
     }
 
@@ -121,12 +121,12 @@ final class FakeStore {
         }
     }
 
-    private void touch(String kind, ObjectNode object) {
+    private void commit(String kind, ObjectNode object) {
         index(kind, object);
-        object.set("Version", EngineJson.object().put("Index", ++count));
+        object.set("Version", EngineJson.object().put("Index", ++revision));
         // Tasks are not saved, because they are recreated from their services.
         if (!kind.equals("tasks")) {
-            keeper.keep(prefix + kind + "/" + idOf(object), () -> EngineJson.write(object));
+            storage.put(prefix + kind + "/" + idOf(object), () -> EngineJson.write(object));
         }
     }
 }

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class FakeStream implements RemoteStream {
 
     private static final byte[] LINE_END = "\r\n".getBytes(StandardCharsets.UTF_8);
-    private static final byte[] END = "0\r\n\r\n".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.UTF_8);
 
-    private final ByteArrayOutputStream written = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream requestBytes = new ByteArrayOutputStream();
     private final FakeRoutes routes;
     private final String head;
-    private @Nullable InputStream answer;
+    private @Nullable InputStream response;
 
     FakeStream(FakeRoutes routes, ApiVersion version) {
         this.routes = routes;
@@ -34,7 +34,7 @@ final class FakeStream implements RemoteStream {
 
     @Override
     public OutputStream out() {
-        return written;
+        return requestBytes;
     }
 
     @Override
@@ -42,53 +42,53 @@ final class FakeStream implements RemoteStream {
         return new InputStream() {
             @Override
             public int read() throws IOException {
-                return answered().read();
+                return responseStream().read();
             }
 
             @Override
             public int read(byte[] into, int offset, int length) throws IOException {
-                return answered().read(into, offset, length);
+                return responseStream().read(into, offset, length);
             }
         };
     }
 
     @Override
-    public boolean neverWaits() {
+    public boolean isNonBlocking() {
         return true;
     }
 
     @Override
     public void close() {
-        written.reset();
+        requestBytes.reset();
     }
 
-    private InputStream answered() throws IOException {
-        InputStream ready = answer;
-        if (ready == null) {
-            InputStream request = new ByteArrayInputStream(written.toByteArray());
+    private InputStream responseStream() throws IOException {
+        InputStream stream = response;
+        if (stream == null) {
+            InputStream request = new ByteArrayInputStream(requestBytes.toByteArray());
             HttpHead head = HttpHead.read(request);
-            String[] words = head.start().split(" ", 3);
+            String[] requestLine = head.startLine().split(" ", 3);
             byte[] body = head.body(request, true).readAllBytes();
-            ready = new ByteArrayInputStream(
-                    text(routes.answer(words[0], words[1], EngineJson.parse(body), head.header("x-registry-auth"))));
-            answer = ready;
+            stream = new ByteArrayInputStream(
+                    encode(routes.handle(requestLine[0], requestLine[1], EngineJson.parse(body), head.header("x-registry-auth"))));
+            response = stream;
         }
-        return ready;
+        return stream;
     }
 
     // Uses chunked encoding, as engines do for any response longer than a few lines.
-    private byte[] text(FakeResponse answer) {
-        byte[] body = answer.body().getBytes(answer.charset());
-        ByteArrayOutputStream text = new ByteArrayOutputStream(body.length + 128);
-        text.writeBytes(("HTTP/1.1 " + answer.status() + head).getBytes(StandardCharsets.UTF_8));
+    private byte[] encode(FakeResponse response) {
+        byte[] body = response.body().getBytes(response.charset());
+        ByteArrayOutputStream encoded = new ByteArrayOutputStream(body.length + 128);
+        encoded.writeBytes(("HTTP/1.1 " + response.status() + head).getBytes(StandardCharsets.UTF_8));
         if (body.length > 0) {
-            text.writeBytes((Integer.toHexString(body.length) + "\r\n").getBytes(StandardCharsets.UTF_8));
-            text.writeBytes(body);
-            text.writeBytes(LINE_END);
+            encoded.writeBytes((Integer.toHexString(body.length) + "\r\n").getBytes(StandardCharsets.UTF_8));
+            encoded.writeBytes(body);
+            encoded.writeBytes(LINE_END);
         }
-        if (!answer.cut()) {
-            text.writeBytes(END);
+        if (!response.truncated()) {
+            encoded.writeBytes(LAST_CHUNK);
         }
-        return text.toByteArray();
+        return encoded.toByteArray();
     }
 }

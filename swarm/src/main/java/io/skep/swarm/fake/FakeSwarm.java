@@ -28,13 +28,13 @@ public final class FakeSwarm {
     private final FakeVolumes volumes;
     private final FakeLogs logs;
     private final FakeRaft raft;
-    private int unknownReadings;
-    private int reconciled = -1;
+    private int remainingUnknownListings;
+    private int reconciledRevision = -1;
 
     /** Creates a swarm from the body of an init request and a store with its objects. */
-    FakeSwarm(String id, ObjectNode init, FakeStore store, Runnable keep) {
+    FakeSwarm(String id, ObjectNode init, FakeStore store, Runnable save) {
         this.id = id;
-        this.cluster = new FakeCluster(id, init, keep);
+        this.cluster = new FakeCluster(id, init, save);
         this.store = store;
 
         this.volumes = new FakeVolumes(store);
@@ -50,64 +50,64 @@ public final class FakeSwarm {
     }
 
     /** Marks a node for reevaluation because it may have become reachable or unreachable. */
-    synchronized void stir(String nodeId) {
-        raft.stir(nodeId);
+    synchronized void markDirty(String nodeId) {
+        raft.markDirty(nodeId);
     }
 
     /** Connects a member's engine to the swarm, for example when a saved simulation is restored. */
-    synchronized void returns(FakeEngine engine, String nodeId) {
+    synchronized void attach(FakeEngine engine, String nodeId) {
         engines.put(nodeId, engine);
-        raft.stir(nodeId);
+        raft.markDirty(nodeId);
     }
 
     /** Elects another leader. The next node listing shows the state of every node as unknown. */
     public synchronized void changeLeader() {
         raft.changeLeader();
-        unknownReadings = 1;
+        remainingUnknownListings = 1;
     }
 
     /** Returns whether the swarm has a quorum, or has been dissolved because all managers have left. */
     public synchronized boolean holds() {
-        raft.observe();
-        return raft.hasLeader() || raft.over();
+        raft.refresh();
+        return raft.hasLeader() || raft.isDissolved();
     }
 
     /** Returns whether all managers have left the swarm. */
     public synchronized boolean over() {
-        raft.observe();
-        return raft.over();
+        raft.refresh();
+        return raft.isDissolved();
     }
 
     /** Returns a counter that increases with every change to any object. */
     public synchronized int changes() {
-        return store.count();
+        return store.revision();
     }
 
     /** Returns whether the swarm would keep its quorum without the given node. */
     public synchronized boolean spares(String nodeId) {
-        raft.observe();
-        return raft.spares(nodeId);
+        raft.refresh();
+        return raft.hasQuorumWithout(nodeId);
     }
 
     /** Simulates the creation of an object outside skep, and returns its ID. */
     public synchronized String makeByHand(String kind, ObjectNode body) {
-        return EngineJson.parse(created(kind, body).body()).path("ID").asString("");
+        return EngineJson.parse(handleCreate(kind, body).body()).path("ID").asString("");
     }
 
     /** Makes the given node the only manager, like {@code docker swarm init --force-new-cluster}. */
-    synchronized void goOnWith(String nodeId) {
-        raft.goOnWith(nodeId);
+    synchronized void forceNewCluster(String nodeId) {
+        raft.forceNewCluster(nodeId);
     }
 
     /** Simulates an engine that starts from another node's Raft log and takes over that node's identity. */
     public synchronized void takesPlace(FakeEngine engine, String nodeId) {
-        engine.member().become("active", nodeId, this);
-        returns(engine, nodeId);
+        engine.member().setMembership("active", nodeId, this);
+        attach(engine, nodeId);
     }
 
     /** Returns whether the swarm has a leader and can serve requests. */
     synchronized boolean hasLeader() {
-        raft.observe();
+        raft.refresh();
         return raft.hasLeader();
     }
 
@@ -134,24 +134,24 @@ public final class FakeSwarm {
 
     /** Makes an image unavailable on every node. */
     public synchronized void lacks(String image) {
-        tasks.lacks(image);
-        reconciled = -1;
+        tasks.markImageMissing(image);
+        reconciledRevision = -1;
     }
 
     /** Makes the scheduler place tasks on the given node whenever that node is eligible. */
     public synchronized void favours(String nodeId) {
-        tasks.favours(nodeId);
+        tasks.preferNode(nodeId);
     }
 
     /** Makes an image available on every node again. */
     public synchronized void has(String image) {
-        tasks.has(image);
-        reconciled = -1;
+        tasks.markImageAvailable(image);
+        reconciledRevision = -1;
     }
 
     /** Makes the given number of node listings show every node as unknown, as after a leader election. */
-    public synchronized void forgetStates(int readings) {
-        unknownReadings = readings;
+    public synchronized void forgetStates(int listings) {
+        remainingUnknownListings = listings;
     }
 
     /**
@@ -159,7 +159,7 @@ public final class FakeSwarm {
      * standard output or 2 for standard error.
      */
     public synchronized void prints(String taskId, int channel, String text) {
-        logs.prints(taskId, channel, text);
+        logs.append(taskId, channel, text);
     }
 
     /**
@@ -173,14 +173,14 @@ public final class FakeSwarm {
     /** Simulates a change to an object outside skep, between two requests. */
     public synchronized void byHand(String kind, String objectId, Consumer<ObjectNode> change) {
         store.update(kind, objectId, change);
-        raft.stir(objectId);
+        raft.markDirty(objectId);
     }
 
     /** Simulates the removal of an object outside skep. */
     public synchronized void removeByHand(String kind, String objectId) {
         store.remove(kind, objectId);
         engines.remove(objectId);
-        raft.stir(objectId);
+        raft.markDirty(objectId);
     }
 
     /**
@@ -189,7 +189,7 @@ public final class FakeSwarm {
      */
     public synchronized List<ObjectNode> objects(String kind) {
         return store.list(kind).stream()
-                .filter(object -> !kind.equals("networks") || !FakeNetworks.enginesOwn(object))
+                .filter(object -> !kind.equals("networks") || !FakeNetworks.isDefaultIngress(object))
                 .toList();
     }
 
@@ -208,22 +208,22 @@ public final class FakeSwarm {
                 .findFirst();
     }
 
-    synchronized boolean manages(String nodeId) {
-        return store.find("nodes", nodeId).filter(FakeRaft::manager).isPresent();
+    synchronized boolean isManager(String nodeId) {
+        return store.find("nodes", nodeId).filter(FakeRaft::isManager).isPresent();
     }
 
     /** Returns the manager addresses that a node learns from the swarm, or none if the node is not a member. */
     synchronized List<String> managerAddresses(String nodeId) {
-        raft.observe();
-        return store.find("nodes", nodeId).isEmpty() ? List.of() : raft.addresses();
+        raft.refresh();
+        return store.find("nodes", nodeId).isEmpty() ? List.of() : raft.managerAddresses();
     }
 
     /**
      * Returns whether a joining engine could connect to every reachable manager at the address that Raft stores for it.
      */
-    synchronized boolean leadsTo(FakeEngine engine) {
-        raft.observe();
-        return raft.leadsTo(engine);
+    synchronized boolean areManagersReachableFrom(FakeEngine engine) {
+        raft.refresh();
+        return raft.areManagersReachableFrom(engine);
     }
 
     /** Returns how far the clock of the leader, which dates the certificates, is ahead. */
@@ -232,7 +232,7 @@ public final class FakeSwarm {
         return leader == null ? Duration.ZERO : leader.skew();
     }
 
-    synchronized String admit(FakeEngine engine, String role, String availability) {
+    synchronized String addNode(FakeEngine engine, String role, String availability) {
         ObjectNode node = EngineJson.object();
         ObjectNode nodeSpec = EngineJson.object().put("Role", role).put("Availability", availability);
         nodeSpec.set("Labels", EngineJson.object());
@@ -240,44 +240,44 @@ public final class FakeSwarm {
         node.set("Description", EngineJson.object().put("Hostname", engine.name()));
         node.set("Status", EngineJson.object().put("State", "ready").put("Addr", engine.address()));
         String nodeId = store.add("nodes", "node" + id, node);
-        returns(engine, nodeId);
+        attach(engine, nodeId);
         return nodeId;
     }
 
     /** Returns the swarm as a manager describes it. Each call advances a pending root CA rotation. */
-    synchronized ObjectNode description(boolean tokens) {
-        if (cluster.rotating()) {
-            raft.observe();
-            cluster.goOn(store.list("nodes").stream()
+    synchronized ObjectNode description(boolean includeTokens) {
+        if (cluster.isRotating()) {
+            raft.refresh();
+            cluster.advanceRotation(store.list("nodes").stream()
                     .allMatch(node ->
                             node.path("Status").path("State").asString("").equals("ready")));
         }
-        return cluster.description(tokens);
+        return cluster.description(includeTokens);
     }
 
-    synchronized FakeResponse answer(String method, String path, Map<String, String> query, JsonNode body) {
-        raft.observe();
+    synchronized FakeResponse handle(String method, String path, Map<String, String> query, JsonNode body) {
+        raft.refresh();
         if (!raft.hasLeader()) {
-            return FakeResponse.refused(
+            return FakeResponse.error(
                     500,
                     "rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online.");
         }
-        if (reconciled != store.count() || raft.restless()) {
-            reconciled = store.count();
+        if (reconciledRevision != store.revision() || raft.pollMembershipChanged()) {
+            reconciledRevision = store.revision();
             tasks.reconcile();
         }
         String[] parts = path.substring(1).split("/");
         return switch (parts[0]) {
-            case "swarm" -> cluster(method + " " + String.join("/", parts), query, body);
+            case "swarm" -> handleClusterRequest(method + " " + String.join("/", parts), query, body);
             case "services" ->
-                FakeServices.refused(body).orElseGet(() -> objects(method, parts, query, FakeServices.kept(body)));
+                FakeServices.validate(body).orElseGet(() -> objects(method, parts, query, FakeServices.normalize(body)));
             case "nodes", "networks", "tasks", "secrets", "configs" -> objects(method, parts, query, body);
-            case "volumes" -> volumes.answer(method, parts, query, body, "volumes" + id);
+            case "volumes" -> volumes.handle(method, parts, query, body, "volumes" + id);
             default -> FakeResponse.notFound("page");
         };
     }
 
-    private FakeResponse cluster(String request, Map<String, String> query, JsonNode body) {
+    private FakeResponse handleClusterRequest(String request, Map<String, String> query, JsonNode body) {
         return switch (request) {
             case "GET swarm" -> FakeResponse.ok(description(true));
             case "GET swarm/unlockkey" -> FakeResponse.ok(EngineJson.object().put("UnlockKey", cluster.unlockKey()));
@@ -292,87 +292,87 @@ public final class FakeSwarm {
         if (parts.length == 1) {
             ArrayNode list = EngineJson.array();
             store.candidates(kind, filters).stream()
-                    .filter(each -> tasks.fits(each, filters))
+                    .filter(each -> tasks.matches(each, filters))
                     .forEach(list::add);
-            return FakeResponse.ok(kind.equals("nodes") ? hazy(list) : list);
+            return FakeResponse.ok(kind.equals("nodes") ? maskNodeStates(list) : list);
         }
         if (parts[1].equals("create")) {
-            return created(kind, (ObjectNode) body);
+            return handleCreate(kind, (ObjectNode) body);
         }
         ObjectNode found = store.find(kind, parts[1]).orElse(null);
         if (found == null) {
             return FakeResponse.notFound(kind + " " + parts[1]);
         }
         if (parts.length == 3 && parts[2].equals("logs")) {
-            return logs.answer(found, query);
+            return logs.handle(found, query);
         }
         String objectId = FakeStore.idOf(found);
         return switch (method) {
             case "GET" -> FakeResponse.ok(found);
-            case "DELETE" -> removed(kind, objectId, found, query.containsKey("force"));
+            case "DELETE" -> handleRemove(kind, objectId, found, query.containsKey("force"));
             default -> {
-                raft.stir(objectId);
-                yield store.revise(kind, objectId, query.getOrDefault("version", ""), body);
+                raft.markDirty(objectId);
+                yield store.updateSpec(kind, objectId, query.getOrDefault("version", ""), body);
             }
         };
     }
 
-    private FakeResponse created(String kind, ObjectNode body) {
+    private FakeResponse handleCreate(String kind, ObjectNode body) {
         String name = body.path("Name").asString("");
         if (store.find(kind, name).isPresent()) {
-            return FakeResponse.refused(409, "name conflicts with an existing object: " + name + " already in use");
+            return FakeResponse.error(409, "name conflicts with an existing object: " + name + " already in use");
         }
         if (kind.equals("networks")) {
             return networks.create(kind + id, body);
         }
-        ObjectNode said = body.deepCopy();
+        ObjectNode requestedSpec = body.deepCopy();
         if (kind.equals("secrets")) {
-            said.remove("Data");
+            requestedSpec.remove("Data");
         }
         ObjectNode object = EngineJson.object();
-        object.set("Spec", said);
+        object.set("Spec", requestedSpec);
         String objectId = store.add(kind, kind + id, object);
         return new FakeResponse(201, EngineJson.write(EngineJson.object().put("ID", objectId).put("Id", objectId)));
     }
 
-    private FakeResponse removed(String kind, String objectId, ObjectNode found, boolean force) {
-        boolean up = found.path("Status").path("State").asString("").equals("ready");
-        if (kind.equals("nodes") && up && !force) {
-            return FakeResponse.refused(
+    private FakeResponse handleRemove(String kind, String objectId, ObjectNode found, boolean force) {
+        boolean ready = found.path("Status").path("State").asString("").equals("ready");
+        if (kind.equals("nodes") && ready && !force) {
+            return FakeResponse.error(
                     400,
                     "rpc error: code = FailedPrecondition desc = node " + objectId
                             + " is not down and can't be removed");
         }
-        Optional<FakeResponse> held = kind.equals("networks") ? networks.held(objectId, found) : Optional.empty();
-        if (held.isPresent()) {
-            return held.get();
+        Optional<FakeResponse> inUseError = kind.equals("networks") ? networks.removalError(objectId, found) : Optional.empty();
+        if (inUseError.isPresent()) {
+            return inUseError.get();
         }
-        Optional<String> user = FakeFiles.user(store.list("services"), kind, objectId);
-        if (user.isPresent()) {
-            return FakeResponse.refused(
+        Optional<String> usingService = FakeFiles.findServiceUsing(store.list("services"), kind, objectId);
+        if (usingService.isPresent()) {
+            return FakeResponse.error(
                     400,
                     "rpc error: code = InvalidArgument desc = " + kind.replaceFirst("s$", "") + " '"
                             + found.path("Spec").path("Name").asString("")
-                            + "' is in use by the following service: " + user.get());
+                            + "' is in use by the following service: " + usingService.get());
         }
         store.remove(kind, objectId);
         engines.remove(objectId);
-        raft.stir(objectId);
-        return FakeResponse.done();
+        raft.markDirty(objectId);
+        return FakeResponse.empty();
     }
 
-    private ArrayNode hazy(ArrayNode nodes) {
-        if (unknownReadings == 0) {
+    private ArrayNode maskNodeStates(ArrayNode nodes) {
+        if (remainingUnknownListings == 0) {
             return nodes;
         }
-        unknownReadings--;
-        ArrayNode hazy = nodes.deepCopy();
-        hazy.forEach(node -> ((ObjectNode) node.path("Status")).put("State", "unknown"));
-        return hazy;
+        remainingUnknownListings--;
+        ArrayNode masked = nodes.deepCopy();
+        masked.forEach(node -> ((ObjectNode) node.path("Status")).put("State", "unknown"));
+        return masked;
     }
 
     /** Makes new tasks of this image print a line and exit with code 1. */
-    public synchronized void crashes(String image, String lastWords) {
-        tasks.crashes(image, lastWords);
+    public synchronized void crashes(String image, String lastLogLine) {
+        tasks.markImageCrashing(image, lastLogLine);
     }
 }

@@ -19,14 +19,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class FakeSwarms {
 
-    private static final String PREFIX = "swarm/";
-    private static final String MEMBER = "member/";
-    private static final String CONTAINERS = "containers/";
+    private static final String SWARM_PREFIX = "swarm/";
+    private static final String MEMBER_PREFIX = "member/";
+    private static final String CONTAINERS_PREFIX = "containers/";
 
-    private final SimulationStore keeper;
-    private final SortedMap<String, String> kept;
+    private final SimulationStore storage;
+    private final SortedMap<String, String> saved;
     private final Map<String, FakeSwarm> byId = new ConcurrentHashMap<>();
-    private int count;
+    private int lastId;
 
     /** Creates an empty simulation that is not saved. */
     public FakeSwarms() {
@@ -34,34 +34,34 @@ public final class FakeSwarms {
     }
 
     /** Restores the saved swarms. The caller must recreate their engines, each with its previous name. */
-    public FakeSwarms(SortedMap<String, String> kept, SimulationStore keeper) {
-        this.keeper = keeper;
-        this.kept = kept;
-        kept.tailMap(PREFIX).forEach((key, text) -> {
-            String[] words = key.split("/", -1);
-            if (key.startsWith(PREFIX) && words.length == 2) {
-                String id = words[1];
-                count = Math.max(count, Integer.parseInt(id.replaceAll("\\D", "")));
-                byId.put(id, swarm(id, (ObjectNode) EngineJson.parse(text), new FakeStore(kept, keeper, PREFIX + id)));
+    public FakeSwarms(SortedMap<String, String> saved, SimulationStore storage) {
+        this.storage = storage;
+        this.saved = saved;
+        saved.tailMap(SWARM_PREFIX).forEach((key, text) -> {
+            String[] segments = key.split("/", -1);
+            if (key.startsWith(SWARM_PREFIX) && segments.length == 2) {
+                String id = segments[1];
+                lastId = Math.max(lastId, Integer.parseInt(id.replaceAll("\\D", "")));
+                byId.put(id, newSwarm(id, (ObjectNode) EngineJson.parse(text), new FakeStore(saved, storage, SWARM_PREFIX + id)));
             }
         });
     }
 
-    synchronized FakeSwarm begin(ObjectNode init) {
-        String id = "cluster" + ++count;
-        FakeSwarm swarm = swarm(id, init, new FakeStore(new TreeMap<>(), keeper, PREFIX + id))
+    synchronized FakeSwarm initSwarm(ObjectNode init) {
+        String id = "cluster" + ++lastId;
+        FakeSwarm swarm = newSwarm(id, init, new FakeStore(new TreeMap<>(), storage, SWARM_PREFIX + id))
                 .withIngress();
-        keeper.keep(PREFIX + id, () -> EngineJson.write(init));
+        storage.put(SWARM_PREFIX + id, () -> EngineJson.write(init));
         byId.put(id, swarm);
         return swarm;
     }
 
-    private FakeSwarm swarm(String id, ObjectNode init, FakeStore store) {
-        return new FakeSwarm(id, init, store, () -> keeper.keep(PREFIX + id, () -> EngineJson.write(init)));
+    private FakeSwarm newSwarm(String id, ObjectNode init, FakeStore store) {
+        return new FakeSwarm(id, init, store, () -> storage.put(SWARM_PREFIX + id, () -> EngineJson.write(init)));
     }
 
     @Nullable
-    FakeSwarm byToken(String token) {
+    FakeSwarm findByToken(String token) {
         return byId.values().stream()
                 .filter(swarm -> token.equals(swarm.token("manager")) || token.equals(swarm.token("worker")))
                 .findFirst()
@@ -74,33 +74,33 @@ public final class FakeSwarms {
     }
 
     /** Saves an engine's swarm membership after a change. */
-    void keep(FakeEngine engine, FakeMember member) {
-        keeper.keep(MEMBER + engine.address(), () -> EngineJson.write(member.document()));
+    void save(FakeEngine engine, FakeMember member) {
+        storage.put(MEMBER_PREFIX + engine.address(), () -> EngineJson.write(member.toJson()));
     }
 
     /** Saves an engine's containers after a change. */
-    void keep(FakeEngine engine, FakeContainers containers) {
-        keeper.keep(CONTAINERS + engine.address(), () -> EngineJson.write(containers.document()));
+    void save(FakeEngine engine, FakeContainers containers) {
+        storage.put(CONTAINERS_PREFIX + engine.address(), () -> EngineJson.write(containers.toJson()));
     }
 
     /** Deletes the saved data of an engine whose host was destroyed. */
     public void forget(FakeEngine engine) {
-        keeper.drop(CONTAINERS + engine.address());
-        keeper.drop(MEMBER + engine.address());
+        storage.remove(CONTAINERS_PREFIX + engine.address());
+        storage.remove(MEMBER_PREFIX + engine.address());
     }
 
     /** Restores an engine's saved swarm membership and containers. */
     void restore(FakeEngine engine, FakeMember member) {
-        Optional.ofNullable(kept.get(CONTAINERS + engine.address()))
+        Optional.ofNullable(saved.get(CONTAINERS_PREFIX + engine.address()))
                 .map(EngineJson::parse)
                 .ifPresent(engine.containers()::restore);
-        Optional.ofNullable(kept.get(MEMBER + engine.address()))
+        Optional.ofNullable(saved.get(MEMBER_PREFIX + engine.address()))
                 .map(EngineJson::parse)
                 .ifPresent(document -> {
                     FakeSwarm swarm = byId.get(document.path("swarm").asString(""));
                     member.restore(document, swarm);
                     if (swarm != null) {
-                        swarm.returns(engine, member.nodeId());
+                        swarm.attach(engine, member.nodeId());
                     }
                 });
     }

@@ -18,67 +18,67 @@ import tools.jackson.databind.node.ObjectNode;
 final class FakeTasks {
 
     /** The process ID that every fake task reports. */
-    private static final long PROCESS = 4711;
+    private static final long TASK_PID = 4711;
 
     /** Docker's default for how many tasks a slot keeps, the current one included. */
-    private static final int HISTORY = 5;
+    private static final int TASK_HISTORY_LIMIT = 5;
 
     /** Marks a task that was drained under the restart condition "none": its slot stays empty until the service is updated. */
     private static final String NOT_RESTARTED = "not restarted";
 
     private final FakeStore store;
     private final FakeLogs logs;
-    private final Map<String, String> crashing = new HashMap<>();
-    private final Set<String> lacking = new HashSet<>();
-    private String favourite = "";
+    private final Map<String, String> crashOutputByImage = new HashMap<>();
+    private final Set<String> missingImages = new HashSet<>();
+    private String preferredNodeId = "";
 
     FakeTasks(FakeStore store, FakeLogs logs) {
         this.logs = logs;
         this.store = store;
     }
 
-    void lacks(String image) {
-        lacking.add(image);
+    void markImageMissing(String image) {
+        missingImages.add(image);
     }
 
-    void crashes(String image, String lastWords) {
-        crashing.put(image, lastWords);
+    void markImageCrashing(String image, String lastLogLine) {
+        crashOutputByImage.put(image, lastLogLine);
     }
 
-    void has(String image) {
-        lacking.remove(image);
+    void markImageAvailable(String image) {
+        missingImages.remove(image);
     }
 
-    void favours(String nodeId) {
-        favourite = nodeId;
+    void preferNode(String nodeId) {
+        preferredNodeId = nodeId;
     }
 
-    boolean using(String networkId) {
+    boolean isNetworkInUse(String networkId) {
         return store.list("tasks").stream()
                 .filter(task -> state(task).equals("running"))
                 .anyMatch(task -> EngineJson.write(task.path("Spec")).contains(networkId));
     }
 
-    boolean fits(JsonNode object, JsonNode filters) {
+    boolean matches(JsonNode object, JsonNode filters) {
         return filters.properties().stream().allMatch(filter -> {
-            List<String> wanted = new ArrayList<>();
-            filter.getValue().forEach(value -> wanted.add(value.asString("")));
+            List<String> accepted = new ArrayList<>();
+            filter.getValue().forEach(value -> accepted.add(value.asString("")));
             return switch (filter.getKey()) {
-                case "node" -> wanted.contains(object.path("NodeID").asString(""));
-                case "service" -> wanted.contains(object.path("ServiceID").asString(""));
-                case "role" -> wanted.contains(object.path("Spec").path("Role").asString(""));
+                case "node" -> accepted.contains(object.path("NodeID").asString(""));
+                case "service" -> accepted.contains(object.path("ServiceID").asString(""));
+                case "role" -> accepted.contains(object.path("Spec").path("Role").asString(""));
                 // A manager matches networks by their full names, regardless of what the API reference says.
-                case "name" -> wanted.contains(object.path("Name").asString(""));
-                case "label" -> wanted.stream().allMatch(label -> labelled(object.path("Labels"), label));
-                case "_up-to-date" -> current(object);
+                case "name" -> accepted.contains(object.path("Name").asString(""));
+                case "label" -> accepted.stream().allMatch(label -> hasLabel(object.path("Labels"), label));
+                case "_up-to-date" -> isUpToDate(object);
                 default -> throw new IllegalArgumentException("the fake engine does not support the filter " + filter.getKey());
             };
         });
     }
 
-    private static boolean labelled(JsonNode labels, String label) {
-        String[] sides = label.split("=", 2);
-        return labels.path(sides[0]).asString("").equals(sides[1]);
+    private static boolean hasLabel(JsonNode labels, String label) {
+        String[] keyAndValue = label.split("=", 2);
+        return labels.path(keyAndValue[0]).asString("").equals(keyAndValue[1]);
     }
 
     void reconcile() {
@@ -87,10 +87,10 @@ final class FakeTasks {
             String service = task.path("ServiceID").asString("");
             boolean orphan =
                     services.stream().noneMatch(each -> FakeStore.idOf(each).equals(service));
-            if (state(task).equals("running") && (orphan || !current(task) || !keepsTasks(task.path("NodeID")))) {
-                set(task, "shutdown", "shutdown", "");
+            if (state(task).equals("running") && (orphan || !isUpToDate(task) || !keepsTasks(task.path("NodeID")))) {
+                setStatus(task, "shutdown", "shutdown", "");
                 if (!orphan
-                        && current(task)
+                        && isUpToDate(task)
                         && task.path("Spec")
                                 .path("RestartPolicy")
                                 .path("Condition")
@@ -103,14 +103,14 @@ final class FakeTasks {
                 store.remove("tasks", FakeStore.idOf(task));
             }
         }
-        services.forEach(this::fill);
+        services.forEach(this::reconcileService);
     }
 
-    private void fill(ObjectNode service) {
+    private void reconcileService(ObjectNode service) {
         JsonNode spec = service.path("Spec");
-        List<ObjectNode> nodes = Placement.of(spec).eligible(store.list("nodes"));
-        List<ObjectNode> favoured = nodes.stream()
-                .filter(node -> FakeStore.idOf(node).equals(favourite))
+        List<ObjectNode> nodes = Placement.of(spec).eligibleNodes(store.list("nodes"));
+        List<ObjectNode> preferred = nodes.stream()
+                .filter(node -> FakeStore.idOf(node).equals(preferredNodeId))
                 .toList();
         JsonNode mode = spec.path("Mode");
         boolean job = mode.has("ReplicatedJob") || mode.has("GlobalJob");
@@ -118,41 +118,41 @@ final class FakeTasks {
         int replicas = mode.path("ReplicatedJob")
                 .path("TotalCompletions")
                 .asInt(mode.path("Replicated").path("Replicas").asInt(1));
-        int wanted = global ? nodes.size() : replicas;
-        List<ObjectNode> running = mine(service).stream()
+        int desiredCount = global ? nodes.size() : replicas;
+        List<ObjectNode> running = tasksOf(service).stream()
                 .filter(task -> task.path("DesiredState").asString("").equals(job ? "complete" : "running"))
-                .filter(task -> !job || current(task))
+                .filter(task -> !job || isUpToDate(task))
                 .toList();
         for (ObjectNode task : running) {
-            if (task.path("Slot").asInt(0) > wanted && !global && !job) {
-                set(task, "shutdown", "shutdown", "");
+            if (task.path("Slot").asInt(0) > desiredCount && !global && !job) {
+                setStatus(task, "shutdown", "shutdown", "");
             }
         }
         for (ObjectNode task : running) {
             if (state(task).equals("pending") && !nodes.isEmpty()) {
                 task.put("NodeID", FakeStore.idOf(nodes.getFirst()));
-                set(task, "running", "running", "");
+                setStatus(task, "running", "running", "");
             }
         }
-        for (int slot = 1; slot <= wanted; slot++) {
-            List<ObjectNode> among = global || favoured.isEmpty() ? nodes : favoured;
-            String node = among.isEmpty() ? "" : FakeStore.idOf(among.get((slot - 1) % among.size()));
-            int place = global ? 0 : slot;
-            boolean there = running.stream()
+        for (int slot = 1; slot <= desiredCount; slot++) {
+            List<ObjectNode> candidates = global || preferred.isEmpty() ? nodes : preferred;
+            String node = candidates.isEmpty() ? "" : FakeStore.idOf(candidates.get((slot - 1) % candidates.size()));
+            int taskSlot = global ? 0 : slot;
+            boolean exists = running.stream()
                     .anyMatch(task -> global
                             ? task.path("NodeID").asString("").equals(node)
-                            : task.path("Slot").asInt(0) == place);
+                            : task.path("Slot").asInt(0) == taskSlot);
             boolean abandoned = !global
-                    && mine(service).stream()
-                            .anyMatch(task -> task.path("Slot").asInt(0) == place
+                    && tasksOf(service).stream()
+                            .anyMatch(task -> task.path("Slot").asInt(0) == taskSlot
                                     && task.path("Status")
                                             .path("Message")
                                             .asString("")
                                             .equals(NOT_RESTARTED)
-                                    && current(task));
-            if (!there && !abandoned) {
-                pruneHistory(service, place, node);
-                start(service, place, node, job);
+                                    && isUpToDate(task));
+            if (!exists && !abandoned) {
+                pruneHistory(service, taskSlot, node);
+                start(service, taskSlot, node, job);
             }
         }
     }
@@ -162,12 +162,12 @@ final class FakeTasks {
      * the last.
      */
     private void pruneHistory(ObjectNode service, int slot, String node) {
-        List<ObjectNode> ended = mine(service).stream()
+        List<ObjectNode> ended = tasksOf(service).stream()
                 .filter(task -> task.path("DesiredState").asString("").equals("shutdown"))
                 .filter(task -> task.path("Slot").asInt(0) == slot)
                 .filter(task -> slot > 0 || task.path("NodeID").asString("").equals(node))
                 .toList();
-        ended.reversed().stream().skip(HISTORY - 1).forEach(task -> store.remove("tasks", FakeStore.idOf(task)));
+        ended.reversed().stream().skip(TASK_HISTORY_LIMIT - 1).forEach(task -> store.remove("tasks", FakeStore.idOf(task)));
     }
 
     private void start(ObjectNode service, int slot, String node, boolean job) {
@@ -180,31 +180,31 @@ final class FakeTasks {
         task.set("Spec", template.deepCopy());
         store.add("tasks", "task", task);
         if (node.isEmpty()) {
-            set(
+            setStatus(
                     task,
                     "pending",
                     "running",
                     "no suitable node (scheduling constraints not satisfied on "
                             + store.list("nodes").size() + " nodes)");
-        } else if (lacking.contains(image)) {
-            set(task, "rejected", "shutdown", "No such image: " + image);
-        } else if (crashing.containsKey(image)) {
-            logs.prints(FakeStore.idOf(task), 2, crashing.get(image) + "\n");
-            set(task, "failed", "shutdown", "task: non-zero exit (1)");
+        } else if (missingImages.contains(image)) {
+            setStatus(task, "rejected", "shutdown", "No such image: " + image);
+        } else if (crashOutputByImage.containsKey(image)) {
+            logs.append(FakeStore.idOf(task), 2, crashOutputByImage.get(image) + "\n");
+            setStatus(task, "failed", "shutdown", "task: non-zero exit (1)");
         } else if (job) {
-            set(task, "complete", "complete", "");
+            setStatus(task, "complete", "complete", "");
         } else {
-            set(task, "running", "running", "");
+            setStatus(task, "running", "running", "");
         }
     }
 
-    private List<ObjectNode> mine(ObjectNode service) {
+    private List<ObjectNode> tasksOf(ObjectNode service) {
         return store.list("tasks").stream()
                 .filter(task -> task.path("ServiceID").asString("").equals(FakeStore.idOf(service)))
                 .toList();
     }
 
-    private boolean current(JsonNode task) {
+    private boolean isUpToDate(JsonNode task) {
         return store.find("services", task.path("ServiceID").asString(""))
                 .filter(service -> service.path("Spec").path("TaskTemplate").equals(task.path("Spec")))
                 .isPresent();
@@ -212,7 +212,7 @@ final class FakeTasks {
 
     /** Returns whether a node keeps its running tasks. A paused node does, although it accepts no new ones. */
     private boolean keepsTasks(JsonNode nodeId) {
-        return takesTasks(nodeId)
+        return acceptsTasks(nodeId)
                 || store.find("nodes", nodeId.asString(""))
                         .filter(node -> state(node).equals("ready"))
                         .filter(node -> node.path("Spec")
@@ -222,7 +222,7 @@ final class FakeTasks {
                         .isPresent();
     }
 
-    private boolean takesTasks(JsonNode nodeId) {
+    private boolean acceptsTasks(JsonNode nodeId) {
         return store.find("nodes", nodeId.asString(""))
                 .filter(node -> state(node).equals("ready"))
                 .filter(node ->
@@ -234,7 +234,7 @@ final class FakeTasks {
         return object.path("Status").path("State").asString("");
     }
 
-    private static void set(ObjectNode task, String state, String desired, String error) {
+    private static void setStatus(ObjectNode task, String state, String desiredState, String error) {
         ObjectNode status = EngineJson.object().put("State", state);
         if (!error.isEmpty()) {
             status.put("Err", error);
@@ -242,9 +242,9 @@ final class FakeTasks {
         if (state.equals("running")) {
             status.set(
                     "ContainerStatus",
-                    EngineJson.object().put("PID", PROCESS).put("ContainerID", "c" + FakeStore.idOf(task)));
+                    EngineJson.object().put("PID", TASK_PID).put("ContainerID", "c" + FakeStore.idOf(task)));
         }
         task.set("Status", status);
-        task.put("DesiredState", desired);
+        task.put("DesiredState", desiredState);
     }
 }

@@ -23,14 +23,14 @@ final class FakeVolumes {
         this.store = store;
     }
 
-    FakeResponse answer(String method, String[] parts, Map<String, String> query, JsonNode body, String prefix) {
+    FakeResponse handle(String method, String[] parts, Map<String, String> query, JsonNode body, String idPrefix) {
         if (parts.length == 1) {
-            ObjectNode answer = EngineJson.object();
-            ArrayNode list = answer.putArray("Volumes");
-            store.list(KIND).forEach(each -> list.add(shown(each)));
-            return FakeResponse.ok(answer);
+            ObjectNode response = EngineJson.object();
+            ArrayNode list = response.putArray("Volumes");
+            store.list(KIND).forEach(each -> list.add(toApiJson(each)));
+            return FakeResponse.ok(response);
         } else if (parts[1].equals("create")) {
-            return create(prefix, body);
+            return create(idPrefix, body);
         }
         Optional<ObjectNode> found = store.find(KIND, parts[1]);
         if (found.isEmpty()) {
@@ -38,54 +38,54 @@ final class FakeVolumes {
         }
         String id = FakeStore.idOf(found.get());
         return switch (method) {
-            case "GET" -> FakeResponse.ok(shown(found.get()));
+            case "GET" -> FakeResponse.ok(toApiJson(found.get()));
             case "DELETE" -> remove(id, found.get());
-            default -> store.revise(KIND, id, query.getOrDefault("version", ""), body.path("Spec"));
+            default -> store.updateSpec(KIND, id, query.getOrDefault("version", ""), body.path("Spec"));
         };
     }
 
-    private FakeResponse create(String prefix, JsonNode body) {
+    private FakeResponse create(String idPrefix, JsonNode body) {
         if (store.find(KIND, body.path("Name").asString("")).isPresent()) {
-            return FakeResponse.refused(409, "rpc error: code = AlreadyExists desc = volume already exists");
+            return FakeResponse.error(409, "rpc error: code = AlreadyExists desc = volume already exists");
         }
         ObjectNode volume = EngineJson.object().put("Name", body.path("Name").asString(""));
         volume.set("Driver", body.path("Driver"));
         volume.set("Options", body.path("DriverOpts"));
         volume.set("Labels", body.path("Labels"));
         volume.set("Spec", body.path("ClusterVolumeSpec"));
-        store.add(KIND, prefix, volume);
-        return new FakeResponse(201, EngineJson.write(shown(volume)));
+        store.add(KIND, idPrefix, volume);
+        return new FakeResponse(201, EngineJson.write(toApiJson(volume)));
     }
 
     private FakeResponse remove(String id, ObjectNode volume) {
-        if (!nodes(volume).isEmpty()) {
-            return FakeResponse.refused(409, "rpc error: code = FailedPrecondition desc = volume is still in use");
+        if (!publishedNodes(volume).isEmpty()) {
+            return FakeResponse.error(409, "rpc error: code = FailedPrecondition desc = volume is still in use");
         }
         store.remove(KIND, id);
-        return FakeResponse.done();
+        return FakeResponse.empty();
     }
 
     /** Returns a volume in the format of the Engine API. */
-    private ObjectNode shown(ObjectNode volume) {
-        ObjectNode shown = EngineJson.object().put("Name", volume.path("Name").asString(""));
-        shown.set("Driver", volume.path("Driver"));
-        shown.set("Options", volume.path("Options"));
-        shown.set("Labels", volume.path("Labels"));
-        shown.put("Scope", "global");
-        ObjectNode cluster = shown.putObject("ClusterVolume");
+    private ObjectNode toApiJson(ObjectNode volume) {
+        ObjectNode json = EngineJson.object().put("Name", volume.path("Name").asString(""));
+        json.set("Driver", volume.path("Driver"));
+        json.set("Options", volume.path("Options"));
+        json.set("Labels", volume.path("Labels"));
+        json.put("Scope", "global");
+        ObjectNode cluster = json.putObject("ClusterVolume");
         cluster.put("ID", FakeStore.idOf(volume));
         cluster.set("Version", volume.path("Version"));
         cluster.set("Spec", volume.path("Spec").deepCopy());
-        for (String node : nodes(volume)) {
+        for (String node : publishedNodes(volume)) {
             cluster.withArray("PublishStatus").addObject().put("NodeID", node).put("State", "published");
         }
-        return shown;
+        return json;
     }
 
     /**
      * Returns the nodes on which a volume is published: those with a task that mounts it, unless the volume is drained.
      */
-    private Set<String> nodes(JsonNode volume) {
+    private Set<String> publishedNodes(JsonNode volume) {
         Set<String> nodes = new TreeSet<>();
         if (volume.path("Spec").path("Availability").asString("").equals("drain")) {
             return nodes;

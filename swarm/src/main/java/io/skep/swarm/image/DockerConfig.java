@@ -23,12 +23,12 @@ import tools.jackson.databind.node.MissingNode;
  * held by a helper program that the file names for one server ({@code credHelpers}) or for all servers ({@code
  * credsStore}). The file is read on each lookup and never cached. Source: the {@code docker login} manual.
  *
- * @param folder the directory that contains {@code config.json}, or empty if there is none
- * @param programs the directories to search for credential helpers
+ * @param directory the directory that contains {@code config.json}, or empty if there is none
+ * @param searchPath the directories to search for credential helpers
  */
-public record DockerConfig(Optional<Path> folder, List<Path> programs) implements CredentialStore {
+public record DockerConfig(Optional<Path> directory, List<Path> searchPath) implements CredentialStore {
     public DockerConfig {
-        programs = List.copyOf(programs);
+        searchPath = List.copyOf(searchPath);
     }
 
     /**
@@ -36,39 +36,39 @@ public record DockerConfig(Optional<Path> folder, List<Path> programs) implement
      * the home directory.
      */
     public static DockerConfig of(Map<String, String> environment) {
-        Optional<Path> home = said(environment, "HOME").map(text -> Path.of(text, ".docker"));
-        List<Path> programs = said(environment, "PATH").stream()
+        Optional<Path> home = variable(environment, "HOME").map(text -> Path.of(text, ".docker"));
+        List<Path> searchPath = variable(environment, "PATH").stream()
                 .flatMap(text -> Stream.of(text.split(File.pathSeparator, -1)))
                 .filter(text -> !text.isEmpty())
                 .map(Path::of)
                 .toList();
-        return new DockerConfig(said(environment, "DOCKER_CONFIG").map(Path::of).or(() -> home), programs);
+        return new DockerConfig(variable(environment, "DOCKER_CONFIG").map(Path::of).or(() -> home), searchPath);
     }
 
-    private static Optional<String> said(Map<String, String> environment, String name) {
+    private static Optional<String> variable(Map<String, String> environment, String name) {
         return Optional.ofNullable(environment.get(name)).filter(text -> !text.isEmpty());
     }
 
     @Override
-    public Optional<RegistryCredentials> login(String server) throws RemoteException, InterruptedException {
+    public Optional<RegistryCredentials> find(String server) throws RemoteException, InterruptedException {
         JsonNode config = read();
         String helper = config.path("credHelpers")
                 .path(server)
                 .asString(config.path("credsStore").asString(""));
-        return helper.isEmpty() ? written(config, server) : new CredentialHelper(helper, programs).login(server);
+        return helper.isEmpty() ? findInAuths(config, server) : new CredentialProgram(helper, searchPath).getCredentials(server);
     }
 
     private JsonNode read() throws RemoteException {
-        if (folder.isEmpty()) {
+        if (directory.isEmpty()) {
             return MissingNode.getInstance();
         }
-        Path file = folder.get().resolve("config.json");
+        Path file = directory.get().resolve("config.json");
         try {
             return EngineJson.parse(Files.readAllBytes(file));
-        } catch (NoSuchFileException none) {
+        } catch (NoSuchFileException e) {
             return MissingNode.getInstance();
-        } catch (IOException unreadable) {
-            throw new RemoteException("Cannot read the Docker config file " + file, false, unreadable);
+        } catch (IOException e) {
+            throw new RemoteException("Cannot read the Docker config file " + file, false, e);
         } catch (IllegalArgumentException _) {
             throw new RemoteException("The Docker config file " + file + " is not valid JSON", false);
         }
@@ -78,21 +78,21 @@ public record DockerConfig(Optional<Path> folder, List<Path> programs) implement
      * Returns the credentials stored for exactly this server, or else the first ones stored for the same host. Empty
      * entries are skipped.
      */
-    private Optional<RegistryCredentials> written(JsonNode config, String server) throws RemoteException {
+    private Optional<RegistryCredentials> findInAuths(JsonNode config, String server) throws RemoteException {
         JsonNode entries = config.path("auths");
-        Optional<RegistryCredentials> found = login(server, entries.path(server));
-        for (Map.Entry<String, JsonNode> each : entries.properties()) {
-            if (found.isEmpty() && host(each.getKey()).equals(host(server))) {
-                found = login(each.getKey(), each.getValue());
+        Optional<RegistryCredentials> found = find(server, entries.path(server));
+        for (Map.Entry<String, JsonNode> entry : entries.properties()) {
+            if (found.isEmpty() && host(entry.getKey()).equals(host(server))) {
+                found = find(entry.getKey(), entry.getValue());
             }
         }
         return found;
     }
 
-    private Optional<RegistryCredentials> login(String server, JsonNode entry) throws RemoteException {
+    private Optional<RegistryCredentials> find(String server, JsonNode entry) throws RemoteException {
         String token = entry.path("identitytoken").asString("");
         if (!token.isEmpty()) {
-            return Optional.of(RegistryCredentials.byToken(token));
+            return Optional.of(RegistryCredentials.ofToken(token));
         }
         String auth = entry.path("auth").asString("");
         if (auth.isEmpty()) {
@@ -101,25 +101,25 @@ public record DockerConfig(Optional<Path> folder, List<Path> programs) implement
                     ? Optional.empty()
                     : Optional.of(RegistryCredentials.of(user, entry.path("password").asString("")));
         }
-        String both = decoded(server, auth);
-        int colon = both.indexOf(':');
+        String userAndPassword = decodeAuth(server, auth);
+        int colon = userAndPassword.indexOf(':');
         if (colon < 0) {
-            throw unlike(server);
+            throw malformedEntry(server);
         }
-        return Optional.of(RegistryCredentials.of(both.substring(0, colon), both.substring(colon + 1)));
+        return Optional.of(RegistryCredentials.of(userAndPassword.substring(0, colon), userAndPassword.substring(colon + 1)));
     }
 
-    private static String decoded(String server, String auth) throws RemoteException {
+    private static String decodeAuth(String server, String auth) throws RemoteException {
         try {
             String text = new String(Base64.getDecoder().decode(auth), StandardCharsets.UTF_8);
             return text.replaceAll("\0+$", "");
         } catch (IllegalArgumentException _) {
-            throw unlike(server);
+            throw malformedEntry(server);
         }
     }
 
     /** Creates the error for a malformed entry. It omits the cause, which may quote a password. */
-    private static RemoteException unlike(String server) {
+    private static RemoteException malformedEntry(String server) {
         return new RemoteException(
                 "Docker's stored credentials for " + server + " are malformed. Run `docker login` again", false);
     }

@@ -14,44 +14,44 @@ public record ImageName(String text) {
     /** The server name under which Docker stores the credentials for Docker Hub. */
     private static final String DOCKER_HUB = "https://index.docker.io/v1/";
 
-    private static final Pattern FORM =
+    private static final Pattern PATTERN =
             Pattern.compile("([\\w.:\\[\\]-]+/)?[a-z0-9][a-z0-9._/-]*(:\\w[\\w.-]*)?(@\\S+)?");
 
     /**
      * Returns whether the reference looks valid. The check accepts some references that engines reject, but never
      * rejects a valid one.
      */
-    public boolean wellFormed() {
-        return FORM.matcher(text).matches();
+    public boolean isWellFormed() {
+        return PATTERN.matcher(text).matches();
     }
 
     /** Returns whether the reference has a digest, and so identifies the same image even if its tag moves. */
-    public boolean exact() {
+    public boolean hasDigest() {
         return text.contains("@");
     }
 
     /** Returns the reference without its digest. */
-    public ImageName bare() {
+    public ImageName withoutDigest() {
         int at = text.indexOf('@');
         return at < 0 ? this : new ImageName(text.substring(0, at));
     }
 
     /** Returns the reference with the given digest, replacing any existing one. */
-    public ImageName with(String digest) {
-        return new ImageName(bare().text + "@" + digest);
+    public ImageName withDigest(String digest) {
+        return new ImageName(withoutDigest().text + "@" + digest);
     }
 
     /** Returns the server name under which the registry's credentials are stored. */
     public String server() {
         int slash = text.indexOf('/');
-        String first = slash < 0 ? "" : text.substring(0, slash);
-        boolean host = first.contains(".") || first.contains(":") || first.equals("localhost");
-        boolean hub = first.equals("docker.io") || first.equals("index.docker.io");
-        return host && !hub ? first : DOCKER_HUB;
+        String firstSegment = slash < 0 ? "" : text.substring(0, slash);
+        boolean isHost = firstSegment.contains(".") || firstSegment.contains(":") || firstSegment.equals("localhost");
+        boolean isDockerHub = firstSegment.equals("docker.io") || firstSegment.equals("index.docker.io");
+        return isHost && !isDockerHub ? firstSegment : DOCKER_HUB;
     }
 
     /** Returns the Engine API path that looks up the image in its registry. */
-    ApiPath distribution() {
+    ApiPath distributionPath() {
         return ApiPath.to("/distribution", (text + "/json").split("/", -1));
     }
 }

@@ -8,9 +8,9 @@ import tools.jackson.databind.JsonNode;
  * The operating system and architecture of an image or a node, such as {@code linux/amd64}. Nodes report the kernel's
  * name for the architecture, and images use Go's.
  */
-public record Platform(String system, String processor) {
+public record Platform(String os, String architecture) {
 
-    private static final Map<String, String> NAMES = Map.of(
+    private static final Map<String, String> ARCHITECTURE_ALIASES = Map.of(
             "x86_64", "amd64",
             "x86-64", "amd64",
             "aarch64", "arm64",
@@ -25,23 +25,23 @@ public record Platform(String system, String processor) {
      * lowercase.
      */
     public static Platform of(JsonNode document) {
-        String system = document.path("OS").asString(document.path("os").asString(""));
-        String processor = document.path("Architecture")
+        String os = document.path("OS").asString(document.path("os").asString(""));
+        String architecture = document.path("Architecture")
                 .asString(document.path("architecture").asString(""));
-        String small = processor.toLowerCase(Locale.ROOT);
-        return new Platform(system.toLowerCase(Locale.ROOT), NAMES.getOrDefault(small, small));
+        String lowercase = architecture.toLowerCase(Locale.ROOT);
+        return new Platform(os.toLowerCase(Locale.ROOT), ARCHITECTURE_ALIASES.getOrDefault(lowercase, lowercase));
     }
 
     /**
      * Returns whether both parts are known. The manifests of an image that are not runnable, such as attestations, have
      * no known platform.
      */
-    public boolean known() {
-        return !system.isEmpty() && !processor.isEmpty() && !system.equals("unknown");
+    public boolean isKnown() {
+        return !os.isEmpty() && !architecture.isEmpty() && !os.equals("unknown");
     }
 
     @Override
     public String toString() {
-        return system + "/" + processor;
+        return os + "/" + architecture;
     }
 }

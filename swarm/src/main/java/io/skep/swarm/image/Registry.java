@@ -17,7 +17,7 @@ public final class Registry {
     private Registry() {}
 
     /** The result of an image lookup. */
-    public sealed interface Answer {
+    public sealed interface LookupResult {
 
         /**
          * The registry has the image.
@@ -25,33 +25,33 @@ public final class Registry {
          * @param digest the image's digest, or an empty string if the registry does not report it
          * @param platforms the platforms that the image supports, or an empty list if the registry does not report them
          */
-        record Known(String digest, List<Platform> platforms) implements Answer {}
+        record Resolved(String digest, List<Platform> platforms) implements LookupResult {}
 
         /**
          * The registry does not have the image, denied access or did not respond. {@code reason} names the engine and
          * the cause.
          */
-        record Unknown(String why) implements Answer {}
+        record Unresolved(String reason) implements LookupResult {}
     }
 
     /** Looks up an image in its registry through an engine, using the given credentials. */
-    public static Answer ask(EngineReader engine, ImageName image, RegistryAuth auth) throws InterruptedException {
+    public static LookupResult lookUp(EngineReader engine, ImageName image, RegistryAuth auth) throws InterruptedException {
         try {
-            JsonNode told = engine.get(image.distribution(), auth);
+            JsonNode response = engine.get(image.distributionPath(), auth);
             List<Platform> platforms = new ArrayList<>();
-            told.path("Platforms").forEach(each -> platforms.add(Platform.of(each)));
-            return new Answer.Known(
-                    told.path("Descriptor").path("digest").asString(""),
-                    platforms.stream().filter(Platform::known).distinct().toList());
-        } catch (RemoteException refused) {
-            return new Answer.Unknown(ErrorText.of(refused));
+            response.path("Platforms").forEach(platform -> platforms.add(Platform.of(platform)));
+            return new LookupResult.Resolved(
+                    response.path("Descriptor").path("digest").asString(""),
+                    platforms.stream().filter(Platform::isKnown).distinct().toList());
+        } catch (RemoteException e) {
+            return new LookupResult.Unresolved(ErrorText.of(e));
         }
     }
 
     /** Returns this machine's credentials for an image's registry, or {@link RegistryAuth#NONE} if it has none. */
-    public static RegistryAuth auth(ReadContext window, ImageName image) throws RemoteException, InterruptedException {
+    public static RegistryAuth authFor(ReadContext context, ImageName image) throws RemoteException, InterruptedException {
         String server = image.server();
-        Optional<RegistryCredentials> login = window.login(server);
-        return login.map(known -> RegistryAuth.of(server, known)).orElse(RegistryAuth.NONE);
+        Optional<RegistryCredentials> credentials = context.registryCredentials(server);
+        return credentials.map(found -> RegistryAuth.of(server, found)).orElse(RegistryAuth.NONE);
     }
 }

@@ -14,14 +14,14 @@ import tools.jackson.databind.node.ObjectNode;
  * The desired configuration of a legacy Swarm container. Has no side effects.
  *
  * @param image the container's image
- * @param told the container's command line
+ * @param arguments the container's command line
  */
-record ContainerDocument(String image, LegacyArguments told) {
+record ContainerDocument(String image, LegacyArguments arguments) {
 
-    static final String ALWAYS = "always";
+    static final String RESTART_ALWAYS = "always";
 
     /** The bind mount of the host's certificate directory, at the path that docker-machine uses on systemd hosts. */
-    static final String BIND = "/etc/docker:/etc/docker";
+    static final String CERTIFICATES_BIND = "/etc/docker:/etc/docker";
 
     /**
      * Creates the configuration for a role from a spec.
@@ -29,9 +29,9 @@ record ContainerDocument(String image, LegacyArguments told) {
      * @param spec a spec whose values are all known
      * @param address the address at which other hosts reach this host
      */
-    static ContainerDocument of(LegacyRole part, Entries spec, String address) {
+    static ContainerDocument of(LegacyRole role, Entries spec, String address) {
         String host = address.contains(":") ? "[" + address + "]" : address;
-        boolean manager = part == LegacyRole.MANAGER;
+        boolean manager = role == LegacyRole.MANAGER;
         String listen = manager ? text(spec, LegacySchema.LISTEN) : "";
         String port = manager
                 ? listen.substring(listen.lastIndexOf(':') + 1)
@@ -39,7 +39,7 @@ record ContainerDocument(String image, LegacyArguments told) {
         return new ContainerDocument(
                 text(spec, LegacySchema.IMAGE),
                 new LegacyArguments(
-                        part,
+                        role,
                         Values.boolOf(spec, LegacySchema.EXPERIMENTAL).orElse(false),
                         manager && Values.boolOf(spec, LegacySchema.TLS).orElse(true),
                         listen,
@@ -55,25 +55,25 @@ record ContainerDocument(String image, LegacyArguments told) {
     }
 
     /** Returns the body of the request that creates the container. */
-    ObjectNode create(Ownership ownership, Address address) {
+    ObjectNode createRequest(Ownership ownership, Address address) {
         ObjectNode document = EngineJson.object().put("Image", image);
-        told.words().forEach(document.putArray("Cmd")::add);
+        arguments.toArgs().forEach(document.putArray("Cmd")::add);
         OwnerLabels.write(document.putObject("Labels"), ownership, address, Entries.NONE);
-        ObjectNode host = EngineJson.object();
-        host.putObject("RestartPolicy").put("Name", ALWAYS).put("MaximumRetryCount", 0);
-        if (told.part() == LegacyRole.MANAGER) {
-            String port = told.listenPort() + "/tcp";
+        ObjectNode hostConfig = EngineJson.object();
+        hostConfig.putObject("RestartPolicy").put("Name", RESTART_ALWAYS).put("MaximumRetryCount", 0);
+        if (arguments.role() == LegacyRole.MANAGER) {
+            String port = arguments.listenPort() + "/tcp";
             ObjectNode exposed = document.putObject("ExposedPorts");
             exposed.putObject("2375/tcp");
             exposed.putObject(port);
-            host.putArray("Binds").add(BIND + ":ro");
-            host.putObject("PortBindings")
+            hostConfig.putArray("Binds").add(CERTIFICATES_BIND + ":ro");
+            hostConfig.putObject("PortBindings")
                     .putArray(port)
                     .addObject()
                     .put("HostIp", "0.0.0.0")
-                    .put("HostPort", Integer.toString(told.listenPort()));
+                    .put("HostPort", Integer.toString(arguments.listenPort()));
         }
-        document.set("HostConfig", host);
+        document.set("HostConfig", hostConfig);
         return document;
     }
 
@@ -81,17 +81,17 @@ record ContainerDocument(String image, LegacyArguments told) {
      * Returns one sentence for each way in which an existing container differs. An empty list means that it can be
      * kept.
      */
-    List<String> unlike(LegacyContainer there) {
-        List<String> unlike = new ArrayList<>();
-        if (!there.image().equals(image)) {
-            unlike.add(there.name() + " uses the image " + there.image());
+    List<String> differencesFrom(LegacyContainer existing) {
+        List<String> differences = new ArrayList<>();
+        if (!existing.image().equals(image)) {
+            differences.add(existing.name() + " uses the image " + existing.image());
         }
-        if (!there.told().equals(told)) {
-            unlike.add(
-                    there.name() + " has the arguments " + String.join(" ", there.told().words()));
+        if (!existing.arguments().equals(arguments)) {
+            differences.add(
+                    existing.name() + " has the arguments " + String.join(" ", existing.arguments().toArgs()));
         }
-        unlike.addAll(strange(there));
-        return unlike;
+        differences.addAll(findDeviations(existing));
+        return differences;
     }
 
     /**
@@ -99,20 +99,20 @@ record ContainerDocument(String image, LegacyArguments told) {
      * express. The sentences are values of the {@code unlike} attribute, so they are part of a saved plan's
      * fingerprint.
      */
-    static List<String> strange(LegacyContainer there) {
-        List<String> strange = new ArrayList<>();
-        if (!there.restart().equals(ALWAYS)) {
-            strange.add(there.name() + " does not always start again");
+    static List<String> findDeviations(LegacyContainer existing) {
+        List<String> deviations = new ArrayList<>();
+        if (!existing.restartPolicy().equals(RESTART_ALWAYS)) {
+            deviations.add(existing.name() + " does not always start again");
         }
-        there.told().unsaid().forEach(flag -> strange.add(there.name() + " is told " + flag));
-        if (there.part() == LegacyRole.MANAGER) {
-            if (there.told().tls() && !there.certificates()) {
-                strange.add(there.name() + " has no certificates mounted");
+        existing.arguments().unsupportedFlags().forEach(flag -> deviations.add(existing.name() + " is told " + flag));
+        if (existing.role() == LegacyRole.MANAGER) {
+            if (existing.arguments().tls() && !existing.certificatesMounted()) {
+                deviations.add(existing.name() + " has no certificates mounted");
             }
-            if (!there.published().contains(there.told().listenPort())) {
-                strange.add(there.name() + " has its port not published");
+            if (!existing.publishedPorts().contains(existing.arguments().listenPort())) {
+                deviations.add(existing.name() + " has its port not published");
             }
         }
-        return strange;
+        return deviations;
     }
 }

@@ -15,10 +15,10 @@ import java.util.Set;
  * @param listen the manager's listen address; empty for an agent, as is {@code strategy}
  * @param advertise the advertised {@code address:port}
  * @param options additional flags, without their dashes
- * @param unsaid flags that a topology cannot express; empty for containers that skep created
+ * @param unsupportedFlags flags that a topology cannot express; empty for containers that skep created
  */
 record LegacyArguments(
-        LegacyRole part,
+        LegacyRole role,
         boolean experimental,
         boolean tls,
         String listen,
@@ -26,10 +26,10 @@ record LegacyArguments(
         String advertise,
         List<String> options,
         String discovery,
-        List<String> unsaid) {
+        List<String> unsupportedFlags) {
 
     private static final String EXPERIMENTAL = "--experimental";
-    private static final List<String> CERTIFICATES = List.of(
+    private static final List<String> TLS_FLAGS = List.of(
             "--tlsverify",
             "--tlscacert=/etc/docker/ca.pem",
             "--tlscert=/etc/docker/server.pem",
@@ -41,27 +41,27 @@ record LegacyArguments(
 
     LegacyArguments {
         options = List.copyOf(options);
-        unsaid = List.copyOf(unsaid);
+        unsupportedFlags = List.copyOf(unsupportedFlags);
     }
 
     /** Returns the arguments in docker-machine's order. */
-    List<String> words() {
-        List<String> words = new ArrayList<>();
+    List<String> toArgs() {
+        List<String> args = new ArrayList<>();
         if (experimental) {
-            words.add(EXPERIMENTAL);
+            args.add(EXPERIMENTAL);
         }
-        words.add(part.command());
-        if (part == LegacyRole.MANAGER) {
+        args.add(role.command());
+        if (role == LegacyRole.MANAGER) {
             if (tls) {
-                words.addAll(CERTIFICATES);
+                args.addAll(TLS_FLAGS);
             }
-            words.addAll(List.of("-H", listen, "--strategy", strategy));
+            args.addAll(List.of("-H", listen, "--strategy", strategy));
         }
-        words.addAll(List.of("--advertise", advertise));
-        options.forEach(option -> words.add("--" + option));
+        args.addAll(List.of("--advertise", advertise));
+        options.forEach(option -> args.add("--" + option));
         // The discovery URL must be the last argument.
-        words.add(discovery);
-        return words;
+        args.add(discovery);
+        return args;
     }
 
     /** Returns the advertised address without its port. */
@@ -89,62 +89,62 @@ record LegacyArguments(
      * Parses the command of a container that docker-machine or a user started. Returns empty if it is not a legacy
      * Swarm manager or agent.
      */
-    static Optional<LegacyArguments> read(List<String> words) {
-        return new Reading(words).read();
+    static Optional<LegacyArguments> parse(List<String> args) {
+        return new Parser(args).parse();
     }
 
     /** Parses one command line from left to right. */
-    private static final class Reading {
-        private final Deque<String> left;
-        private final List<String> unsaid = new ArrayList<>();
+    private static final class Parser {
+        private final Deque<String> remaining;
+        private final List<String> unsupportedFlags = new ArrayList<>();
         private final List<String> options = new ArrayList<>();
-        private final List<String> certificates = new ArrayList<>();
+        private final List<String> tlsFlags = new ArrayList<>();
         private boolean experimental;
         private String listen = "tcp://127.0.0.1:2375";
-        private boolean listens;
+        private boolean listenSet;
         private String strategy = "spread";
         private String advertise = "";
         private String discovery = "";
 
-        private Reading(List<String> words) {
-            this.left = new ArrayDeque<>(words);
+        private Parser(List<String> args) {
+            this.remaining = new ArrayDeque<>(args);
         }
 
-        private Optional<LegacyArguments> read() {
-            while (!left.isEmpty() && left.peek().startsWith("-")) {
-                String flag = left.pop();
+        private Optional<LegacyArguments> parse() {
+            while (!remaining.isEmpty() && remaining.peek().startsWith("-")) {
+                String flag = remaining.pop();
                 if (flag.equals(EXPERIMENTAL)) {
                     experimental = true;
                 } else {
-                    unsaid.add(flag.equals("--log-level") || flag.equals("-l") ? flag + " " + left.poll() : flag);
+                    unsupportedFlags.add(flag.equals("--log-level") || flag.equals("-l") ? flag + " " + remaining.poll() : flag);
                 }
             }
-            String command = left.isEmpty() ? "" : left.pop();
-            for (LegacyRole part : LegacyRole.values()) {
-                if (command.equals(part.command())
-                        || command.equals(part.command().substring(0, 1))) {
-                    return Optional.of(of(part));
+            String command = remaining.isEmpty() ? "" : remaining.pop();
+            for (LegacyRole role : LegacyRole.values()) {
+                if (command.equals(role.command())
+                        || command.equals(role.command().substring(0, 1))) {
+                    return Optional.of(parseSubcommand(role));
                 }
             }
             return Optional.empty();
         }
 
-        private LegacyArguments of(LegacyRole part) {
-            while (!left.isEmpty()) {
-                String word = left.pop();
-                if (word.startsWith("-")) {
-                    flag(word);
+        private LegacyArguments parseSubcommand(LegacyRole role) {
+            while (!remaining.isEmpty()) {
+                String arg = remaining.pop();
+                if (arg.startsWith("-")) {
+                    parseFlag(arg);
                 } else {
-                    discovery = word;
+                    discovery = arg;
                 }
             }
-            boolean tls = !certificates.isEmpty();
-            if (tls && !Set.copyOf(certificates).equals(Set.copyOf(CERTIFICATES))) {
-                unsaid.add(String.join(" ", certificates));
+            boolean tls = !tlsFlags.isEmpty();
+            if (tls && !Set.copyOf(tlsFlags).equals(Set.copyOf(TLS_FLAGS))) {
+                unsupportedFlags.add(String.join(" ", tlsFlags));
             }
-            boolean manager = part == LegacyRole.MANAGER;
+            boolean manager = role == LegacyRole.MANAGER;
             return new LegacyArguments(
-                    part,
+                    role,
                     experimental,
                     tls,
                     manager ? listen : "",
@@ -152,43 +152,43 @@ record LegacyArguments(
                     advertise,
                     options,
                     discovery,
-                    unsaid);
+                    unsupportedFlags);
         }
 
-        private void flag(String word) {
-            String[] sides = word.split("=", 2);
-            String name = sides[0].replaceFirst("^--?", "");
+        private void parseFlag(String arg) {
+            String[] nameAndValue = arg.split("=", 2);
+            String name = nameAndValue[0].replaceFirst("^--?", "");
             switch (name) {
-                case "tlsverify" -> certificates.add(word);
-                case "tlscacert", "tlscert", "tlskey" -> certificates.add("--" + name + "=" + value(sides));
-                case "H", "host" -> listens(value(sides));
-                case "strategy" -> strategy = value(sides);
-                case "advertise", "addr" -> advertise = value(sides);
-                default -> option(name, sides);
+                case "tlsverify" -> tlsFlags.add(arg);
+                case "tlscacert", "tlscert", "tlskey" -> tlsFlags.add("--" + name + "=" + takeValue(nameAndValue));
+                case "H", "host" -> setListenAddress(takeValue(nameAndValue));
+                case "strategy" -> strategy = takeValue(nameAndValue);
+                case "advertise", "addr" -> advertise = takeValue(nameAndValue);
+                default -> parseOption(name, nameAndValue);
             }
         }
 
-        private void listens(String at) {
-            if (listens) {
-                unsaid.add("-H " + at);
+        private void setListenAddress(String listenAddress) {
+            if (listenSet) {
+                unsupportedFlags.add("-H " + listenAddress);
             } else {
-                listen = at;
-                listens = true;
+                listen = listenAddress;
+                listenSet = true;
             }
         }
 
-        private void option(String name, String[] sides) {
+        private void parseOption(String name, String[] nameAndValue) {
             // The last argument is the discovery URL, so it is never a flag's value.
-            boolean followed = left.size() > 1 && !left.peek().startsWith("-");
-            if (sides.length == 2) {
-                options.add(name + "=" + sides[1]);
+            boolean hasValue = remaining.size() > 1 && !remaining.peek().startsWith("-");
+            if (nameAndValue.length == 2) {
+                options.add(name + "=" + nameAndValue[1]);
             } else {
-                options.add(SWITCHES.contains(name) || !followed ? name : name + "=" + left.pop());
+                options.add(SWITCHES.contains(name) || !hasValue ? name : name + "=" + remaining.pop());
             }
         }
 
-        private String value(String[] sides) {
-            String next = sides.length == 2 ? sides[1] : left.poll();
+        private String takeValue(String[] nameAndValue) {
+            String next = nameAndValue.length == 2 ? nameAndValue[1] : remaining.poll();
             return next == null ? "" : next;
         }
     }

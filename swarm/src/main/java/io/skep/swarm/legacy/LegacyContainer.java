@@ -8,26 +8,26 @@ import tools.jackson.databind.JsonNode;
 /**
  * A legacy Swarm container as the engine reports it, regardless of who created it.
  *
- * @param told its parsed command line
- * @param restart the name of its restart policy
- * @param certificates whether the host's certificate directory is mounted in it
- * @param published the container ports that the host publishes under the same number
- * @param failed its exit code; 0 while it is running
+ * @param arguments its parsed command line
+ * @param restartPolicy the name of its restart policy
+ * @param certificatesMounted whether the host's certificate directory is mounted in it
+ * @param publishedPorts the container ports that the host publishes under the same number
+ * @param exitCode its exit code; 0 while it is running
  */
 record LegacyContainer(
         String id,
         String name,
         String image,
         JsonNode labels,
-        LegacyArguments told,
+        LegacyArguments arguments,
         boolean running,
-        String restart,
-        boolean certificates,
-        List<Integer> published,
-        int failed) {
+        String restartPolicy,
+        boolean certificatesMounted,
+        List<Integer> publishedPorts,
+        int exitCode) {
 
     LegacyContainer {
-        published = List.copyOf(published);
+        publishedPorts = List.copyOf(publishedPorts);
     }
 
     /**
@@ -36,32 +36,32 @@ record LegacyContainer(
      */
     static Optional<LegacyContainer> of(JsonNode container) {
         JsonNode config = container.path("Config");
-        JsonNode host = container.path("HostConfig");
+        JsonNode hostConfig = container.path("HostConfig");
         JsonNode state = container.path("State");
-        boolean runs = state.path("Running").asBoolean(false)
+        boolean isRunning = state.path("Running").asBoolean(false)
                 && !state.path("Restarting").asBoolean(false);
-        return LegacyArguments.read(ObservedValues.texts(config.path("Cmd")))
-                .map(told -> new LegacyContainer(
+        return LegacyArguments.parse(ObservedValues.texts(config.path("Cmd")))
+                .map(arguments -> new LegacyContainer(
                         container.path("Id").asString(""),
                         container.path("Name").asString("").replaceFirst("^/", ""),
                         config.path("Image").asString(""),
                         config.path("Labels"),
-                        told,
-                        runs,
-                        host.path("RestartPolicy").path("Name").asString(""),
-                        ObservedValues.texts(host.path("Binds")).stream()
-                                .anyMatch(bind -> bind.startsWith(ContainerDocument.BIND)),
-                        host.path("PortBindings").properties().stream()
+                        arguments,
+                        isRunning,
+                        hostConfig.path("RestartPolicy").path("Name").asString(""),
+                        ObservedValues.texts(hostConfig.path("Binds")).stream()
+                                .anyMatch(bind -> bind.startsWith(ContainerDocument.CERTIFICATES_BIND)),
+                        hostConfig.path("PortBindings").properties().stream()
                                 .flatMap(port -> port.getValue()
                                         .valueStream()
                                         .map(binding -> binding.path("HostPort").asString(""))
                                         .filter(hostPort -> port.getKey().equals(hostPort + "/tcp")))
                                 .map(Integer::parseInt)
                                 .toList(),
-                        runs ? 0 : state.path("ExitCode").asInt(0)));
+                        isRunning ? 0 : state.path("ExitCode").asInt(0)));
     }
 
-    LegacyRole part() {
-        return told.part();
+    LegacyRole role() {
+        return arguments.role();
     }
 }

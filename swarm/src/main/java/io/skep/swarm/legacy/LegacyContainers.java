@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Finds the legacy Swarm containers on one host, whether docker-machine, skep or a user started them. */
 final class LegacyContainers {
 
-    private static final ApiPath ALL = ApiPath.to("/containers/json").with("all", "true");
+    private static final ApiPath LIST_ALL = ApiPath.to("/containers/json").with("all", "true");
 
     /** Matches {@code swarm}, {@code swarm:1.2.9} and {@code registry.shop:5000/docker/swarm@sha256:...}. */
     private static final Pattern IMAGE = Pattern.compile("(?:.*/)?swarm(?::[^/:@]+)?(?:@.*)?");
@@ -26,29 +26,29 @@ final class LegacyContainers {
     private LegacyContainers() {}
 
     /** Returns all legacy Swarm containers on the engine, managers first and then by name. */
-    static List<LegacyContainer> on(EngineReader engine) throws RemoteException, InterruptedException {
+    static List<LegacyContainer> list(EngineReader engine) throws RemoteException, InterruptedException {
         List<LegacyContainer> found = new ArrayList<>();
-        for (ObjectNode container : engine.list(ALL)) {
-            if (likely(container)) {
-                one(engine, container.path("Id").asString("")).ifPresent(found::add);
+        for (ObjectNode container : engine.list(LIST_ALL)) {
+            if (isCandidate(container)) {
+                inspect(engine, container.path("Id").asString("")).ifPresent(found::add);
             }
         }
-        found.sort(Comparator.comparing(LegacyContainer::part).thenComparing(LegacyContainer::name));
+        found.sort(Comparator.comparing(LegacyContainer::role).thenComparing(LegacyContainer::name));
         return found;
     }
 
-    private static boolean likely(JsonNode container) {
-        boolean named = container
+    private static boolean isCandidate(JsonNode container) {
+        boolean hasKnownName = container
                 .path("Names")
                 .valueStream()
                 .map(name -> name.asString("").replaceFirst("^/", ""))
-                .anyMatch(name -> name.equals(LegacyRole.MANAGER.container()) || name.equals(LegacyRole.AGENT.container()));
-        return named
+                .anyMatch(name -> name.equals(LegacyRole.MANAGER.containerName()) || name.equals(LegacyRole.AGENT.containerName()));
+        return hasKnownName
                 || IMAGE.matcher(container.path("Image").asString("")).matches()
-                || !OwnerLabels.unmarked(container.path("Labels"));
+                || !OwnerLabels.hasNoOwner(container.path("Labels"));
     }
 
-    private static Optional<LegacyContainer> one(EngineReader engine, String id)
+    private static Optional<LegacyContainer> inspect(EngineReader engine, String id)
             throws RemoteException, InterruptedException {
         return engine.find(ApiPath.to("/containers", id, "json")).flatMap(LegacyContainer::of);
     }
@@ -56,26 +56,26 @@ final class LegacyContainers {
     /**
      * Finds the container for a role by the ID in the state or, failing that, by the name that docker-machine uses.
      *
-     * @param recorded the resource's outputs in the state
+     * @param storedOutputs the resource's outputs in the state
      */
-    static Optional<LegacyContainer> of(EngineReader engine, LegacyRole part, Entries recorded)
+    static Optional<LegacyContainer> find(EngineReader engine, LegacyRole role, Entries storedOutputs)
             throws RemoteException, InterruptedException {
-        Optional<String> id = Values.textOf(recorded, part.output());
+        Optional<String> id = Values.textOf(storedOutputs, role.idOutput());
         if (id.isPresent()) {
-            Optional<LegacyContainer> known = one(engine, id.get());
-            if (known.isPresent()) {
-                return known;
+            Optional<LegacyContainer> stored = inspect(engine, id.get());
+            if (stored.isPresent()) {
+                return stored;
             }
         }
-        return one(engine, part.container());
+        return inspect(engine, role.containerName());
     }
 
     /** Returns why this topology does not own the container, or empty if it does. */
-    static Optional<String> foreign(LegacyContainer container, LegacyRole part, Ownership ownership, Entries recorded) {
-        return OwnerLabels.foreign(container.labels(), ownership, recorded, part.output(), container.id());
+    static Optional<String> foreignReason(LegacyContainer container, LegacyRole role, Ownership ownership, Entries storedOutputs) {
+        return OwnerLabels.unmanagedReason(container.labels(), ownership, storedOutputs, role.idOutput(), container.id());
     }
 
-    static ApiPath route(LegacyContainer container) {
+    static ApiPath apiPath(LegacyContainer container) {
         return ApiPath.to("/containers", container.id());
     }
 }

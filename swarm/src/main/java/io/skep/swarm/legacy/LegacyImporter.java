@@ -31,53 +31,53 @@ public final class LegacyImporter {
     /**
      * Returns what a refresh will observe once the IDs of the host's containers are in the state.
      *
-     * @param typed the name or ID of one of those containers
+     * @param importId the name or ID of one of those containers
      */
-    static Observed seen(ResourceType type, ReadContext window, RefreshTarget target, String typed) throws InterruptedException {
+    static Observed observe(ResourceType type, ReadContext context, RefreshTarget target, String importId) throws InterruptedException {
         Address host = target.address().as("host");
-        if (window.seen(host) instanceof Observed.Absent || window.seen(host.as("engine")) instanceof Observed.Absent) {
+        if (context.observed(host) instanceof Observed.Absent || context.observed(host.as("engine")) instanceof Observed.Absent) {
             return new Observed.Absent();
         }
-        List<LegacyContainer> found;
+        List<LegacyContainer> containers;
         try {
-            found = LegacyContainers.on(HostEngines.look(window, host));
-        } catch (RemoteException silent) {
-            return new Observed.Unreachable(ErrorText.of(silent));
+            containers = LegacyContainers.list(HostEngines.reader(context, host));
+        } catch (RemoteException e) {
+            return new Observed.Unreachable(ErrorText.of(e));
         }
-        if (found.isEmpty()) {
+        if (containers.isEmpty()) {
             return new Observed.Absent();
         }
-        if (found.stream().noneMatch(each -> called(each, typed))) {
-            return new Observed.Foreign("the legacy swarm containers on the host are " + found.stream().map(LegacyContainer::name).toList());
+        if (containers.stream().noneMatch(container -> hasNameOrId(container, importId))) {
+            return new Observed.Foreign("the legacy swarm containers on the host are " + containers.stream().map(LegacyContainer::name).toList());
         }
-        Optional<String> twice = twice(found);
-        return twice.isPresent()
-                ? new Observed.Foreign(twice.get())
-                : type.look(window, new RefreshTarget(target.address(), target.wanted(), Optional.empty(), outputs(found)));
+        Optional<String> duplicates = describeDuplicates(containers);
+        return duplicates.isPresent()
+                ? new Observed.Foreign(duplicates.get())
+                : type.read(context, new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs(containers)));
     }
 
-    private static boolean called(LegacyContainer container, String typed) {
-        return container.name().equals(typed) || container.id().equals(typed);
+    private static boolean hasNameOrId(LegacyContainer container, String importId) {
+        return container.name().equals(importId) || container.id().equals(importId);
     }
 
-    private static Optional<String> twice(List<LegacyContainer> found) {
-        for (LegacyRole part : LegacyRole.values()) {
-            List<String> names = found.stream()
-                    .filter(each -> each.part() == part)
+    private static Optional<String> describeDuplicates(List<LegacyContainer> containers) {
+        for (LegacyRole role : LegacyRole.values()) {
+            List<String> names = containers.stream()
+                    .filter(container -> container.role() == role)
                     .map(LegacyContainer::name)
                     .toList();
             if (names.size() > 1) {
                 return Optional.of(
-                        "several containers run the " + part.command() + " command: " + String.join(", ", names));
+                        "several containers run the " + role.command() + " command: " + String.join(", ", names));
             }
         }
         return Optional.empty();
     }
 
-    private static Entries outputs(List<LegacyContainer> found) {
-        Entries outputs = Entries.NONE.with(OwnerLabels.TAKEN_UP, Values.bool(true));
-        for (LegacyContainer each : found) {
-            outputs = outputs.with(each.part().output(), Values.text(each.id()));
+    private static Entries outputs(List<LegacyContainer> containers) {
+        Entries outputs = Entries.NONE.with(OwnerLabels.IMPORTED, Values.bool(true));
+        for (LegacyContainer container : containers) {
+            outputs = outputs.with(container.role().idOutput(), Values.text(container.id()));
         }
         return outputs;
     }
@@ -85,47 +85,47 @@ public final class LegacyImporter {
     /**
      * Returns the {@code legacy_swarm} blocks that describe the unmanaged containers on the hosts, by host address.
      *
-     * @param left receives one sentence for each host that is skipped
+     * @param skipped receives one sentence for each host that is skipped
      */
-    public static SortedMap<Address, AdoptedResource> on(ReadContext window, Collection<Address> hosts, List<String> left)
+    public static SortedMap<Address, AdoptedResource> discover(ReadContext context, Collection<Address> hosts, List<String> skipped)
             throws InterruptedException {
         TreeMap<Address, AdoptedResource> adopted = new TreeMap<>();
         for (Address host : hosts) {
             try {
-                EngineReader engine = HostEngines.look(window, host);
-                List<LegacyContainer> found = LegacyContainers.on(engine).stream()
-                        .filter(each -> OwnerLabels.unmarked(each.labels()))
+                EngineReader engine = HostEngines.reader(context, host);
+                List<LegacyContainer> containers = LegacyContainers.list(engine).stream()
+                        .filter(container -> OwnerLabels.hasNoOwner(container.labels()))
                         .toList();
-                Optional<String> twice = twice(found);
-                twice.ifPresent(why -> left.add(host + ": " + why));
-                if (!found.isEmpty() && twice.isEmpty()) {
-                    adopted.put(host, block(window, host, found));
+                Optional<String> duplicates = describeDuplicates(containers);
+                duplicates.ifPresent(reason -> skipped.add(host + ": " + reason));
+                if (!containers.isEmpty() && duplicates.isEmpty()) {
+                    adopted.put(host, toBlock(context, host, containers));
                 }
-            } catch (RemoteException silent) {
-                left.add(host + " could not be checked for a legacy swarm: " + ErrorText.of(silent));
+            } catch (RemoteException e) {
+                skipped.add(host + " could not be checked for a legacy swarm: " + ErrorText.of(e));
             }
         }
         return adopted;
     }
 
-    private static AdoptedResource block(ReadContext window, Address host, List<LegacyContainer> found)
+    private static AdoptedResource toBlock(ReadContext context, Address host, List<LegacyContainer> containers)
             throws RemoteException, InterruptedException {
         Address address = host.as(LegacyType.KIND);
-        Entries nothing = NonDefaultValues.filled(LegacySchema.BLOCK, Entries.NONE);
+        Entries defaults = NonDefaultValues.withDefaults(LegacySchema.BLOCK, Entries.NONE);
         // Set advertise_addr only if the container advertises an address other than the host's default.
-        String told = found.getFirst().told().address();
-        boolean own = told.equals(AdvertiseAddress.of(window, host, Entries.NONE));
-        Entries like = own ? nothing : nothing.with(LegacySchema.ADVERTISE, Values.text(told));
-        RefreshTarget target = new RefreshTarget(address, Optional.of(like), Optional.empty(), outputs(found));
-        Entries seen = LegacyRefresher.look(window, target) instanceof Observed.Present present ? present.values() : like;
-        List<String> unsaid = new ArrayList<>();
-        Values.textsOf(seen, LegacySchema.UNLIKE)
-                .forEach(what -> unsaid.add(what + "; the next plan will show the difference"));
+        String advertised = containers.getFirst().arguments().address();
+        boolean isDefaultAddress = advertised.equals(AdvertiseAddress.of(context, host, Entries.NONE));
+        Entries spec = isDefaultAddress ? defaults : defaults.with(LegacySchema.ADVERTISE, Values.text(advertised));
+        RefreshTarget target = new RefreshTarget(address, Optional.of(spec), Optional.empty(), outputs(containers));
+        Entries observed = LegacyRefresher.refresh(context, target) instanceof Observed.Present present ? present.values() : spec;
+        List<String> notes = new ArrayList<>();
+        Values.textsOf(observed, LegacySchema.UNLIKE)
+                .forEach(difference -> notes.add(difference + "; the next plan will show the difference"));
         return new AdoptedResource(
                 address,
                 LegacySchema.BLOCK,
-                new NonDefaultValues(Map.of()).of(LegacySchema.BLOCK, seen),
-                found.getFirst().name(),
-                unsaid);
+                new NonDefaultValues(Map.of()).filter(LegacySchema.BLOCK, observed),
+                containers.getFirst().name(),
+                notes);
     }
 }

@@ -17,13 +17,13 @@ import tools.jackson.databind.node.MissingNode;
  * The cluster status that a legacy Swarm manager reports, queried from the manager's own host. It is what {@code docker
  * info} shows to a client connected to the manager. Source: the status in Swarm 1.2.9's {@code /info} response.
  *
- * @param trouble why the query failed; empty if it succeeded
+ * @param error why the query failed; empty if it succeeded
  * @param role {@code primary} or {@code replica}
  */
-public record LegacyInfo(String trouble, String role, String strategy, List<Engine> engines) {
+public record LegacyInfo(String error, String role, String strategy, List<Engine> engines) {
 
     private static final Pattern ENGINE = Pattern.compile(" (\\S.*)");
-    private static final int NO_SUCH_PROGRAM = 127;
+    private static final int COMMAND_NOT_FOUND = 127;
 
     /** An engine in the cluster. */
     public record Engine(String name, String address, String status) {}
@@ -32,47 +32,47 @@ public record LegacyInfo(String trouble, String role, String strategy, List<Engi
         engines = List.copyOf(engines);
     }
 
-    static LegacyInfo silent(String trouble) {
-        return new LegacyInfo(trouble, "", "", List.of());
+    static LegacyInfo failed(String error) {
+        return new LegacyInfo(error, "", "", List.of());
     }
 
     /**
      * Queries the manager, authenticating with its engine's server certificate, which is also valid as a client
      * certificate.
      */
-    static LegacyInfo of(ReadOnlyConnection host, LegacyArguments manager) throws RemoteException, InterruptedException {
+    static LegacyInfo query(ReadOnlyConnection host, LegacyArguments manager) throws RemoteException, InterruptedException {
         CommandResult output = host.look(command(manager));
-        if (output.exit() == NO_SUCH_PROGRAM) {
-            return silent("curl is not installed on its host");
-        } else if (!output.ok()) {
-            return silent(output.err().strip());
+        if (output.exitCode() == COMMAND_NOT_FOUND) {
+            return failed("curl is not installed on its host");
+        } else if (!output.isSuccess()) {
+            return failed(output.stderr().strip());
         }
-        return parse(output.out());
+        return parse(output.stdout());
     }
 
     static Command command(LegacyArguments manager) {
-        List<String> words = new ArrayList<>(List.of("curl", "-4", "-sS", "--max-time", "5"));
+        List<String> args = new ArrayList<>(List.of("curl", "-4", "-sS", "--max-time", "5"));
         if (manager.tls()) {
-            words.addAll(List.of("--cacert", "/etc/docker/ca.pem", "--cert", "/etc/docker/server.pem"));
-            words.addAll(List.of("--key", "/etc/docker/server-key.pem"));
+            args.addAll(List.of("--cacert", "/etc/docker/ca.pem", "--cert", "/etc/docker/server.pem"));
+            args.addAll(List.of("--key", "/etc/docker/server-key.pem"));
         }
-        words.add((manager.tls() ? "https" : "http") + "://localhost:" + manager.listenPort() + "/info");
-        return Command.reading(words.toArray(String[]::new));
+        args.add((manager.tls() ? "https" : "http") + "://localhost:" + manager.listenPort() + "/info");
+        return Command.readOnly(args.toArray(String[]::new));
     }
 
     static LegacyInfo parse(String text) {
-        JsonNode status = told(text);
+        JsonNode status = parseStatus(text);
         if (!status.isArray()) {
-            return silent("its response is not that of a legacy swarm manager");
+            return failed("its response is not that of a legacy swarm manager");
         }
-        TreeMap<String, String> facts = new TreeMap<>();
+        TreeMap<String, String> fields = new TreeMap<>();
         List<Engine> engines = new ArrayList<>();
         for (JsonNode pair : status) {
             String name = pair.path(0).asString("");
             String value = pair.path(1).asString("");
             Matcher engine = ENGINE.matcher(name);
             if (!name.startsWith(" ")) {
-                facts.put(name, value);
+                fields.put(name, value);
             } else if (!name.startsWith("  ") && engine.matches()) {
                 engines.add(new Engine(engine.group(1), value, ""));
             } else if (name.endsWith(" Status") && !engines.isEmpty()) {
@@ -80,15 +80,15 @@ public record LegacyInfo(String trouble, String role, String strategy, List<Engi
                 engines.add(new Engine(last.name(), last.address(), value));
             }
         }
-        return new LegacyInfo("", facts.getOrDefault("Role", "primary"), facts.getOrDefault("Strategy", ""), engines);
+        return new LegacyInfo("", fields.getOrDefault("Role", "primary"), fields.getOrDefault("Strategy", ""), engines);
     }
 
-    private static JsonNode told(String text) {
+    private static JsonNode parseStatus(String text) {
         try {
             JsonNode info = EngineJson.parse(text);
             // Before Swarm 1.1, the status was in the field that engines use for their storage driver.
             return info.path("SystemStatus").isArray() ? info.path("SystemStatus") : info.path("DriverStatus");
-        } catch (IllegalArgumentException notJson) {
+        } catch (IllegalArgumentException e) {
             return MissingNode.getInstance();
         }
     }

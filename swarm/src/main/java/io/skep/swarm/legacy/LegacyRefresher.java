@@ -30,141 +30,141 @@ final class LegacyRefresher {
      */
     static final String CLUSTER_STORE = "cluster_store";
 
-    private final ReadContext window;
+    private final ReadContext context;
     private final RefreshTarget target;
-    private final Map<LegacyRole, LegacyContainer> ours = new EnumMap<>(LegacyRole.class);
+    private final Map<LegacyRole, LegacyContainer> owned = new EnumMap<>(LegacyRole.class);
 
-    private LegacyRefresher(ReadContext window, RefreshTarget target) {
-        this.window = window;
+    private LegacyRefresher(ReadContext context, RefreshTarget target) {
+        this.context = context;
         this.target = target;
     }
 
-    static Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
+    static Observed refresh(ReadContext context, RefreshTarget target) throws InterruptedException {
         Address host = target.address().as("host");
-        if (window.seen(host) instanceof Observed.Absent || window.seen(host.as("engine")) instanceof Observed.Absent) {
+        if (context.observed(host) instanceof Observed.Absent || context.observed(host.as("engine")) instanceof Observed.Absent) {
             return new Observed.Absent();
         }
         try {
-            return new LegacyRefresher(window, target).at(HostEngines.look(window, host));
-        } catch (RemoteException silent) {
-            return new Observed.Unreachable(ErrorText.of(silent));
+            return new LegacyRefresher(context, target).observe(HostEngines.reader(context, host));
+        } catch (RemoteException e) {
+            return new Observed.Unreachable(ErrorText.of(e));
         }
     }
 
-    private Observed at(EngineReader engine) throws RemoteException, InterruptedException {
-        String store = engine.info().path("ClusterStore").asString("");
+    private Observed observe(EngineReader engine) throws RemoteException, InterruptedException {
+        String clusterStore = engine.info().path("ClusterStore").asString("");
         Optional<Observed> foreign = Optional.empty();
-        for (LegacyRole part : LegacyRole.values()) {
-            Optional<LegacyContainer> found = LegacyContainers.of(engine, part, target.outputs());
+        for (LegacyRole role : LegacyRole.values()) {
+            Optional<LegacyContainer> found = LegacyContainers.find(engine, role, target.outputs());
             if (found.isEmpty()) {
                 continue;
             }
-            Optional<String> why = LegacyContainers.foreign(found.get(), part, window.ownership(), target.outputs());
-            if (why.isEmpty()) {
-                ours.put(part, found.get());
-            } else if (foreign.isEmpty() && asked().contains(part)) {
+            Optional<String> reason = LegacyContainers.foreignReason(found.get(), role, context.ownership(), target.outputs());
+            if (reason.isEmpty()) {
+                owned.put(role, found.get());
+            } else if (foreign.isEmpty() && expectedRoles().contains(role)) {
                 // If both containers are foreign, report the manager, whose name imports both.
-                foreign = Optional.of(foreign(engine, found.get(), why.get()));
+                foreign = Optional.of(foreignContainer(engine, found.get(), reason.get()));
             }
         }
         // A resource that is being destroyed is still present, even if a foreign container has since taken the other
         // name.
-        boolean goes = target.wanted().isEmpty() && !ours.isEmpty();
-        if (foreign.isPresent() && !goes) {
+        boolean destroying = target.desired().isEmpty() && !owned.isEmpty();
+        if (foreign.isPresent() && !destroying) {
             return foreign.get();
         }
-        return ours.isEmpty() ? new Observed.Absent() : new Observed.Present(values(), outputs(store));
+        return owned.isEmpty() ? new Observed.Absent() : new Observed.Present(observedValues(), outputs(clusterStore));
     }
 
-    private Set<LegacyRole> asked() {
-        EnumSet<LegacyRole> asked = EnumSet.noneOf(LegacyRole.class);
-        target.wanted().map(LegacyRole::of).ifPresent(asked::addAll);
-        target.recorded().map(LegacyRole::of).ifPresent(asked::addAll);
-        return asked;
+    private Set<LegacyRole> expectedRoles() {
+        EnumSet<LegacyRole> roles = EnumSet.noneOf(LegacyRole.class);
+        target.desired().map(LegacyRole::of).ifPresent(roles::addAll);
+        target.stored().map(LegacyRole::of).ifPresent(roles::addAll);
+        return roles;
     }
 
-    private Observed foreign(EngineReader engine, LegacyContainer container, String why) {
-        String remedy = OwnerLabels.unmarked(container.labels())
+    private Observed foreignContainer(EngineReader engine, LegacyContainer container, String reason) {
+        String remedy = OwnerLabels.hasNoOwner(container.labels())
                 ? ". Adopt it with `skep adopt` or import { to = " + target.address() + ", id = \"" + container.name() + "\" }, or run `docker rm -f " + container.name() + "` to remove it"
                 : "";
-        return new Observed.Foreign("container " + container.name() + " already exists on " + engine.host() + ": " + why + remedy);
+        return new Observed.Foreign("container " + container.name() + " already exists on " + engine.host() + ": " + reason + remedy);
     }
 
-    private Entries values() throws RemoteException, InterruptedException {
-        Entries like = target.spec();
-        LegacyContainer first = ours.values().iterator().next();
-        ObservedValues seeing = new ObservedValues()
-                .put(LegacySchema.ROLE, Values.text(first.part().word()))
-                .put(LegacySchema.AGENT, Values.bool(first.part() == LegacyRole.AGENT || ours.containsKey(LegacyRole.AGENT)))
-                .put(LegacySchema.DISCOVERY, Values.text(first.told().discovery()))
+    private Entries observedValues() throws RemoteException, InterruptedException {
+        Entries spec = target.spec();
+        LegacyContainer first = owned.values().iterator().next();
+        ObservedValues values = new ObservedValues()
+                .put(LegacySchema.ROLE, Values.text(first.role().keyword()))
+                .put(LegacySchema.AGENT, Values.bool(first.role() == LegacyRole.AGENT || owned.containsKey(LegacyRole.AGENT)))
+                .put(LegacySchema.DISCOVERY, Values.text(first.arguments().discovery()))
                 .put(LegacySchema.IMAGE, Values.text(first.image()))
-                .put(LegacySchema.EXPERIMENTAL, Values.bool(first.told().experimental()))
-                .put(LegacySchema.ADVERTISE, like.get(LegacySchema.ADVERTISE));
-        manager(seeing, Optional.ofNullable(ours.get(LegacyRole.MANAGER)), like);
-        agent(seeing, Optional.ofNullable(ours.get(LegacyRole.AGENT)), like);
-        return seeing.put(
-                        LegacySchema.RUNNING, Values.bool(ours.values().stream().allMatch(LegacyContainer::running)))
-                .put(LegacySchema.UNLIKE, Values.texts(unlike(first)))
+                .put(LegacySchema.EXPERIMENTAL, Values.bool(first.arguments().experimental()))
+                .put(LegacySchema.ADVERTISE, spec.get(LegacySchema.ADVERTISE));
+        putManagerValues(values, Optional.ofNullable(owned.get(LegacyRole.MANAGER)), spec);
+        putAgentValues(values, Optional.ofNullable(owned.get(LegacyRole.AGENT)), spec);
+        return values.put(
+                        LegacySchema.RUNNING, Values.bool(owned.values().stream().allMatch(LegacyContainer::running)))
+                .put(LegacySchema.UNLIKE, Values.texts(findDifferences(first)))
                 .entries();
     }
 
-    private static void manager(ObservedValues seeing, Optional<LegacyContainer> manager, Entries like) {
+    private static void putManagerValues(ObservedValues values, Optional<LegacyContainer> manager, Entries spec) {
         for (String name :
                 List.of(LegacySchema.STRATEGY, LegacySchema.LISTEN, LegacySchema.OPTIONS, LegacySchema.TLS)) {
             // Manager settings cannot be observed and have no effect on a host without a manager, so default to the
             // spec.
-            seeing.put(name, like.get(name));
+            values.put(name, spec.get(name));
         }
-        manager.map(LegacyContainer::told)
-                .ifPresent(told -> seeing.put(LegacySchema.STRATEGY, Values.text(told.strategy()))
-                        .put(LegacySchema.LISTEN, Values.text(told.listen()))
-                        .put(LegacySchema.OPTIONS, Values.texts(told.options()))
-                        .put(LegacySchema.TLS, Values.bool(told.tls())));
+        manager.map(LegacyContainer::arguments)
+                .ifPresent(arguments -> values.put(LegacySchema.STRATEGY, Values.text(arguments.strategy()))
+                        .put(LegacySchema.LISTEN, Values.text(arguments.listen()))
+                        .put(LegacySchema.OPTIONS, Values.texts(arguments.options()))
+                        .put(LegacySchema.TLS, Values.bool(arguments.tls())));
     }
 
-    private static void agent(ObservedValues seeing, Optional<LegacyContainer> agent, Entries like) {
-        seeing.put(LegacySchema.JOIN_OPTIONS, like.get(LegacySchema.JOIN_OPTIONS))
-                .put(LegacySchema.ENGINE_PORT, like.get(LegacySchema.ENGINE_PORT));
-        agent.map(LegacyContainer::told)
-                .ifPresent(told -> seeing.put(LegacySchema.JOIN_OPTIONS, Values.texts(told.options()))
-                        .put(LegacySchema.ENGINE_PORT, Values.number(told.port())));
+    private static void putAgentValues(ObservedValues values, Optional<LegacyContainer> agent, Entries spec) {
+        values.put(LegacySchema.JOIN_OPTIONS, spec.get(LegacySchema.JOIN_OPTIONS))
+                .put(LegacySchema.ENGINE_PORT, spec.get(LegacySchema.ENGINE_PORT));
+        agent.map(LegacyContainer::arguments)
+                .ifPresent(arguments -> values.put(LegacySchema.JOIN_OPTIONS, Values.texts(arguments.options()))
+                        .put(LegacySchema.ENGINE_PORT, Values.number(arguments.port())));
     }
 
-    private List<String> unlike(LegacyContainer first) throws RemoteException, InterruptedException {
-        List<String> unlike = new ArrayList<>();
+    private List<String> findDifferences(LegacyContainer first) throws RemoteException, InterruptedException {
+        List<String> differences = new ArrayList<>();
         // The advertised address does not matter for a resource that is no longer configured.
-        Optional<String> address = target.wanted().isEmpty()
+        Optional<String> address = target.desired().isEmpty()
                 ? Optional.empty()
-                : Optional.of(AdvertiseAddress.of(window, target.address().as("host"), target.spec()));
-        for (LegacyContainer each : ours.values()) {
-            unlike.addAll(ContainerDocument.strange(each));
-            boolean elsewhere = address.isPresent()
-                    && (!address.get().equals(each.told().address())
-                            || (each.part() == LegacyRole.MANAGER
-                                    && each.told().port() != each.told().listenPort()));
-            if (elsewhere) {
-                unlike.add(each.name() + " advertises " + each.told().advertise());
+                : Optional.of(AdvertiseAddress.of(context, target.address().as("host"), target.spec()));
+        for (LegacyContainer container : owned.values()) {
+            differences.addAll(ContainerDocument.findDeviations(container));
+            boolean advertiseDiffers = address.isPresent()
+                    && (!address.get().equals(container.arguments().address())
+                            || (container.role() == LegacyRole.MANAGER
+                                    && container.arguments().port() != container.arguments().listenPort()));
+            if (advertiseDiffers) {
+                differences.add(container.name() + " advertises " + container.arguments().advertise());
             }
-            if (!each.told().discovery().equals(first.told().discovery())) {
-                unlike.add(each.name() + " has the discovery " + each.told().discovery());
+            if (!container.arguments().discovery().equals(first.arguments().discovery())) {
+                differences.add(container.name() + " has the discovery " + container.arguments().discovery());
             }
-            if (!each.image().equals(first.image())) {
-                unlike.add(each.name() + " is of the image " + each.image());
+            if (!container.image().equals(first.image())) {
+                differences.add(container.name() + " is of the image " + container.image());
             }
-            if (each.told().experimental() != first.told().experimental()) {
-                unlike.add(each.name() + " is experimental, or the other is");
+            if (container.arguments().experimental() != first.arguments().experimental()) {
+                differences.add(container.name() + " is experimental, or the other is");
             }
         }
-        return unlike.stream().sorted().toList();
+        return differences.stream().sorted().toList();
     }
 
-    private Entries outputs(String store) {
+    private Entries outputs(String clusterStore) {
         ObservedValues outputs = new ObservedValues();
-        ours.forEach((part, container) -> outputs.put(part.output(), Values.text(container.id())));
-        Optional.ofNullable(ours.get(LegacyRole.MANAGER))
-                .ifPresent(manager -> outputs.put("endpoint", Values.text(endpoint(manager.told()))));
-        outputs.put(CLUSTER_STORE, Values.text(store));
-        return OwnerLabels.kept(target.outputs(), outputs.entries());
+        owned.forEach((role, container) -> outputs.put(role.idOutput(), Values.text(container.id())));
+        Optional.ofNullable(owned.get(LegacyRole.MANAGER))
+                .ifPresent(manager -> outputs.put("endpoint", Values.text(endpoint(manager.arguments()))));
+        outputs.put(CLUSTER_STORE, Values.text(clusterStore));
+        return OwnerLabels.keepImportedFlag(target.outputs(), outputs.entries());
     }
 
     /** Returns the URL at which a Docker client reaches the manager. */

@@ -14,17 +14,17 @@ public enum LegacyRole {
     /** Registers its engine with the discovery service. */
     AGENT("swarm-agent", "join");
 
-    private final String container;
+    private final String containerName;
     private final String command;
 
-    LegacyRole(String container, String command) {
-        this.container = container;
+    LegacyRole(String containerName, String command) {
+        this.containerName = containerName;
         this.command = command;
     }
 
     /** Returns the name of the role's container. */
-    public String container() {
-        return container;
+    public String containerName() {
+        return containerName;
     }
 
     /** Returns the Swarm subcommand that the container runs. */
@@ -33,27 +33,27 @@ public enum LegacyRole {
     }
 
     /** Returns the role's keyword in a topology: {@code manager} or {@code agent}. */
-    public String word() {
+    public String keyword() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the name of the output that holds the container's ID. */
-    String output() {
-        return word() + "_id";
+    String idOutput() {
+        return keyword() + "_id";
     }
 
     /** Returns the roles that a spec configures, manager first. */
     static List<LegacyRole> of(Entries spec) {
-        List<LegacyRole> parts = new ArrayList<>();
+        List<LegacyRole> roles = new ArrayList<>();
         boolean manager = Values.textOf(spec, LegacySchema.ROLE)
-                .filter(MANAGER.word()::equals)
+                .filter(MANAGER.keyword()::equals)
                 .isPresent();
         if (manager) {
-            parts.add(MANAGER);
+            roles.add(MANAGER);
         }
         if (!manager || Values.boolOf(spec, LegacySchema.AGENT).orElse(true)) {
-            parts.add(AGENT);
+            roles.add(AGENT);
         }
-        return parts;
+        return roles;
     }
 }

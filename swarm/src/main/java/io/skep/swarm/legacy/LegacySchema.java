@@ -37,7 +37,7 @@ public final class LegacySchema {
     public static final Schema BLOCK = Schema.of(
             required(
                     ROLE,
-                    new Type.OneOf(List.of(LegacyRole.MANAGER.word(), LegacyRole.AGENT.word())),
+                    new Type.OneOf(List.of(LegacyRole.MANAGER.keyword(), LegacyRole.AGENT.keyword())),
                     "Manager or agent, as docker-machine's --swarm-master and --swarm."),
             defaulted(
                     AGENT,

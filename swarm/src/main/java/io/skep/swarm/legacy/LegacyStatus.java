@@ -7,7 +7,7 @@ import java.util.Optional;
  * The status of one legacy Swarm container.
  *
  * @param host the host that the container is on
- * @param ours whether skep created or adopted the container
+ * @param managed whether skep created or adopted the container
  * @param strategy the scheduling strategy; empty for an agent
  * @param advertise the advertised {@code address:port}
  * @param info the cluster status that a manager reports; empty for an agent
@@ -15,10 +15,10 @@ import java.util.Optional;
 public record LegacyStatus(
         Address host,
         String container,
-        LegacyRole part,
+        LegacyRole role,
         String image,
         boolean running,
-        boolean ours,
+        boolean managed,
         String discovery,
         String strategy,
         String advertise,

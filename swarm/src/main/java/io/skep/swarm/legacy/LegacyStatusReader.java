@@ -19,51 +19,51 @@ public final class LegacyStatusReader {
     private LegacyStatusReader() {}
 
     /** Returns the status of the containers on all the hosts. Unreachable hosts are skipped. */
-    public static List<LegacyStatus> of(ReadContext window, Collection<Address> hosts) throws InterruptedException {
-        List<LegacyStatus> sights = new ArrayList<>();
+    public static List<LegacyStatus> readAll(ReadContext context, Collection<Address> hosts) throws InterruptedException {
+        List<LegacyStatus> statuses = new ArrayList<>();
         for (Address host : hosts) {
-            sights.addAll(on(window, host));
+            statuses.addAll(read(context, host));
         }
-        return sights;
+        return statuses;
     }
 
     /** Returns the status of the containers on one host, or an empty list if the host is unreachable. */
-    public static List<LegacyStatus> on(ReadContext window, Address host) throws InterruptedException {
-        List<LegacyStatus> sights = new ArrayList<>();
+    public static List<LegacyStatus> read(ReadContext context, Address host) throws InterruptedException {
+        List<LegacyStatus> statuses = new ArrayList<>();
         try {
-            for (LegacyContainer each : LegacyContainers.on(HostEngines.look(window, host))) {
-                sights.add(new LegacyStatus(
+            for (LegacyContainer container : LegacyContainers.list(HostEngines.reader(context, host))) {
+                statuses.add(new LegacyStatus(
                         host,
-                        each.name(),
-                        each.part(),
-                        each.image(),
-                        each.running(),
-                        OwnerLabels.ours(
-                                each.labels(),
-                                window,
+                        container.name(),
+                        container.role(),
+                        container.image(),
+                        container.running(),
+                        OwnerLabels.isManaged(
+                                container.labels(),
+                                context,
                                 LegacyType.KIND,
-                                each.part().output(),
-                                each.id()),
-                        each.told().discovery(),
-                        each.told().strategy(),
-                        each.told().advertise(),
-                        info(window, host, each)));
+                                container.role().idOutput(),
+                                container.id()),
+                        container.arguments().discovery(),
+                        container.arguments().strategy(),
+                        container.arguments().advertise(),
+                        queryManager(context, host, container)));
             }
-        } catch (RemoteException silent) {
+        } catch (RemoteException e) {
             // Callers report unreachable hosts separately.
             return List.of();
         }
-        return sights;
+        return statuses;
     }
 
-    private static Optional<LegacyInfo> info(ReadContext window, Address host, LegacyContainer container)
+    private static Optional<LegacyInfo> queryManager(ReadContext context, Address host, LegacyContainer container)
             throws RemoteException, InterruptedException {
-        if (container.part() == LegacyRole.AGENT) {
+        if (container.role() == LegacyRole.AGENT) {
             return Optional.empty();
         }
         return Optional.of(
                 container.running()
-                        ? LegacyInfo.of(window.look(host), container.told())
-                        : LegacyInfo.silent(container.name() + " is not running"));
+                        ? LegacyInfo.query(context.connectReadOnly(host), container.arguments())
+                        : LegacyInfo.failed(container.name() + " is not running"));
     }
 }

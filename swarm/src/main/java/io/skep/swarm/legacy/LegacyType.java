@@ -36,9 +36,9 @@ public final class LegacyType implements ResourceType {
     /** The resource kind in addresses. */
     public static final String KIND = "legacy_swarm";
 
-    private static final Set<String> OF_MANAGERS =
+    private static final Set<String> MANAGER_ATTRIBUTES =
             Set.of(LegacySchema.STRATEGY, LegacySchema.LISTEN, LegacySchema.OPTIONS, LegacySchema.TLS);
-    private static final Set<String> OF_AGENTS = Set.of(LegacySchema.JOIN_OPTIONS, LegacySchema.ENGINE_PORT);
+    private static final Set<String> AGENT_ATTRIBUTES = Set.of(LegacySchema.JOIN_OPTIONS, LegacySchema.ENGINE_PORT);
 
     /**
      * Creates the resource for a host's {@code legacy_swarm} block.
@@ -46,21 +46,21 @@ public final class LegacyType implements ResourceType {
      * @param host the host's address
      * @param body the block's values, conforming to {@link LegacySchema#BLOCK}
      * @param needs the dependencies of the host's block; the discovery URL may contain other hosts' addresses
-     * @param place the block's source location
+     * @param location the block's source location
      */
-    public static Resource resource(Address host, Entries body, SortedSet<Address> needs, String place) {
-        TreeSet<Address> all = new TreeSet<>(needs);
-        all.addAll(List.of(host, host.as("engine")));
+    public static Resource resource(Address host, Entries body, SortedSet<Address> needs, String location) {
+        TreeSet<Address> dependencies = new TreeSet<>(needs);
+        dependencies.addAll(List.of(host, host.as("engine")));
         Entries spec =
                 body.with(LegacySchema.RUNNING, Values.bool(true)).with(LegacySchema.UNLIKE, Values.texts(List.of()));
-        return new Resource(host.as(KIND), spec, all, place);
+        return new Resource(host.as(KIND), spec, dependencies, location);
     }
 
     /**
      * Returns whether a host's block configures a manager that connects to other engines with its own engine's
      * certificate.
      */
-    public static boolean asksEngines(Entries host) {
+    public static boolean isTlsManager(Entries host) {
         return host.get(KIND) instanceof Entries block
                 && LegacyRole.of(block).contains(LegacyRole.MANAGER)
                 && Values.boolOf(block, LegacySchema.TLS).orElse(true);
@@ -77,66 +77,66 @@ public final class LegacyType implements ResourceType {
     }
 
     @Override
-    public List<String> outputs() {
-        return List.of(LegacyRole.MANAGER.output(), LegacyRole.AGENT.output(), "endpoint", LegacyRefresher.CLUSTER_STORE);
+    public List<String> outputNames() {
+        return List.of(LegacyRole.MANAGER.idOutput(), LegacyRole.AGENT.idOutput(), "endpoint", LegacyRefresher.CLUSTER_STORE);
     }
 
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
-        return LegacyRefresher.look(window, target);
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        return LegacyRefresher.refresh(context, target);
     }
 
     /**
      * Adopts the containers that docker-machine or a user started on the host, if one of them has the given name or ID.
      */
     @Override
-    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
-        return Optional.of(LegacyImporter.seen(this, window, target, id));
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+        return Optional.of(LegacyImporter.observe(this, context, target, id));
     }
 
     @Override
-    public List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
-        List<OwnedResource> ours = new ArrayList<>();
-        Set<Address> told = new TreeSet<>();
-        for (Address host : window.outputs("host").keySet()) {
-            if (window.seen(host) instanceof Observed.Absent || window.seen(host.as("engine")) instanceof Observed.Absent) {
+    public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
+        List<OwnedResource> resources = new ArrayList<>();
+        Set<Address> reported = new TreeSet<>();
+        for (Address host : context.outputs("host").keySet()) {
+            if (context.observed(host) instanceof Observed.Absent || context.observed(host.as("engine")) instanceof Observed.Absent) {
                 continue;
             }
-            for (LegacyContainer container : LegacyContainers.on(HostEngines.look(window, host))) {
-                Entries outputs = Entries.NONE.with(container.part().output(), Values.text(container.id()));
-                OwnerLabels.owned(container.labels(), window.ownership(), KIND, outputs)
-                        .filter(owned -> told.add(owned.address()))
-                        .ifPresent(ours::add);
+            for (LegacyContainer container : LegacyContainers.list(HostEngines.reader(context, host))) {
+                Entries outputs = Entries.NONE.with(container.role().idOutput(), Values.text(container.id()));
+                OwnerLabels.toOwnedResource(container.labels(), context.ownership(), KIND, outputs)
+                        .filter(owned -> reported.add(owned.address()))
+                        .ifPresent(resources::add);
             }
         }
-        return ours;
+        return resources;
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext planContext) {
         return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) -> running(address, after, LegacyRole.of(after));
+            case Change.Create(Address address, Entries after, boolean _) -> runSteps(address, after, LegacyRole.of(after));
             case Change.Update(Address address, Entries before, Entries after, List<Difference> differences) -> {
-                List<LegacyRole> wanted = LegacyRole.of(after);
+                List<LegacyRole> desired = LegacyRole.of(after);
                 List<Step> steps = new ArrayList<>();
                 LegacyRole.of(before).stream()
-                        .filter(part -> !wanted.contains(part))
-                        .forEach(part -> steps.add(new RemoveLegacyContainer(address, part.word())));
-                steps.addAll(running(address, after, touched(wanted, differences)));
+                        .filter(role -> !desired.contains(role))
+                        .forEach(role -> steps.add(new RemoveLegacyContainer(address, role.keyword())));
+                steps.addAll(runSteps(address, after, affectedRoles(desired, differences)));
                 yield steps;
             }
             case Change.Delete(Address address, Entries before, String _) ->
                 LegacyRole.of(before).stream()
-                        .<Step>map(part -> new RemoveLegacyContainer(address, part.word()))
+                        .<Step>map(role -> new RemoveLegacyContainer(address, role.keyword()))
                         .toList();
             // The planner requests the delete and the create of a replacement separately.
             case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
         };
     }
 
-    private static List<Step> running(Address address, Entries spec, List<LegacyRole> parts) {
-        return parts.stream()
-                .<Step>map(part -> new RunLegacyContainer(address, spec, part.word()))
+    private static List<Step> runSteps(Address address, Entries spec, List<LegacyRole> roles) {
+        return roles.stream()
+                .<Step>map(role -> new RunLegacyContainer(address, spec, role.keyword()))
                 .toList();
     }
 
@@ -144,17 +144,17 @@ public final class LegacyType implements ResourceType {
      * Returns the roles that the differences affect. Returns all roles if there are no differences, which means that an
      * earlier change was interrupted.
      */
-    private static List<LegacyRole> touched(List<LegacyRole> wanted, List<Difference> differences) {
+    private static List<LegacyRole> affectedRoles(List<LegacyRole> desired, List<Difference> differences) {
         Set<String> names = differences.stream()
                 .map(difference -> difference.path().split("[.\\[]", 2)[0])
                 .collect(Collectors.toSet());
-        return wanted.stream()
-                .filter(part -> names.isEmpty() || !(part == LegacyRole.MANAGER ? OF_AGENTS : OF_MANAGERS).containsAll(names))
+        return desired.stream()
+                .filter(role -> names.isEmpty() || !(role == LegacyRole.MANAGER ? AGENT_ATTRIBUTES : MANAGER_ATTRIBUTES).containsAll(names))
                 .toList();
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
+    public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
                 "RemoveLegacyContainer", RemoveLegacyContainer.class, "RunLegacyContainer", RunLegacyContainer.class);
     }

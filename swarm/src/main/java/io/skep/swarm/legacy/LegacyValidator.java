@@ -15,16 +15,16 @@ public final class LegacyValidator {
     /**
      * Reports the block's errors to the host's diagnostics.
      *
-     * @param item the host block
+     * @param host the host block
      * @param block the {@code legacy_swarm} block nested in it
      */
-    public static void of(EvaluatedBlock item, Entries block) {
+    public static void validate(EvaluatedBlock host, Entries block) {
         boolean agentOnly = Values.textOf(block, LegacySchema.ROLE)
-                .filter(LegacyRole.AGENT.word()::equals)
+                .filter(LegacyRole.AGENT.keyword()::equals)
                 .isPresent();
         if (agentOnly && !Values.boolOf(block, LegacySchema.AGENT).orElse(true)) {
-            error(
-                    item,
+            reportError(
+                    host,
                     LegacySchema.AGENT,
                     "Conflicting legacy swarm settings",
                     "has role = \"agent\" but also agent = false.",
@@ -33,8 +33,8 @@ public final class LegacyValidator {
         for (String name : List.of(LegacySchema.OPTIONS, LegacySchema.JOIN_OPTIONS)) {
             Values.textsOf(block, name).stream()
                     .filter(option -> option.startsWith("-") || option.isBlank() || option.contains(" "))
-                    .forEach(option -> error(
-                            item,
+                    .forEach(option -> reportError(
+                            host,
                             name,
                             "Invalid legacy swarm flag",
                             "has the invalid flag \"" + option + "\" in " + name + ".",
@@ -42,11 +42,11 @@ public final class LegacyValidator {
         }
     }
 
-    private static void error(EvaluatedBlock item, String name, String summary, String detail, String hint) {
-        SourceRange block = item.written().getOrDefault(LegacyType.KIND, item.place());
-        SourceRange place = item.written().getOrDefault(LegacyType.KIND + "." + name, block);
-        item.problems()
-                .add(Diagnostic.error(summary, item.address() + " " + detail, place)
+    private static void reportError(EvaluatedBlock host, String name, String summary, String detail, String hint) {
+        SourceRange blockLocation = host.sourceRanges().getOrDefault(LegacyType.KIND, host.range());
+        SourceRange location = host.sourceRanges().getOrDefault(LegacyType.KIND + "." + name, blockLocation);
+        host.diagnostics()
+                .add(Diagnostic.error(summary, host.address() + " " + detail, location)
                         .withHint(hint));
     }
 }

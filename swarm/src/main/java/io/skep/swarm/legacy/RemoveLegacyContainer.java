@@ -1,5 +1,6 @@
 package io.skep.swarm.legacy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -14,9 +15,9 @@ import java.util.Optional;
  * Removes a legacy Swarm container from a host if this topology owns it. Containers that the legacy swarm scheduled on
  * the host keep running.
  *
- * @param part {@code manager} or {@code agent}
+ * @param roleName {@code manager} or {@code agent}
  */
-public record RemoveLegacyContainer(Address address, String part) implements Step {
+public record RemoveLegacyContainer(Address address, @JsonProperty("part") String roleName) implements Step {
 
     @Override
     public Address target() {
@@ -25,33 +26,33 @@ public record RemoveLegacyContainer(Address address, String part) implements Ste
 
     @Override
     public String title() {
-        return "Remove " + kind().container() + " from " + address.label();
+        return "Remove " + role().containerName() + " from " + address.label();
     }
 
     /** Returns the role of the container. */
-    public LegacyRole kind() {
-        return LegacyRole.valueOf(part.toUpperCase(Locale.ROOT));
+    public LegacyRole role() {
+        return LegacyRole.valueOf(roleName.toUpperCase(Locale.ROOT));
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineApi engine = HostEngines.act(world, address);
-        Optional<LegacyContainer> there = LegacyContainers.of(engine, kind(), world.outputs(address));
-        if (there.isEmpty()) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, address);
+        Optional<LegacyContainer> existing = LegacyContainers.find(engine, role(), context.outputs(address));
+        if (existing.isEmpty()) {
             return Entries.NONE;
         }
-        Optional<String> foreign =
-                LegacyContainers.foreign(there.get(), kind(), world.ownership(), world.outputs(address));
-        if (foreign.isPresent()) {
-            world.say("Keeping " + there.get().name() + " on " + engine.host() + ": " + foreign.get());
+        Optional<String> foreignReason =
+                LegacyContainers.foreignReason(existing.get(), role(), context.ownership(), context.outputs(address));
+        if (foreignReason.isPresent()) {
+            context.progress("Keeping " + existing.get().name() + " on " + engine.host() + ": " + foreignReason.get());
             return Entries.NONE;
         }
-        remove(engine, there.get());
+        remove(engine, existing.get());
         return Entries.NONE;
     }
 
     /** Removes the container together with the anonymous volume that its image declares. */
     static void remove(EngineApi engine, LegacyContainer container) throws RemoteException, InterruptedException {
-        engine.delete(LegacyContainers.route(container).with("force", "true").with("v", "true"));
+        engine.delete(LegacyContainers.apiPath(container).with("force", "true").with("v", "true"));
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.swarm.legacy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -20,12 +21,12 @@ import java.util.Optional;
  * recreated, because the engine cannot change a container's command. A container that this topology does not own is
  * never modified.
  *
- * @param part {@code manager} or {@code agent}
+ * @param roleName {@code manager} or {@code agent}
  */
-public record RunLegacyContainer(Address address, Entries spec, String part) implements Step {
+public record RunLegacyContainer(Address address, Entries spec, @JsonProperty("part") String roleName) implements Step {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final int LOOKS = 3;
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final int CHECK_COUNT = 3;
 
     @Override
     public Address target() {
@@ -34,57 +35,57 @@ public record RunLegacyContainer(Address address, Entries spec, String part) imp
 
     @Override
     public String title() {
-        return "Run " + kind().container() + " on " + address.label();
+        return "Run " + role().containerName() + " on " + address.label();
     }
 
-    private LegacyRole kind() {
-        return LegacyRole.valueOf(part.toUpperCase(Locale.ROOT));
+    private LegacyRole role() {
+        return LegacyRole.valueOf(roleName.toUpperCase(Locale.ROOT));
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineApi engine = HostEngines.act(world, address);
-        Entries wanted = world.resolve(spec);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, address);
+        Entries desired = context.resolve(spec);
         ContainerDocument document =
-                ContainerDocument.of(kind(), wanted, AdvertiseAddress.of(world, address.as("host"), wanted));
-        Optional<LegacyContainer> there = LegacyContainers.of(engine, kind(), world.outputs(address));
-        List<String> unlike = there.isEmpty() ? List.of() : unlike(world, engine, document, there.get());
-        boolean stays = there.isPresent() && unlike.isEmpty();
-        if (!stays) {
+                ContainerDocument.of(role(), desired, AdvertiseAddress.of(context, address.as("host"), desired));
+        Optional<LegacyContainer> existing = LegacyContainers.find(engine, role(), context.outputs(address));
+        List<String> differences = existing.isEmpty() ? List.of() : findDifferences(context, engine, document, existing.get());
+        boolean keepExisting = existing.isPresent() && differences.isEmpty();
+        if (!keepExisting) {
             // Pull the image before removing the running container.
-            LegacyImage.provide(world, engine, document.image());
+            LegacyImage.ensurePresent(context, engine, document.image());
         }
-        if (there.isPresent() && !stays) {
-            world.say("Recreating the container because " + String.join("; ", unlike));
-            RemoveLegacyContainer.remove(engine, there.get());
+        if (existing.isPresent() && !keepExisting) {
+            context.progress("Recreating the container because " + String.join("; ", differences));
+            RemoveLegacyContainer.remove(engine, existing.get());
         }
-        String id = stays ? there.get().id() : create(world, engine, document);
-        if (!stays || !there.get().running()) {
+        String id = keepExisting ? existing.get().id() : create(context, engine, document);
+        if (!keepExisting || !existing.get().running()) {
             engine.post(ApiPath.to("/containers", id, "start"));
-            goesOn(world, engine, id);
+            verifyStaysRunning(context, engine, id);
         }
-        Entries outputs = Entries.NONE.with(kind().output(), Values.text(id));
-        return kind() == LegacyRole.MANAGER
-                ? outputs.with("endpoint", Values.text(LegacyRefresher.endpoint(document.told())))
+        Entries outputs = Entries.NONE.with(role().idOutput(), Values.text(id));
+        return role() == LegacyRole.MANAGER
+                ? outputs.with("endpoint", Values.text(LegacyRefresher.endpoint(document.arguments())))
                 : outputs;
     }
 
-    private List<String> unlike(ApplyContext world, EngineApi engine, ContainerDocument document, LegacyContainer there)
+    private List<String> findDifferences(ApplyContext context, EngineApi engine, ContainerDocument document, LegacyContainer existing)
             throws RemoteException {
-        Optional<String> foreign = LegacyContainers.foreign(there, kind(), world.ownership(), world.outputs(address));
-        if (foreign.isPresent()) {
+        Optional<String> foreignReason = LegacyContainers.foreignReason(existing, role(), context.ownership(), context.outputs(address));
+        if (foreignReason.isPresent()) {
             throw new RemoteException(
-                    engine.host() + ": container " + there.name() + " already exists: " + foreign.get() + ". Adopt it with an import block or `skep adopt`, or run `docker rm -f " + there.name() + "` to remove it",
+                    engine.host() + ": container " + existing.name() + " already exists: " + foreignReason.get() + ". Adopt it with an import block or `skep adopt`, or run `docker rm -f " + existing.name() + "` to remove it",
                     false);
         }
-        return document.unlike(there);
+        return document.differencesFrom(existing);
     }
 
-    private String create(ApplyContext world, EngineApi engine, ContainerDocument document)
+    private String create(ApplyContext context, EngineApi engine, ContainerDocument document)
             throws RemoteException, InterruptedException {
         return engine.post(
-                        ApiPath.to("/containers/create").with("name", kind().container()),
-                        document.create(world.ownership(), address))
+                        ApiPath.to("/containers/create").with("name", role().containerName()),
+                        document.createRequest(context.ownership(), address))
                 .path("Id")
                 .asString("");
     }
@@ -93,14 +94,14 @@ public record RunLegacyContainer(Address address, Entries spec, String part) imp
      * Fails unless the container stays running. Given invalid arguments, Swarm exits immediately and the engine
      * restarts it forever.
      */
-    private void goesOn(ApplyContext world, EngineApi engine, String id) throws RemoteException, InterruptedException {
-        for (int look = 0; look < LOOKS; look++) {
-            world.pause(PAUSE);
-            Optional<LegacyContainer> now =
+    private void verifyStaysRunning(ApplyContext context, EngineApi engine, String id) throws RemoteException, InterruptedException {
+        for (int check = 0; check < CHECK_COUNT; check++) {
+            context.sleep(CHECK_INTERVAL);
+            Optional<LegacyContainer> current =
                     engine.find(ApiPath.to("/containers", id, "json")).flatMap(LegacyContainer::of);
-            if (now.filter(LegacyContainer::running).isEmpty()) {
+            if (current.filter(LegacyContainer::running).isEmpty()) {
                 throw new RemoteException(
-                        engine.host() + ": " + kind().container() + " stopped right after starting (exit code " + now.map(LegacyContainer::failed).orElse(0) + "). On that host, run: docker logs " + kind().container(),
+                        engine.host() + ": " + role().containerName() + " stopped right after starting (exit code " + current.map(LegacyContainer::exitCode).orElse(0) + "). On that host, run: docker logs " + role().containerName(),
                         false);
             }
         }

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * A line that a task printed, or a message from the engine about the log stream.
  *
- * @param at the time the line was printed, or empty if it has no timestamp
- * @param task the task ID, or an empty string for a message from the engine
+ * @param timestamp the time the line was printed, or empty if it has no timestamp
+ * @param taskId the task ID, or an empty string for a message from the engine
  */
-record LogLine(Optional<Instant> at, String task, Channel channel, String text) {}
+record LogLine(Optional<Instant> timestamp, String taskId, Channel channel, String text) {}

@@ -18,13 +18,13 @@ import java.util.function.Consumer;
  * into several messages, and only the last ends with a line feed. The parser joins them per task and channel. Not
  * thread-safe.
  */
-final class LogParser implements MultiplexedStream.Hearing {
+final class LogParser implements MultiplexedStream.FrameListener {
 
-    private static final String TASK = "com.docker.swarm.task.id=";
-    private static final char BLANK = ' ';
+    private static final String TASK_ID_PREFIX = "com.docker.swarm.task.id=";
+    private static final char SPACE = ' ';
 
     private final Consumer<LogLine> lines;
-    private final Map<String, LogLine> begun = new LinkedHashMap<>();
+    private final Map<String, LogLine> partialLines = new LinkedHashMap<>();
     private final LineAssembler terminal;
     private final boolean framed;
 
@@ -36,72 +36,72 @@ final class LogParser implements MultiplexedStream.Hearing {
     LogParser(boolean terminal, Consumer<LogLine> lines) {
         this.framed = !terminal;
         this.lines = lines;
-        this.terminal = new LineAssembler((channel, text) -> lines.accept(message(channel, text)));
+        this.terminal = new LineAssembler((channel, text) -> lines.accept(parseMessage(channel, text)));
     }
 
     @Override
-    public void heard(Channel channel, byte[] bytes) {
+    public void onFrame(Channel channel, byte[] bytes) {
         if (!framed) {
-            terminal.heard(channel, bytes);
+            terminal.onFrame(channel, bytes);
             return;
         }
-        boolean whole = bytes.length > 0 && bytes[bytes.length - 1] == '\n';
-        byte[] printed = whole ? Arrays.copyOf(bytes, bytes.length - 1) : bytes;
+        boolean complete = bytes.length > 0 && bytes[bytes.length - 1] == '\n';
+        byte[] content = complete ? Arrays.copyOf(bytes, bytes.length - 1) : bytes;
         // A multibyte character may be split between messages, so the bytes are joined before they are decoded as
         // UTF-8.
-        LogLine part = message(channel, new String(printed, StandardCharsets.ISO_8859_1));
-        String place = part.task() + channel;
-        LogLine line = Optional.ofNullable(begun.remove(place))
-                .map(first -> new LogLine(first.at(), first.task(), channel, first.text() + part.text()))
+        LogLine part = parseMessage(channel, new String(content, StandardCharsets.ISO_8859_1));
+        String streamKey = part.taskId() + channel;
+        LogLine line = Optional.ofNullable(partialLines.remove(streamKey))
+                .map(first -> new LogLine(first.timestamp(), first.taskId(), channel, first.text() + part.text()))
                 .orElse(part);
-        if (whole || part.task().isEmpty()) {
-            tell(line);
+        if (complete || part.taskId().isEmpty()) {
+            emit(line);
         } else {
-            begun.put(place, line);
+            partialLines.put(streamKey, line);
         }
     }
 
     /** Emits any final lines that lack a line feed. Call this when the stream has ended. */
-    void end() {
-        terminal.end();
-        begun.values().forEach(this::tell);
-        begun.clear();
+    void finish() {
+        terminal.finish();
+        partialLines.values().forEach(this::emit);
+        partialLines.clear();
     }
 
-    private void tell(LogLine line) {
+    private void emit(LogLine line) {
         String text = new String(line.text().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
         lines.accept(new LogLine(
-                line.at(),
-                line.task(),
+                line.timestamp(),
+                line.taskId(),
                 line.channel(),
                 text.endsWith("\r") ? text.substring(0, text.length() - 1) : text));
     }
 
-    private static LogLine message(Channel channel, String text) {
-        int moment = text.indexOf(BLANK);
-        int details = text.indexOf(BLANK, moment + 1);
-        if (moment > 0 && details > 0) {
-            Optional<Instant> at = moment(text.substring(0, moment));
-            Optional<String> task = task(text.substring(moment + 1, details));
-            if (at.isPresent() && task.isPresent()) {
-                return new LogLine(at, task.get(), channel, text.substring(details + 1));
+    private static LogLine parseMessage(Channel channel, String text) {
+        int timestampEnd = text.indexOf(SPACE);
+        int detailsEnd = text.indexOf(SPACE, timestampEnd + 1);
+        if (timestampEnd > 0 && detailsEnd > 0) {
+            Optional<Instant> timestamp = parseTimestamp(text.substring(0, timestampEnd));
+            Optional<String> taskId = parseTaskId(text.substring(timestampEnd + 1, detailsEnd));
+            if (timestamp.isPresent() && taskId.isPresent()) {
+                return new LogLine(timestamp, taskId.get(), channel, text.substring(detailsEnd + 1));
             }
         }
         return new LogLine(Optional.empty(), "", channel, text);
     }
 
-    private static Optional<Instant> moment(String text) {
+    private static Optional<Instant> parseTimestamp(String text) {
         try {
             return Optional.of(Instant.parse(text));
-        } catch (DateTimeParseException none) {
+        } catch (DateTimeParseException e) {
             return Optional.empty();
         }
     }
 
-    private static Optional<String> task(String details) {
+    private static Optional<String> parseTaskId(String details) {
         return Arrays.stream(details.split(",", -1))
-                .filter(each -> each.startsWith(TASK))
-                .map(each -> each.substring(TASK.length()))
+                .filter(detail -> detail.startsWith(TASK_ID_PREFIX))
+                .map(detail -> detail.substring(TASK_ID_PREFIX.length()))
                 .findFirst();
     }
 }

@@ -16,18 +16,18 @@ final class MissingLines {
     private MissingLines() {}
 
     /** Returns the rewritten message. Any other message is returned unchanged. */
-    static String explained(String remark, ReadContext window) {
-        Matcher incomplete = INCOMPLETE.matcher(remark);
+    static String explain(String message, ReadContext context) {
+        Matcher incomplete = INCOMPLETE.matcher(message);
         if (!incomplete.find()) {
-            return remark;
+            return message;
         }
-        String why = NODE.matcher(incomplete.group(1))
-                .replaceAll(node -> Matcher.quoteReplacement(name(node.group(1), window)));
-        return "some log lines are missing: " + why + ". For details, run: skep status";
+        String reason = NODE.matcher(incomplete.group(1))
+                .replaceAll(node -> Matcher.quoteReplacement(describeNode(node.group(1), context)));
+        return "some log lines are missing: " + reason + ". For details, run: skep status";
     }
 
-    private static String name(String id, ReadContext window) {
-        return window.having("node", "node_id", id).stream()
+    private static String describeNode(String id, ReadContext context) {
+        return context.findByOutput("node", "node_id", id).stream()
                 .findFirst()
                 .map(node -> "host " + node.label())
                 .orElse("node " + id);

@@ -24,17 +24,17 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ServiceLogs {
 
     private static final Duration FOREVER = Duration.ofDays(3650);
-    private static final Duration BETWEEN = Duration.ofSeconds(3);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
     private static final Duration OVERLAP = Duration.ofSeconds(10);
-    private static final int TRIES = 20;
+    private static final int MAX_ATTEMPTS = 20;
 
-    private final ReadContext window;
+    private final ReadContext context;
     private final Pace pace;
-    private final Asked asked;
+    private final Request request;
     private final Listener listener;
-    private final Map<String, Instant> told = new HashMap<>();
-    private Optional<Instant> newest = Optional.empty();
-    private int vain;
+    private final Map<String, Instant> lastDelivered = new HashMap<>();
+    private Optional<Instant> newestTimestamp = Optional.empty();
+    private int failedAttempts;
 
     /**
      * Selects the logs to read.
@@ -42,7 +42,7 @@ public final class ServiceLogs {
      * @param tail the number of most recent lines per task, or {@code all}
      * @param since the time to start at, or empty to start at the beginning
      */
-    public record Asked(String service, boolean follow, String tail, Optional<Instant> since) {}
+    public record Request(String service, boolean follow, String tail, Optional<Instant> since) {}
 
     /** Receives log lines and notices. */
     public interface Listener {
@@ -50,126 +50,126 @@ public final class ServiceLogs {
         /**
          * Receives a line that a task printed at {@code timestamp}. {@code taskName} has the form {@code web.2@delta}.
          */
-        void line(String name, Instant at, boolean err, String text);
+        void onLine(String taskName, Instant timestamp, boolean stderr, String text);
 
         /** Receives a notice about the stream itself, such as a message from the engine or a lost connection. */
-        void remark(String text);
+        void onNotice(String text);
     }
 
-    public ServiceLogs(ReadContext window, Pace pace, Asked asked, Listener listener) {
-        this.window = window;
+    public ServiceLogs(ReadContext context, Pace pace, Request request, Listener listener) {
+        this.context = context;
         this.pace = pace;
-        this.asked = asked;
+        this.request = request;
         this.listener = listener;
     }
 
     /** Streams the logs until they end. In follow mode they end only when the service is removed. */
-    public void tell() throws RemoteException, InterruptedException {
-        boolean first = true;
+    public void stream() throws RemoteException, InterruptedException {
+        boolean firstAttempt = true;
         while (true) {
-            Map<String, Instant> before = Map.copyOf(told);
+            Map<String, Instant> alreadyDelivered = Map.copyOf(lastDelivered);
             try {
-                EngineReader manager = manager();
-                Optional<ObjectNode> service = manager.find(ApiPath.to("/services", asked.service()));
+                EngineReader manager = findManager();
+                Optional<ObjectNode> service = manager.find(ApiPath.to("/services", request.service()));
                 if (service.isEmpty()) {
-                    ended(first);
+                    handleMissingService(firstAttempt);
                     return;
                 }
-                hear(manager, service.get(), before);
-                if (!asked.follow()) {
+                streamFrom(manager, service.get(), alreadyDelivered);
+                if (!request.follow()) {
                     return;
                 }
-                again("the engine on " + manager.host() + " closed the stream");
-            } catch (RemoteException lost) {
-                if (!asked.follow() || !lost.retryable() || (first && told.isEmpty() && vain == 0)) {
-                    throw told.isEmpty()
-                            ? lost
+                recordInterruption("the engine on " + manager.host() + " closed the stream");
+            } catch (RemoteException e) {
+                if (!request.follow() || !e.retryable() || (firstAttempt && lastDelivered.isEmpty() && failedAttempts == 0)) {
+                    throw lastDelivered.isEmpty()
+                            ? e
                             : new RemoteException(
-                                    "The connection was lost while reading the logs: " + ErrorText.of(lost) + ". The output above is incomplete",
+                                    "The connection was lost while reading the logs: " + ErrorText.of(e) + ". The output above is incomplete",
                                     true,
-                                    lost);
+                                    e);
                 }
-                again(ErrorText.of(lost));
+                recordInterruption(ErrorText.of(e));
             }
-            first = false;
-            pace.pause(BETWEEN);
+            firstAttempt = false;
+            pace.pause(RETRY_DELAY);
         }
     }
 
-    private EngineReader manager() throws RemoteException, InterruptedException {
-        return switch (Managers.find(window)) {
-            case Managers.Found.Gone() -> throw new UserError("Cannot read service logs because the swarm does not exist.");
-            case Managers.Found.Silent(String why, var _) -> throw new RemoteException(why, true);
-            case Managers.Found.Reached reached -> reached.engine();
+    private EngineReader findManager() throws RemoteException, InterruptedException {
+        return switch (Managers.find(context)) {
+            case Managers.SearchResult.NoSwarm() -> throw new UserError("Cannot read service logs because the swarm does not exist.");
+            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Reached reached -> reached.engine();
         };
     }
 
-    private void ended(boolean first) {
-        if (first) {
-            throw new UserError("Service " + asked.service() + " does not exist. Run `skep ps` to list the services.");
+    private void handleMissingService(boolean firstAttempt) {
+        if (firstAttempt) {
+            throw new UserError("Service " + request.service() + " does not exist. Run `skep ps` to list the services.");
         }
-        listener.remark("service " + asked.service() + " was removed");
+        listener.onNotice("service " + request.service() + " was removed");
     }
 
-    private void again(String why) throws RemoteException {
-        if (++vain > TRIES) {
+    private void recordInterruption(String reason) throws RemoteException {
+        if (++failedAttempts > MAX_ATTEMPTS) {
             throw new RemoteException(
-                    "The log stream of " + asked.service() + " was lost and could not be resumed after " + TRIES + " attempts: " + why,
+                    "The log stream of " + request.service() + " was lost and could not be resumed after " + MAX_ATTEMPTS + " attempts: " + reason,
                     true);
         }
-        listener.remark("the log stream was interrupted: " + why + ". Reconnecting through any reachable manager");
+        listener.onNotice("the log stream was interrupted: " + reason + ". Reconnecting through any reachable manager");
     }
 
-    private void hear(EngineReader manager, ObjectNode service, Map<String, Instant> before)
+    private void streamFrom(EngineReader manager, ObjectNode service, Map<String, Instant> alreadyDelivered)
             throws RemoteException, InterruptedException {
         boolean terminal = service.path("Spec")
                 .path("TaskTemplate")
                 .path("ContainerSpec")
                 .path("TTY")
                 .asBoolean(false);
-        TaskNames names = new TaskNames(window, manager);
-        LogParser reading = new LogParser(terminal, line -> tell(line, names, before));
-        ApiPath route = ApiPath.to("/services", service.path("ID").asString(""), "logs")
+        TaskNames names = new TaskNames(context, manager);
+        LogParser parser = new LogParser(terminal, line -> stream(line, names, alreadyDelivered));
+        ApiPath path = ApiPath.to("/services", service.path("ID").asString(""), "logs")
                 .with("stdout", "1")
                 .with("stderr", "1")
                 .with("details", "1")
                 .with("timestamps", "1")
-                .with("follow", asked.follow() ? "1" : "0")
-                .with("tail", newest.isPresent() ? "all" : asked.tail());
-        Optional<Instant> since = newest.map(last -> last.minus(OVERLAP)).or(asked::since);
-        boolean whole = false;
+                .with("follow", request.follow() ? "1" : "0")
+                .with("tail", newestTimestamp.isPresent() ? "all" : request.tail());
+        Optional<Instant> since = newestTimestamp.map(last -> last.minus(OVERLAP)).or(request::since);
+        boolean complete = false;
         try {
-            manager.hear(
+            manager.streamOutput(
                     since.map(start ->
-                                    route.with("since", "%d.%09d".formatted(start.getEpochSecond(), start.getNano())))
-                            .orElse(route),
+                                    path.with("since", "%d.%09d".formatted(start.getEpochSecond(), start.getNano())))
+                            .orElse(path),
                     terminal,
                     FOREVER,
-                    reading);
-            whole = true;
+                    parser);
+            complete = true;
         } finally {
             // In follow mode, a partial line is dropped because it arrives again in full after reconnecting.
-            if (whole || !asked.follow()) {
-                reading.end();
+            if (complete || !request.follow()) {
+                parser.finish();
             }
         }
     }
 
-    private void tell(LogLine line, TaskNames names, Map<String, Instant> before) {
-        if (line.at().isEmpty()) {
-            listener.remark(MissingLines.explained(line.text(), window));
+    private void stream(LogLine line, TaskNames names, Map<String, Instant> alreadyDelivered) {
+        if (line.timestamp().isEmpty()) {
+            listener.onNotice(MissingLines.explain(line.text(), context));
             return;
         }
-        Instant at = line.at().get();
-        String place = line.task() + line.channel();
-        boolean again = Optional.ofNullable(before.get(place))
-                .filter(last -> !at.isAfter(last))
+        Instant timestamp = line.timestamp().get();
+        String streamKey = line.taskId() + line.channel();
+        boolean duplicate = Optional.ofNullable(alreadyDelivered.get(streamKey))
+                .filter(last -> !timestamp.isAfter(last))
                 .isPresent();
-        if (!again) {
-            vain = 0;
-            told.put(place, at);
-            newest = newest.filter(last -> last.isAfter(at)).or(() -> Optional.of(at));
-            listener.line(names.of(line.task()), at, line.channel() == Channel.ERR, line.text());
+        if (!duplicate) {
+            failedAttempts = 0;
+            lastDelivered.put(streamKey, timestamp);
+            newestTimestamp = newestTimestamp.filter(last -> last.isAfter(timestamp)).or(() -> Optional.of(timestamp));
+            listener.onLine(names.nameOf(line.taskId()), timestamp, line.channel() == Channel.ERR, line.text());
         }
     }
 }

@@ -14,32 +14,32 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class TaskNames {
 
-    private final ReadContext window;
+    private final ReadContext context;
     private final EngineReader manager;
     private final Map<String, String> names = new ConcurrentHashMap<>();
 
-    TaskNames(ReadContext window, EngineReader manager) {
-        this.window = window;
+    TaskNames(ReadContext context, EngineReader manager) {
+        this.context = context;
         this.manager = manager;
     }
 
     /** Returns the task's name, or its ID if the manager no longer knows the task. */
-    String of(String id) {
+    String nameOf(String id) {
         if (!names.containsKey(id)) {
-            learn();
+            refresh();
         }
         return names.computeIfAbsent(id, unknown -> unknown);
     }
 
-    private void learn() {
+    private void refresh() {
         try {
-            for (TaskInfo task : TaskListing.of(window, manager).tasks()) {
-                names.put(task.id(), task.name() + "@" + task.where());
+            for (TaskInfo task : TaskListing.read(context, manager).tasks()) {
+                names.put(task.id(), task.name() + "@" + task.hostName());
             }
-        } catch (RemoteException silent) {
+        } catch (RemoteException e) {
             // A line labeled with an ID is better than no line. The next unknown task triggers another query.
-            System.getLogger(TaskNames.class.getName()).log(System.Logger.Level.DEBUG, "Failed to list task names", silent);
-        } catch (InterruptedException stopped) {
+            System.getLogger(TaskNames.class.getName()).log(System.Logger.Level.DEBUG, "Failed to list task names", e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -11,13 +11,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the last lines that a task printed. */
 public final class TaskOutput {
-    private static final int LINES = 20;
-    private static final int WIDTH = 500;
+    private static final int MAX_LINES = 20;
+    private static final int MAX_LINE_LENGTH = 500;
 
     /**
      * The read timeout. It is needed because the engine keeps the stream open while it waits for a node that is down.
      */
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private TaskOutput() {}
 
@@ -30,30 +30,30 @@ public final class TaskOutput {
                 .path("TTY")
                 .asBoolean(false);
         List<String> lines = new ArrayList<>();
-        LogParser reading = new LogParser(terminal, line -> {
-            if (line.task().equals(taskId)) {
+        LogParser parser = new LogParser(terminal, line -> {
+            if (line.taskId().equals(taskId)) {
                 // Cutting a long line could leave the start of a secret that redaction no longer recognizes.
                 lines.add(
-                        line.text().length() <= WIDTH
+                        line.text().length() <= MAX_LINE_LENGTH
                                 ? line.text()
                                 : "(a line of " + line.text().length() + " characters was omitted)");
             }
         });
-        ApiPath route = ApiPath.to("/services", service.path("ID").asString(""), "logs")
+        ApiPath path = ApiPath.to("/services", service.path("ID").asString(""), "logs")
                 .with("stdout", "1")
                 .with("stderr", "1")
                 .with("details", "1")
                 .with("timestamps", "1")
-                .with("tail", Integer.toString(LINES));
+                .with("tail", Integer.toString(MAX_LINES));
         try {
-            manager.hear(route, terminal, LIMIT, reading);
+            manager.streamOutput(path, terminal, TIMEOUT, parser);
         } catch (RemoteException failure) {
             if (lines.isEmpty()) {
                 throw failure;
             }
             lines.add("(the log stream was interrupted: " + ErrorText.of(failure) + ")");
         }
-        reading.end();
+        parser.finish();
         return List.copyOf(lines);
     }
 }

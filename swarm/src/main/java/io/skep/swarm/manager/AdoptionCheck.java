@@ -24,37 +24,37 @@ public final class AdoptionCheck {
 
     /** Looks up an object's ID by its name. */
     @FunctionalInterface
-    public interface Ids {
+    public interface IdLookup {
         /** Returns the ID, or empty if no object has this name. */
-        Optional<String> of(EngineReader manager, String name) throws RemoteException, InterruptedException;
+        Optional<String> findId(EngineReader manager, String name) throws RemoteException, InterruptedException;
     }
 
     /**
      * Finds the object and refreshes it through its resource type, as if its ID were already in the state.
      *
-     * @param typed the ID or name that the user gave
-     * @param output the name of the output that holds the ID
+     * @param idOrName the ID or name that the user gave
+     * @param idOutput the name of the output that holds the ID
      */
-    public static Observed of(ResourceType type, ReadContext window, RefreshTarget target, String typed, String output, Ids ids)
+    public static Observed of(ResourceType type, ReadContext context, RefreshTarget target, String idOrName, String idOutput, IdLookup lookup)
             throws InterruptedException {
-        return switch (Managers.find(window)) {
-            case Managers.Found.Gone() -> new Observed.Absent();
-            case Managers.Found.Silent(String why, var _) -> new Observed.Unreachable(why);
-            case Managers.Found.Reached reached -> {
-                String name = ObjectNames.docker(target.address());
+        return switch (Managers.find(context)) {
+            case Managers.SearchResult.NoSwarm() -> new Observed.Absent();
+            case Managers.SearchResult.Unavailable(String reason, var _) -> new Observed.Unreachable(reason);
+            case Managers.SearchResult.Reached reached -> {
+                String name = ObjectNames.dockerName(target.address());
                 try {
-                    Optional<String> id = ids.of(reached.engine(), name);
+                    Optional<String> id = lookup.findId(reached.engine(), name);
                     if (id.isEmpty()) {
                         yield new Observed.Absent();
-                    } else if (!typed.equals(name) && !typed.equals(id.get())) {
+                    } else if (!idOrName.equals(name) && !idOrName.equals(id.get())) {
                         yield new Observed.Foreign("the object named " + name + " in the swarm has the ID " + id.get());
                     }
                     Entries outputs = Entries.NONE
-                            .with(output, Values.text(id.get()))
-                            .with(OwnerLabels.TAKEN_UP, Values.bool(true));
-                    yield type.look(window, new RefreshTarget(target.address(), target.wanted(), Optional.empty(), outputs));
-                } catch (RemoteException error) {
-                    yield new Observed.Unreachable(ErrorText.of(error));
+                            .with(idOutput, Values.text(id.get()))
+                            .with(OwnerLabels.IMPORTED, Values.bool(true));
+                    yield type.read(context, new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs));
+                } catch (RemoteException e) {
+                    yield new Observed.Unreachable(ErrorText.of(e));
                 }
             }
         };
@@ -64,9 +64,9 @@ public final class AdoptionCheck {
      * Returns why a resource cannot move to another address, or empty if it can. Its name in the swarm is derived from
      * its address.
      */
-    public static Optional<String> bound(Address from, Address to) {
-        return ObjectNames.docker(from).equals(ObjectNames.docker(to))
+    public static Optional<String> moveRefusal(Address from, Address to) {
+        return ObjectNames.dockerName(from).equals(ObjectNames.dockerName(to))
                 ? Optional.empty()
-                : Optional.of("its name in the swarm is " + ObjectNames.docker(from) + ", and swarm objects cannot be renamed");
+                : Optional.of("its name in the swarm is " + ObjectNames.dockerName(from) + ", and swarm objects cannot be renamed");
     }
 }

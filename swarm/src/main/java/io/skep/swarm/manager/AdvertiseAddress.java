@@ -23,42 +23,42 @@ public final class AdvertiseAddress {
      * subnet of the host) if it is set, then the host's private address, then the address that skep connects to. A host
      * name is resolved on the host itself.
      *
-     * @param asked the node's spec, with all values known
+     * @param nodeSpec the node's spec, with all values known
      */
-    public static String of(ReadContext window, Address host, Entries asked) throws RemoteException, InterruptedException {
-        Optional<String> named = Values.textOf(asked, NodeAddresses.ADVERTISE);
-        if (named.isPresent()) {
-            return HostAddresses.literal(named.get())
-                    ? named.get()
-                    : HostAddresses.of(window, host).chosen(NodeAddresses.ADVERTISE, named.get());
+    public static String of(ReadContext context, Address host, Entries nodeSpec) throws RemoteException, InterruptedException {
+        Optional<String> configured = Values.textOf(nodeSpec, NodeAddresses.ADVERTISE);
+        if (configured.isPresent()) {
+            return HostAddresses.isIpLiteral(configured.get())
+                    ? configured.get()
+                    : HostAddresses.of(context, host).resolve(NodeAddresses.ADVERTISE, configured.get());
         }
-        String address = reached(window, host)
+        String address = defaultAddress(context, host)
                 .orElseThrow(() -> new RemoteException(
-                        ObjectNames.shown(host) + ": the host's address is unknown. Set advertise_addr", false));
-        return numeric(address) ? address : lookedUp(window, host, address);
+                        ObjectNames.displayName(host) + ": the host's address is unknown. Set advertise_addr", false));
+        return isIpAddress(address) ? address : resolveOnHost(context, host, address);
     }
 
     /** Returns the host's private address if it has one, otherwise the address that skep connects to. */
-    static Optional<String> reached(ReadContext window, Address host) {
-        Entries facts = window.outputs(host);
-        return Values.textOf(facts, "private_address")
-                .filter(inner -> !inner.isEmpty())
-                .or(() -> Values.textOf(facts, "address"));
+    static Optional<String> defaultAddress(ReadContext context, Address host) {
+        Entries outputs = context.outputs(host);
+        return Values.textOf(outputs, "private_address")
+                .filter(privateAddress -> !privateAddress.isEmpty())
+                .or(() -> Values.textOf(outputs, "address"));
     }
 
-    private static boolean numeric(String address) {
+    private static boolean isIpAddress(String address) {
         return address.matches("[0-9.]+") || address.contains(":");
     }
 
-    private static String lookedUp(ReadContext window, Address host, String name)
+    private static String resolveOnHost(ReadContext context, Address host, String name)
             throws RemoteException, InterruptedException {
-        CommandResult found = window.look(host).look(Command.reading("getent", "ahostsv4", name));
-        String[] words = found.out().strip().split("\\s+", 2);
-        if (!found.ok() || !numeric(words[0]) || words[0].isEmpty() || words[0].startsWith("127.")) {
+        CommandResult result = context.connectReadOnly(host).look(Command.readOnly("getent", "ahostsv4", name));
+        String[] fields = result.stdout().strip().split("\\s+", 2);
+        if (!result.isSuccess() || !isIpAddress(fields[0]) || fields[0].isEmpty() || fields[0].startsWith("127.")) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + ": the host name " + name + " does not resolve to an address that other nodes can reach. Set swarm { advertise_addr = \"...\" }",
+                    ObjectNames.displayName(host) + ": the host name " + name + " does not resolve to an address that other nodes can reach. Set swarm { advertise_addr = \"...\" }",
                     false);
         }
-        return words[0];
+        return fields[0];
     }
 }

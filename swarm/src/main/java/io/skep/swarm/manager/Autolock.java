@@ -21,7 +21,7 @@ public final class Autolock {
     public static final String SETTING = "autolock";
 
     /** The environment variable in which the user supplies a saved copy of the unlock key. */
-    public static final String VARIABLE = "SKEP_UNLOCK_KEY";
+    public static final String KEY_VARIABLE = "SKEP_UNLOCK_KEY";
 
     private Autolock() {}
 
@@ -29,8 +29,8 @@ public final class Autolock {
      * Returns whether autolock is enabled while the plan changes engines. Uses the observed value, because the swarm's
      * settings are updated after the engines.
      */
-    public static boolean isOn(PlanContext planned) {
-        return planned.seen(Cluster.ADDRESS) instanceof Observed.Present(Entries values, Entries _)
+    public static boolean isEnabled(PlanContext context) {
+        return context.observed(Cluster.ADDRESS) instanceof Observed.Present(Entries values, Entries _)
                 && Values.boolOf(values, SETTING).orElse(false);
     }
 
@@ -38,12 +38,12 @@ public final class Autolock {
      * Returns whether autolock is enabled, or might be because no manager responded during the refresh. The unlock
      * steps do nothing if it is disabled.
      */
-    public static boolean mayBeOn(PlanContext planned) {
-        return isOn(planned) || planned.seen(Cluster.ADDRESS) instanceof Observed.Unreachable;
+    public static boolean mayBeEnabled(PlanContext context) {
+        return isEnabled(context) || context.observed(Cluster.ADDRESS) instanceof Observed.Unreachable;
     }
 
     /** Returns whether a manager reports that autolock is enabled in its swarm. */
-    public static boolean isOn(Membership manager) {
+    public static boolean isEnabled(Membership manager) {
         return manager.cluster()
                 .path("Spec")
                 .path("EncryptionConfig")
@@ -55,19 +55,19 @@ public final class Autolock {
      * Fetches the unlock key from a manager. Returns an empty string if no key is needed, and fails if no manager
      * responds in time.
      */
-    public static String key(ApplyContext world) throws RemoteException, InterruptedException {
-        return Managers.act(world, manager -> manager.object(ApiPath.to("/swarm/unlockkey")))
+    public static String fetchKey(ApplyContext context) throws RemoteException, InterruptedException {
+        return Managers.execute(context, manager -> manager.getObject(ApiPath.to("/swarm/unlockkey")))
                 .path("UnlockKey")
                 .asString("");
     }
 
     /** Returns the key that the user supplied, which may be outdated. */
-    public static Optional<String> kept(ApplyContext world) {
-        return world.secret(VARIABLE);
+    public static Optional<String> userKey(ApplyContext context) {
+        return context.secretFromEnvironment(KEY_VARIABLE);
     }
 
     /** Returns the message for a locked manager that no other manager can unlock, without a final period. */
-    public static String advice(Address host) {
-        return ObjectNames.shown(host) + " is locked. Set " + VARIABLE + " to the key from `docker swarm unlock-key` and run `skep swarm unlock`";
+    public static String lockedMessage(Address host) {
+        return ObjectNames.displayName(host) + " is locked. Set " + KEY_VARIABLE + " to the key from `docker swarm unlock-key` and run `skep swarm unlock`";
     }
 }

@@ -33,31 +33,31 @@ public final class Cluster {
     private Cluster() {}
 
     /** Returns the swarm's ID from the state. */
-    public static Optional<String> id(ReadContext window) {
-        return Values.textOf(window.outputs(ADDRESS), ID);
+    public static Optional<String> id(ReadContext context) {
+        return Values.textOf(context.outputs(ADDRESS), ID);
     }
 
     /** Returns the digest of the swarm's certificate authority from the state. */
-    public static Optional<String> caDigest(ReadContext window) {
-        return Values.textOf(window.outputs(ADDRESS), CA_DIGEST);
+    public static Optional<String> caDigest(ReadContext context) {
+        return Values.textOf(context.outputs(ADDRESS), CA_DIGEST);
     }
 
     /** Returns the host on which the observed swarm was initialized. */
-    public static Optional<Address> begunOn(PlanContext planned) {
-        return planned.seen(ADDRESS) instanceof Observed.Present(Entries _, Entries outputs)
+    public static Optional<Address> initializedOn(PlanContext context) {
+        return context.observed(ADDRESS) instanceof Observed.Present(Entries _, Entries outputs)
                 ? Values.textOf(outputs, FIRST_MANAGER).map(Address::parse)
                 : Optional.empty();
     }
 
     /** Returns the outputs to store for the swarm that the manager on {@code host} reports. */
     public static Entries outputs(Membership membership, Address host) {
-        return authority(membership)
+        return caOutputs(membership)
                 .with(ID, Values.text(membership.clusterId()))
                 .with(FIRST_MANAGER, Values.text(host.toString()));
     }
 
     /** Returns the outputs to store for the swarm's certificate authority. */
-    public static Entries authority(Membership membership) {
+    public static Entries caOutputs(Membership membership) {
         return Entries.NONE.with(CA_DIGEST, Values.text(digest(rootCertificate(membership.cluster()))));
     }
 
@@ -70,8 +70,8 @@ public final class Cluster {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(trustRoot.getBytes(StandardCharsets.UTF_8));
             String digits = new BigInteger(1, hash).toString(36);
             return "0".repeat(50 - digits.length()) + digits;
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
         }
     }
 

@@ -20,11 +20,11 @@ public final class ForcedCluster {
      * Returns the body of {@code POST /swarm/init}. The settings that are fixed at initialization are sent again,
      * because the engine would otherwise reset them to its defaults. The engine keeps all other settings.
      */
-    public static ObjectNode document(ApplyContext world, Address host, Entries spec, Entries node)
+    public static ObjectNode initRequest(ApplyContext context, Address host, Entries spec, Entries nodeSpec)
             throws RemoteException, InterruptedException {
-        Entries wanted = world.resolve(spec);
-        ObjectNode document = NodeAddresses.of(world, host, node).document();
-        new DocumentWriter(wanted, document)
+        Entries desired = context.resolve(spec);
+        ObjectNode document = NodeAddresses.of(context, host, nodeSpec).document();
+        new DocumentWriter(desired, document)
                 .texts("default_addr_pool", "DefaultAddrPool")
                 .number("subnet_size", "SubnetSize")
                 .number("data_path_port", "DataPathPort");
@@ -34,7 +34,7 @@ public final class ForcedCluster {
     }
 
     /** Returns the part of the swarm's stored spec that the request needs. */
-    public static Entries fixed(Entries spec) {
+    public static Entries immutableSettings(Entries spec) {
         return Entries.NONE
                 .with("default_addr_pool", spec.get("default_addr_pool"))
                 .with("subnet_size", spec.get("subnet_size"))
@@ -43,7 +43,7 @@ public final class ForcedCluster {
 
     /** Returns only the address attributes of a node's spec. */
     public static Entries addresses(Entries nodeSpec) {
-        return NodeAddresses.asked(nodeSpec);
+        return NodeAddresses.addressAttributes(nodeSpec);
     }
 
     /** Returns the outputs to store for the recovered swarm. */

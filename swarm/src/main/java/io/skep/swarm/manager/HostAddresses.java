@@ -18,86 +18,86 @@ import java.util.stream.Collectors;
  * The IP addresses of a host, as reported by {@code ip addr}.
  *
  * @param host the host's name, for messages
- * @param all the addresses in the order reported; empty if the host cannot list them
+ * @param addresses the addresses in the order reported; empty if the host cannot list them
  */
-record HostAddresses(String host, List<On> all) {
+record HostAddresses(String host, List<InterfaceAddress> addresses) {
 
-    private static final Command ASK = Command.reading("ip", "-o", "addr", "show");
+    private static final Command SHOW_ADDRESSES = Command.readOnly("ip", "-o", "addr", "show");
     private static final Pattern LINE =
             Pattern.compile("^\\d+:\\s+([^\\s@]+)\\S*\\s+inet6?\\s+([^\\s/]+)(?:/\\d+)?\\s.*$");
     private static final Pattern WITH_PORT = Pattern.compile("^(.*[^:]):(\\d{1,5})$");
 
     /** An IP address and the network interface that has it. */
-    record On(String device, String address) {
+    record InterfaceAddress(String device, String address) {
         /**
          * Returns whether the interface is one of Docker's bridges. These have the same addresses on every host and
          * fall within large private subnets.
          */
-        boolean enginesOwn() {
+        boolean isDockerBridge() {
             return device.matches("docker0|docker_gwbridge|br-[0-9a-f]{12}");
         }
     }
 
     HostAddresses {
-        all = List.copyOf(all);
+        addresses = List.copyOf(addresses);
     }
 
     /** Reads the addresses from the host. */
-    static HostAddresses of(ReadContext window, Address host) throws RemoteException, InterruptedException {
-        CommandResult output = window.look(host).look(ASK);
-        List<On> all = new ArrayList<>();
-        output.out().lines().forEach(line -> {
+    static HostAddresses of(ReadContext context, Address host) throws RemoteException, InterruptedException {
+        CommandResult output = context.connectReadOnly(host).look(SHOW_ADDRESSES);
+        List<InterfaceAddress> addresses = new ArrayList<>();
+        output.stdout().lines().forEach(line -> {
             Matcher matcher = LINE.matcher(line);
-            if (matcher.matches() && reachable(matcher.group(2))) {
-                all.add(new On(matcher.group(1), matcher.group(2)));
+            if (matcher.matches() && isRoutable(matcher.group(2))) {
+                addresses.add(new InterfaceAddress(matcher.group(1), matcher.group(2)));
             }
         });
-        return new HostAddresses(ObjectNames.shown(host), all);
+        return new HostAddresses(ObjectNames.displayName(host), addresses);
     }
 
     /** Returns whether other hosts could reach the address, which excludes loopback and link-local addresses. */
-    private static boolean reachable(String address) {
+    private static boolean isRoutable(String address) {
         return !address.startsWith("127.") && !address.equals("::1") && !address.startsWith("fe80:");
     }
 
-    boolean has(String address) {
-        return all.stream().anyMatch(each -> each.address().equals(address));
+    boolean contains(String address) {
+        return addresses.stream().anyMatch(each -> each.address().equals(address));
     }
 
     /** Returns whether the text is an IP address rather than an interface name or a subnet. */
-    static boolean literal(String text) {
+    static boolean isIpLiteral(String text) {
         return !text.contains("/") && (text.matches("[0-9.]+") || text.indexOf(':') != text.lastIndexOf(':'));
     }
 
     /** Resolves an IP address, an interface name or a subnet in CIDR notation to an address of the host. */
-    String chosen(String attribute, String text) throws RemoteException {
-        if (literal(text)) {
+    String resolve(String attribute, String text) throws RemoteException {
+        if (isIpLiteral(text)) {
             return text;
         }
         Optional<Cidr> subnet = Cidr.parseIpv4(text);
-        Optional<String> found = all.stream()
+        Optional<String> found = addresses.stream()
                 .filter(each -> subnet.isPresent()
                         ? Cidr.parseIpv4(each.address())
                                         .filter(subnet.get()::contains)
                                         .isPresent()
-                                && !each.enginesOwn()
+                                && !each.isDockerBridge()
                         : each.device().equals(text))
-                .map(On::address)
+                .map(InterfaceAddress::address)
                 .findFirst();
-        if (found.isEmpty() && all.isEmpty() && subnet.isEmpty()) {
+        if (found.isEmpty() && addresses.isEmpty() && subnet.isEmpty()) {
             // The host cannot list its addresses. Pass the interface name on, since the engine can resolve it.
             return text;
         }
         return found.orElseThrow(() -> new RemoteException(
-                host + ": " + attribute + " = \"" + text + "\" does not match any address of the host. Its addresses are: " + all.stream().map(each -> each.address() + " (" + each.device() + ")").collect(Collectors.joining(", ")),
+                host + ": " + attribute + " = \"" + text + "\" does not match any address of the host. Its addresses are: " + addresses.stream().map(each -> each.address() + " (" + each.device() + ")").collect(Collectors.joining(", ")),
                 false));
     }
 
-    /** Resolves the text like {@link #chosen} and appends the port that follows it, or the default swarm port. */
-    String withPort(String attribute, String text) throws RemoteException {
+    /** Resolves the text like {@link #resolve} and appends the port that follows it, or the default swarm port. */
+    String resolveWithPort(String attribute, String text) throws RemoteException {
         Matcher matcher = WITH_PORT.matcher(text);
-        boolean port = matcher.matches() && (text.startsWith("[") || !literal(text));
-        String address = chosen(attribute, port ? matcher.group(1).replaceAll("[\\[\\]]", "") : text);
-        return (address.contains(":") ? "[" + address + "]" : address) + ":" + (port ? matcher.group(2) : "2377");
+        boolean hasPort = matcher.matches() && (text.startsWith("[") || !isIpLiteral(text));
+        String address = resolve(attribute, hasPort ? matcher.group(1).replaceAll("[\\[\\]]", "") : text);
+        return (address.contains(":") ? "[" + address + "]" : address) + ":" + (hasPort ? matcher.group(2) : "2377");
     }
 }

@@ -18,22 +18,22 @@ public final class HostEngines {
     private HostEngines() {}
 
     /** Returns a read-only client for the engine. */
-    public static EngineReader look(ReadContext window, Address address) throws RemoteException, InterruptedException {
-        return new EngineReader(ObjectNames.shown(address), window.look(address.as("host")));
+    public static EngineReader reader(ReadContext context, Address address) throws RemoteException, InterruptedException {
+        return new EngineReader(ObjectNames.displayName(address), context.connectReadOnly(address.as("host")));
     }
 
     /** Returns a client that can modify the engine. */
-    public static EngineApi act(ApplyContext world, Address address) throws RemoteException, InterruptedException {
-        return new EngineApi(ObjectNames.shown(address), world.connect(address.as("host")));
+    public static EngineApi api(ApplyContext context, Address address) throws RemoteException, InterruptedException {
+        return new EngineApi(ObjectNames.displayName(address), context.connect(address.as("host")));
     }
 
     /** Returns a client that can modify the engine over an existing connection. */
-    public static EngineApi act(Connection connection, Address address) {
-        return new EngineApi(ObjectNames.shown(address), connection);
+    public static EngineApi api(Connection connection, Address address) {
+        return new EngineApi(ObjectNames.displayName(address), connection);
     }
 
     /** Returns a client that can modify an engine that was just read through {@code known}. */
-    static EngineApi act(ApplyContext world, Address address, EngineReader known) throws RemoteException, InterruptedException {
-        return new EngineApi(ObjectNames.shown(address), world.connect(address.as("host")), known);
+    static EngineApi api(ApplyContext context, Address address, EngineReader known) throws RemoteException, InterruptedException {
+        return new EngineApi(ObjectNames.displayName(address), context.connect(address.as("host")), known);
     }
 }

@@ -16,16 +16,16 @@ public final class HostLookup {
      *
      * @throws UserError if several hosts match
      */
-    public static Optional<Address> among(Collection<Address> hosts, String name) {
-        List<Address> found = hosts.stream()
-                .filter(each -> each.toString().equals(name) || each.toString().equals("host." + name))
+    public static Optional<Address> find(Collection<Address> hosts, String name) {
+        List<Address> matches = hosts.stream()
+                .filter(host -> host.toString().equals(name) || host.toString().equals("host." + name))
                 .toList();
-        if (found.isEmpty()) {
-            found = hosts.stream().filter(each -> each.label().equals(name)).toList();
+        if (matches.isEmpty()) {
+            matches = hosts.stream().filter(host -> host.label().equals(name)).toList();
         }
-        if (found.size() > 1) {
-            throw new UserError(name + " is ambiguous: it matches " + found + ". Use the full address, such as '" + found.getFirst() + "'");
+        if (matches.size() > 1) {
+            throw new UserError(name + " is ambiguous: it matches " + matches + ". Use the full address, such as '" + matches.getFirst() + "'");
         }
-        return found.stream().findFirst();
+        return matches.stream().findFirst();
     }
 }

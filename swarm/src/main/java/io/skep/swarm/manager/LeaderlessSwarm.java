@@ -13,40 +13,40 @@ import java.util.stream.Collectors;
 /**
  * A swarm whose managers report that they have no leader.
  *
- * @param answering the hosts that respond and consider themselves managers
- * @param others the other hosts that are managers in the state, each with the reason it is unavailable
+ * @param responding the hosts that respond and consider themselves managers
+ * @param unavailable the other hosts that are managers in the state, each with the reason it is unavailable
  */
-public record LeaderlessSwarm(SortedSet<Address> answering, SortedMap<Address, String> others) {
+public record LeaderlessSwarm(SortedSet<Address> responding, SortedMap<Address, String> unavailable) {
     public LeaderlessSwarm {
-        answering = Collections.unmodifiableSortedSet(new TreeSet<>(answering));
-        others = Collections.unmodifiableSortedMap(new TreeMap<>(others));
+        responding = Collections.unmodifiableSortedSet(new TreeSet<>(responding));
+        unavailable = Collections.unmodifiableSortedMap(new TreeMap<>(unavailable));
     }
 
     /** Returns the number of managers in the state. */
-    public int managers() {
-        return answering.size() + others.size();
+    public int managerCount() {
+        return responding.size() + unavailable.size();
     }
 
     /** Returns the number of managers needed for a quorum. */
-    public int majority() {
-        return managers() / 2 + 1;
+    public int quorumSize() {
+        return managerCount() / 2 + 1;
     }
 
     /** Returns whether too few managers respond for a quorum, so that waiting will not produce a leader. */
-    public boolean lost() {
-        return answering.size() < majority();
+    public boolean hasLostQuorum() {
+        return responding.size() < quorumSize();
     }
 
     /** Describes the problem and what to do next, starting in lowercase and without a final period. */
-    public String words() {
-        String there = names(answering);
-        if (!lost()) {
-            return "the swarm currently has no leader, although " + answering.size() + " of its " + managers() + " managers respond (" + there + "). An election may be in progress, so try again. If the problem" + " persists, check that the managers can reach each other on port 2377";
+    public String describe() {
+        String respondingNames = names(responding);
+        if (!hasLostQuorum()) {
+            return "the swarm currently has no leader, although " + responding.size() + " of its " + managerCount() + " managers respond (" + respondingNames + "). An election may be in progress, so try again. If the problem" + " persists, check that the managers can reach each other on port 2377";
         }
-        return "the swarm has lost quorum: only " + answering.size() + " of its " + managers() + " managers" + (answering.size() == 1 ? " responds (" : " respond (") + there + "), but " + majority() + " are needed to change anything (" + String.join("; ", List.copyOf(others.values())) + "). Bring another manager back online. If they are permanently lost, run: skep swarm recover";
+        return "the swarm has lost quorum: only " + responding.size() + " of its " + managerCount() + " managers" + (responding.size() == 1 ? " responds (" : " respond (") + respondingNames + "), but " + quorumSize() + " are needed to change anything (" + String.join("; ", List.copyOf(unavailable.values())) + "). Bring another manager back online. If they are permanently lost, run: skep swarm recover";
     }
 
     private static String names(SortedSet<Address> hosts) {
-        return hosts.stream().map(ObjectNames::shown).collect(Collectors.joining(", "));
+        return hosts.stream().map(ObjectNames::displayName).collect(Collectors.joining(", "));
     }
 }

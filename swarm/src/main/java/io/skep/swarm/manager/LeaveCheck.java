@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public final class LeaveCheck {
 
-    private static final Duration RETURN = Duration.ofSeconds(90);
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(90);
 
     private LeaveCheck() {}
 
@@ -23,22 +23,22 @@ public final class LeaveCheck {
      * Returns the host's swarm membership, waiting for the host if it was running when the plan was created. If the
      * host does not respond, prints a message and returns empty.
      */
-    public static Optional<Membership> membership(ApplyContext world, Address host) throws InterruptedException {
-        Duration limit = expectedToAnswer(world, host) ? RETURN : Duration.ZERO;
+    public static Optional<Membership> readMembership(ApplyContext context, Address host) throws InterruptedException {
+        Duration timeout = isExpectedToRespond(context, host) ? RECONNECT_TIMEOUT : Duration.ZERO;
         try {
-            return Optional.of(world.poll(
-                    limit,
+            return Optional.of(context.poll(
+                    timeout,
                     host.label() + ": the host did not respond",
-                    () -> Optional.of(Membership.of(HostEngines.look(world, host)))));
-        } catch (RemoteException silent) {
-            world.say(host.label() + " is unreachable, so skep cannot make it leave the swarm: " + ErrorText.of(silent));
+                    () -> Optional.of(Membership.of(HostEngines.reader(context, host)))));
+        } catch (RemoteException e) {
+            context.progress(host.label() + " is unreachable, so skep cannot make it leave the swarm: " + ErrorText.of(e));
             return Optional.empty();
         }
     }
 
-    private static boolean expectedToAnswer(ApplyContext world, Address host) {
-        boolean engineOff = world.seen(host.as("engine")) instanceof Observed.Present engine
+    private static boolean isExpectedToRespond(ApplyContext context, Address host) {
+        boolean engineStopped = context.observed(host.as("engine")) instanceof Observed.Present engine
                 && !Values.boolOf(engine.values(), "running").orElse(true);
-        return world.seen(host) instanceof Observed.Present && !world.seen(host).stopped() && !engineOff;
+        return context.observed(host) instanceof Observed.Present && !context.observed(host).isStopped() && !engineStopped;
     }
 }

@@ -22,27 +22,27 @@ import java.util.TreeSet;
 /** Sends requests to the swarm through whichever known manager responds. */
 public final class Managers {
 
-    private static final Duration NO_LEADER_LIMIT = Duration.ofSeconds(90);
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(90);
 
     private Managers() {}
 
     /** The result of searching for a manager. */
-    public sealed interface Found {
+    public sealed interface SearchResult {
 
         /** A manager of this state's swarm responded. */
-        record Reached(Address host, EngineReader engine, Membership membership) implements Found {}
+        record Reached(Address host, EngineReader engine, Membership membership) implements SearchResult {}
 
         /**
          * The swarm does not exist: no manager is known, or every known manager either reports that it is in no swarm
          * or is on a host that is certainly gone.
          */
-        record Gone() implements Found {}
+        record NoSwarm() implements SearchResult {}
 
         /**
          * No manager can serve requests, and the swarm may still exist. {@code leaderless} is present if managers
          * respond but have no leader.
          */
-        record Silent(String why, Optional<LeaderlessSwarm> headless) implements Found {}
+        record Unavailable(String reason, Optional<LeaderlessSwarm> leaderless) implements SearchResult {}
     }
 
     /**
@@ -52,13 +52,13 @@ public final class Managers {
     private record Successor(Address host) {}
 
     /** An operation performed through a manager. It must be safe to repeat through another manager. */
-    public interface Act<T> {
-        T on(EngineApi manager) throws RemoteException, InterruptedException;
+    public interface Operation<T> {
+        T run(EngineApi manager) throws RemoteException, InterruptedException;
     }
 
     /** Reads a resource through a manager. */
-    public interface Look {
-        Observed at(EngineReader manager) throws RemoteException, InterruptedException;
+    public interface Query {
+        Observed read(EngineReader manager) throws RemoteException, InterruptedException;
     }
 
     /**
@@ -67,27 +67,27 @@ public final class Managers {
      * <p>The manager that served the previous read is tried first, because a search costs an engine more than most
      * reads and waits for every unresponsive manager.
      */
-    public static Observed look(ReadContext window, Look look) throws InterruptedException {
-        Optional<Found.Reached> last = window.hints().of(Found.Reached.class);
-        if (last.isPresent()) {
+    public static Observed read(ReadContext context, Query query) throws InterruptedException {
+        Optional<SearchResult.Reached> cached = context.cache().get(SearchResult.Reached.class);
+        if (cached.isPresent()) {
             try {
                 // Trust only a present result: a demoted manager does not reject a network query, it just finds
                 // nothing.
-                if (look.at(last.get().engine()) instanceof Observed.Present present) {
+                if (query.read(cached.get().engine()) instanceof Observed.Present present) {
                     return present;
                 }
             } catch (RemoteException _) {
                 // If this manager was not the cause, the read after the search hits the same error and reports it.
-                window.hints().drop(last.get());
+                context.cache().invalidate(cached.get());
             }
         }
-        return switch (find(window)) {
-            case Found.Gone() -> new Observed.Absent();
-            case Found.Silent(String why, var _) -> new Observed.Unreachable(why);
-            case Found.Reached reached -> {
-                window.hints().leave(reached);
+        return switch (find(context)) {
+            case SearchResult.NoSwarm() -> new Observed.Absent();
+            case SearchResult.Unavailable(String reason, var _) -> new Observed.Unreachable(reason);
+            case SearchResult.Reached reached -> {
+                context.cache().put(reached);
                 try {
-                    yield look.at(reached.engine());
+                    yield query.read(reached.engine());
                 } catch (RemoteException error) {
                     yield new Observed.Unreachable(ErrorText.of(error));
                 }
@@ -96,96 +96,96 @@ public final class Managers {
     }
 
     /** Searches for a manager that responds, without retrying. */
-    public static Found find(ReadContext window) throws InterruptedException {
-        List<String> silent = new ArrayList<>();
-        TreeSet<Address> leaderless = new TreeSet<>();
-        TreeMap<Address, String> others = new TreeMap<>();
-        NavigableSet<Address> recorded = recorded(window);
-        window.hints().of(Successor.class).ifPresent(successor -> recorded.add(successor.host()));
-        List<Address> hosts = new ArrayList<>(hosts(window, recorded));
-        Collection<Address> witnesses = recorded.isEmpty() ? List.copyOf(hosts) : recorded;
+    public static SearchResult find(ReadContext context) throws InterruptedException {
+        List<String> failures = new ArrayList<>();
+        TreeSet<Address> leaderlessHosts = new TreeSet<>();
+        TreeMap<Address, String> unavailable = new TreeMap<>();
+        NavigableSet<Address> stored = storedManagers(context);
+        context.cache().get(Successor.class).ifPresent(successor -> stored.add(successor.host()));
+        List<Address> hosts = new ArrayList<>(candidateHosts(context, stored));
+        Collection<Address> authoritative = stored.isEmpty() ? List.copyOf(hosts) : stored;
         for (int index = 0; index < hosts.size(); index++) {
             Address host = hosts.get(index);
-            boolean counts = witnesses.contains(host);
+            boolean isAuthoritative = authoritative.contains(host);
             try {
-                EngineReader engine = HostEngines.look(window, host);
+                EngineReader engine = HostEngines.reader(context, host);
                 Membership membership = Membership.of(engine);
-                Optional<String> why = unfit(window, host, membership);
-                if (why.isEmpty()) {
-                    if (!counts) {
-                        window.hints().leave(new Successor(host));
+                Optional<String> reason = unusableReason(context, host, membership);
+                if (reason.isEmpty()) {
+                    if (!isAuthoritative) {
+                        context.cache().put(new Successor(host));
                     }
-                    return new Found.Reached(host, engine, membership);
+                    return new SearchResult.Reached(host, engine, membership);
                 }
-                successors(window, membership).stream()
+                successors(context, membership).stream()
                         .filter(successor -> !hosts.contains(successor))
                         .forEach(hosts::add);
-                if (counts && membership.leaderless()) {
-                    leaderless.add(host);
-                } else if (counts) {
-                    others.put(host, why.get());
+                if (isAuthoritative && membership.isLeaderless()) {
+                    leaderlessHosts.add(host);
+                } else if (isAuthoritative) {
+                    unavailable.put(host, reason.get());
                 }
-                if (counts && !membership.inactive()) {
-                    silent.add(why.get());
+                if (isAuthoritative && !membership.isInactive()) {
+                    failures.add(reason.get());
                 }
             } catch (RemoteException error) {
-                if (!counts) {
+                if (!isAuthoritative) {
                     continue;
                 }
-                others.put(host, ErrorText.of(error));
-                if (!isGone(window, host)) {
-                    silent.add(ErrorText.of(error));
+                unavailable.put(host, ErrorText.of(error));
+                if (!isGone(context, host)) {
+                    failures.add(ErrorText.of(error));
                 }
             }
         }
-        if (!leaderless.isEmpty()) {
-            LeaderlessSwarm headless = new LeaderlessSwarm(leaderless, others);
-            return new Found.Silent(headless.words(), Optional.of(headless));
+        if (!leaderlessHosts.isEmpty()) {
+            LeaderlessSwarm leaderlessSwarm = new LeaderlessSwarm(leaderlessHosts, unavailable);
+            return new SearchResult.Unavailable(leaderlessSwarm.describe(), Optional.of(leaderlessSwarm));
         }
-        return silent.isEmpty()
-                ? new Found.Gone()
-                : new Found.Silent("no swarm manager responds: " + String.join("; ", silent), Optional.empty());
+        return failures.isEmpty()
+                ? new SearchResult.NoSwarm()
+                : new SearchResult.Unavailable("no swarm manager responds: " + String.join("; ", failures), Optional.empty());
     }
 
     /**
      * Runs an operation through a manager. After a retryable failure, tries the next manager. If all of them fail,
      * retries for a while, because no manager serves requests during a leader election.
      */
-    public static <T> T act(ApplyContext world, Act<T> act) throws RemoteException, InterruptedException {
-        return world.poll(
-                NO_LEADER_LIMIT, "no swarm manager completed the request", () -> Optional.of(once(world, act)));
+    public static <T> T execute(ApplyContext context, Operation<T> operation) throws RemoteException, InterruptedException {
+        return context.poll(
+                ELECTION_TIMEOUT, "no swarm manager completed the request", () -> Optional.of(executeOnce(context, operation)));
     }
 
     /** Runs an operation through the first manager that can complete it, trying each manager at most once. */
-    public static <T> T once(ApplyContext world, Act<T> act) throws RemoteException, InterruptedException {
-        RemoteException last = new RemoteException("skep does not know of any manager of the swarm", false);
-        for (Address host : hosts(world)) {
+    public static <T> T executeOnce(ApplyContext context, Operation<T> operation) throws RemoteException, InterruptedException {
+        RemoteException lastError = new RemoteException("skep does not know of any manager of the swarm", false);
+        for (Address host : candidateHosts(context)) {
             EngineReader engine;
             try {
-                engine = reached(world, host);
-            } catch (RemoteException unreached) {
+                engine = openManager(context, host);
+            } catch (RemoteException e) {
                 // Treat every failure as retryable: try the next manager now, and this one again later.
-                last = new RemoteException(ErrorText.of(unreached), true, unreached);
+                lastError = new RemoteException(ErrorText.of(e), true, e);
                 continue;
             }
             try {
-                return act.on(HostEngines.act(world, host, engine));
+                return operation.run(HostEngines.api(context, host, engine));
             } catch (RemoteException error) {
                 if (!error.retryable()) {
                     throw error;
                 }
-                last = error;
+                lastError = error;
             }
         }
-        throw last;
+        throw lastError;
     }
 
     // Reading first fails fast, whereas connecting would wait for a host that may never boot again.
-    private static EngineReader reached(ApplyContext world, Address host) throws RemoteException, InterruptedException {
-        EngineReader engine = HostEngines.look(world, host);
-        Optional<String> why = unfit(world, host, Membership.of(engine));
-        if (why.isPresent()) {
-            throw new RemoteException(why.get(), true);
+    private static EngineReader openManager(ApplyContext context, Address host) throws RemoteException, InterruptedException {
+        EngineReader engine = HostEngines.reader(context, host);
+        Optional<String> reason = unusableReason(context, host, Membership.of(engine));
+        if (reason.isPresent()) {
+            throw new RemoteException(reason.get(), true);
         }
         return engine;
     }
@@ -194,39 +194,39 @@ public final class Managers {
      * Returns whether the host is certainly gone. During an apply, a host that was absent may exist by now, but a
      * stopped host that is about to be destroyed will never respond again.
      */
-    private static boolean isGone(ReadContext window, Address host) {
-        return window instanceof ApplyContext
-                ? window.seen(host).stopped() && window.unwanted(host)
-                : window.seen(host) instanceof Observed.Absent;
+    private static boolean isGone(ReadContext context, Address host) {
+        return context instanceof ApplyContext
+                ? context.observed(host).isStopped() && context.isBeingRemoved(host)
+                : context.observed(host) instanceof Observed.Absent;
     }
 
     /**
      * Returns the hosts that may be managers: the managers in the state, and the host on which the swarm was
      * initialized or restored.
      */
-    static NavigableSet<Address> hosts(ReadContext window) {
-        return hosts(window, recorded(window));
+    static NavigableSet<Address> candidateHosts(ReadContext context) {
+        return candidateHosts(context, storedManagers(context));
     }
 
-    private static NavigableSet<Address> hosts(ReadContext window, NavigableSet<Address> recorded) {
-        TreeSet<Address> hosts = new TreeSet<>(recorded);
-        (hosts.isEmpty() ? begunOn(window) : spare(window)).ifPresent(hosts::add);
+    private static NavigableSet<Address> candidateHosts(ReadContext context, NavigableSet<Address> stored) {
+        TreeSet<Address> hosts = new TreeSet<>(stored);
+        (hosts.isEmpty() ? initializedOn(context) : restoredOn(context)).ifPresent(hosts::add);
         return hosts;
     }
 
     /** Returns the hosts that a demoted manager considers to be managers. They may have been promoted manually. */
-    private static List<Address> successors(ReadContext window, Membership demoted) {
+    private static List<Address> successors(ReadContext context, Membership demoted) {
         return demoted.manager()
                 ? List.of()
                 : demoted.managers().stream()
-                        .flatMap(address -> window.having("node", "address", address).stream())
+                        .flatMap(address -> context.findByOutput("node", "address", address).stream())
                         .map(node -> node.as("host"))
                         .toList();
     }
 
-    private static NavigableSet<Address> recorded(ReadContext window) {
+    private static NavigableSet<Address> storedManagers(ReadContext context) {
         TreeSet<Address> hosts = new TreeSet<>();
-        window.having("node", "role", "manager").forEach(node -> hosts.add(node.as("host")));
+        context.findByOutput("node", "role", "manager").forEach(node -> hosts.add(node.as("host")));
         return hosts;
     }
 
@@ -234,29 +234,29 @@ public final class Managers {
      * Returns the host on which the swarm was restored, if its node is not in the state yet. It may serve requests, but
      * its failure to respond proves nothing about the swarm.
      */
-    private static Optional<Address> spare(ReadContext window) {
-        return begunOn(window)
-                .filter(host -> window.outputs(host.as("node")).entries().isEmpty())
-                .filter(host -> !window.outputs(host).entries().isEmpty());
+    private static Optional<Address> restoredOn(ReadContext context) {
+        return initializedOn(context)
+                .filter(host -> context.outputs(host.as("node")).entries().isEmpty())
+                .filter(host -> !context.outputs(host).entries().isEmpty());
     }
 
-    private static Optional<Address> begunOn(ReadContext window) {
-        return Values.textOf(window.outputs(Cluster.ADDRESS), Cluster.FIRST_MANAGER)
+    private static Optional<Address> initializedOn(ReadContext context) {
+        return Values.textOf(context.outputs(Cluster.ADDRESS), Cluster.FIRST_MANAGER)
                 .map(Address::parse);
     }
 
-    private static Optional<String> unfit(ReadContext window, Address host, Membership membership) {
-        if (membership.locked()) {
-            return Optional.of(Autolock.advice(host));
+    private static Optional<String> unusableReason(ReadContext context, Address host, Membership membership) {
+        if (membership.isLocked()) {
+            return Optional.of(Autolock.lockedMessage(host));
         } else if (!membership.manager()) {
-            String trouble = membership.trouble().isEmpty() ? "" : ": " + membership.trouble();
-            return Optional.of(ObjectNames.shown(host) + " is not currently a manager (" + membership.state() + ")" + trouble);
+            String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
+            return Optional.of(ObjectNames.displayName(host) + " is not currently a manager (" + membership.state() + ")" + detail);
         }
-        if (membership.leaderless()) {
-            return Optional.of(ObjectNames.shown(host) + " reports no swarm leader");
+        if (membership.isLeaderless()) {
+            return Optional.of(ObjectNames.displayName(host) + " reports no swarm leader");
         }
-        return Cluster.id(window)
+        return Cluster.id(context)
                 .filter(id -> !id.equals(membership.clusterId()))
-                .map(id -> ObjectNames.shown(host) + " is a manager of a different swarm (" + membership.clusterId() + ", expected " + id + ")");
+                .map(id -> ObjectNames.displayName(host) + " is a manager of a different swarm (" + membership.clusterId() + ", expected " + id + ")");
     }
 }

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.MissingNode;
  * @param nodeId the node ID; empty if the engine is in no swarm
  * @param manager whether the engine serves the swarm's control API
  * @param clusterId the swarm's ID; empty unless the engine is a manager
- * @param trouble the engine's error message; empty if there is none
+ * @param error the engine's error message; empty if there is none
  * @param managers the addresses of the managers that the engine last knew of, without ports
  * @param address the advertised address; empty if the engine is in no swarm
  * @param cluster the swarm information that a manager reports; contains no tokens
@@ -24,7 +24,7 @@ public record Membership(
         String nodeId,
         boolean manager,
         String clusterId,
-        String trouble,
+        String error,
         List<String> managers,
         String address,
         JsonNode cluster) {
@@ -62,14 +62,14 @@ public record Membership(
      */
     public static Membership ofManager(EngineReader engine) throws RemoteException, InterruptedException {
         Membership membership = of(engine);
-        if (!membership.manager() || membership.leaderless()) {
+        if (!membership.manager() || membership.isLeaderless()) {
             throw new RemoteException(engine.host() + " is no longer a working manager of the swarm", true);
         }
         return membership;
     }
 
     /** Returns the membership of the same host after it has left the swarm. */
-    public Membership left() {
+    public Membership afterLeaving() {
         return new Membership(INACTIVE, "", false, "", "", List.of(), "", MissingNode.getInstance());
     }
 
@@ -77,7 +77,7 @@ public record Membership(
         return PORT.matcher(address).replaceFirst("");
     }
 
-    public boolean inactive() {
+    public boolean isInactive() {
         return state.equals(INACTIVE);
     }
 
@@ -85,29 +85,29 @@ public record Membership(
      * Returns whether a join was started but did not make the host a member of any swarm, so that no task can be
      * running on it.
      */
-    public boolean brokenOff() {
+    public boolean isJoinIncomplete() {
         return nodeId.isEmpty() && (state.equals(PENDING) || state.equals("error"));
     }
 
     /** Returns whether the engine restarted in an autolocked swarm and is waiting for the unlock key. */
-    public boolean locked() {
+    public boolean isLocked() {
         return state.equals(LOCKED);
     }
 
     /** Returns whether the engine cannot report its node ID because it is joining, locked or in an error state. */
-    public boolean unaware() {
-        return nodeId.isEmpty() && !inactive();
+    public boolean isNodeIdUnknown() {
+        return nodeId.isEmpty() && !isInactive();
     }
 
     /**
      * Returns whether the engine considers itself a manager but has no leader. Such a manager cannot report which swarm
      * it is in.
      */
-    public boolean leaderless() {
+    public boolean isLeaderless() {
         return manager && clusterId.isEmpty();
     }
 
-    public boolean active() {
+    public boolean isActive() {
         return state.equals(ACTIVE);
     }
 }

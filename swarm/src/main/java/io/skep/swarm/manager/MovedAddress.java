@@ -21,26 +21,26 @@ public final class MovedAddress {
      *
      * @param nodeSpec the spec with which the node joined
      */
-    public static boolean is(ReadContext window, Address host, Membership own, Entries nodeSpec)
+    public static boolean hasMoved(ReadContext context, Address host, Membership membership, Entries nodeSpec)
             throws RemoteException, InterruptedException {
-        String told = own.address();
+        String advertised = membership.address();
         // A sole manager keeps working as it is, and could not leave and rejoin anyway.
-        boolean alone = own.manager() && own.managers().size() <= 1;
-        if (!own.active() || told.isEmpty() || alone) {
+        boolean soleManager = membership.manager() && membership.managers().size() <= 1;
+        if (!membership.isActive() || advertised.isEmpty() || soleManager) {
             return false;
         }
-        Optional<String> asked = Values.textOf(nodeSpec, NodeAddresses.ADVERTISE);
-        if (asked.isPresent() && HostAddresses.literal(asked.get())) {
+        Optional<String> configured = Values.textOf(nodeSpec, NodeAddresses.ADVERTISE);
+        if (configured.isPresent() && HostAddresses.isIpLiteral(configured.get())) {
             return false;
         }
-        if (asked.isEmpty()
-                && AdvertiseAddress.reached(window, host).filter(told::equals).isPresent()) {
+        if (configured.isEmpty()
+                && AdvertiseAddress.defaultAddress(context, host).filter(advertised::equals).isPresent()) {
             return false;
         }
-        HostAddresses now = HostAddresses.of(window, host);
-        return !now.all().isEmpty()
-                && (asked.isPresent()
-                        ? !now.chosen(NodeAddresses.ADVERTISE, asked.get()).equals(told)
-                        : !now.has(told));
+        HostAddresses current = HostAddresses.of(context, host);
+        return !current.addresses().isEmpty()
+                && (configured.isPresent()
+                        ? !current.resolve(NodeAddresses.ADVERTISE, configured.get()).equals(advertised)
+                        : !current.contains(advertised));
     }
 }

@@ -23,35 +23,35 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
     static final String ADVERTISE = "advertise_addr";
     static final String DATA_PATH = "data_path_addr";
 
-    private static final String EVERYWHERE = "0.0.0.0:2377";
+    private static final String DEFAULT_LISTEN_ADDRESS = "0.0.0.0:2377";
 
     /** Resolves the addresses in a node's spec against the host's interfaces. */
-    public static NodeAddresses of(ApplyContext world, Address host, Entries nodeSpec)
+    public static NodeAddresses of(ApplyContext context, Address host, Entries nodeSpec)
             throws RemoteException, InterruptedException {
-        return find(world, host, world.resolve(nodeSpec));
+        return resolve(context, host, context.resolve(nodeSpec));
     }
 
     /**
      * Resolves the addresses in a spec whose values are all known. Throws a non-retryable error if the host has no
      * matching address.
      */
-    public static NodeAddresses find(ReadContext world, Address host, Entries asked)
+    public static NodeAddresses resolve(ReadContext context, Address host, Entries nodeSpec)
             throws RemoteException, InterruptedException {
-        Optional<String> listen = Values.textOf(asked, LISTEN);
-        Optional<String> dataPath = Values.textOf(asked, DATA_PATH);
-        String advertise = AdvertiseAddress.of(world, host, asked);
+        Optional<String> listen = Values.textOf(nodeSpec, LISTEN);
+        Optional<String> dataPath = Values.textOf(nodeSpec, DATA_PATH);
+        String advertise = AdvertiseAddress.of(context, host, nodeSpec);
         if (listen.isEmpty() && dataPath.isEmpty()) {
-            return new NodeAddresses(EVERYWHERE, advertise, Optional.empty());
+            return new NodeAddresses(DEFAULT_LISTEN_ADDRESS, advertise, Optional.empty());
         }
-        HostAddresses own = HostAddresses.of(world, host);
+        HostAddresses hostAddresses = HostAddresses.of(context, host);
         return new NodeAddresses(
-                listen.isEmpty() ? EVERYWHERE : own.withPort(LISTEN, listen.get()),
+                listen.isEmpty() ? DEFAULT_LISTEN_ADDRESS : hostAddresses.resolveWithPort(LISTEN, listen.get()),
                 advertise,
-                dataPath.isEmpty() ? dataPath : Optional.of(own.chosen(DATA_PATH, dataPath.get())));
+                dataPath.isEmpty() ? dataPath : Optional.of(hostAddresses.resolve(DATA_PATH, dataPath.get())));
     }
 
     /** Returns only the address attributes of a node's spec. */
-    public static Entries asked(Entries nodeSpec) {
+    public static Entries addressAttributes(Entries nodeSpec) {
         return Entries.NONE
                 .with(LISTEN, nodeSpec.get(LISTEN))
                 .with(ADVERTISE, nodeSpec.get(ADVERTISE))

@@ -18,20 +18,20 @@ public final class OwnedObjects {
      * Returns the owned objects of one kind, or an empty list if there is no swarm. Fails if no manager responds,
      * because the swarm may contain some.
      *
-     * @param route the API path that lists all objects of the kind
-     * @param owned maps an object to the resource that its labels identify, if any
+     * @param path the API path that lists all objects of the kind
+     * @param toOwnedResource maps an object to the resource that its labels identify, if any
      */
-    public static List<OwnedResource> in(ReadContext window, ApiPath route, Function<ObjectNode, Optional<OwnedResource>> owned)
+    public static List<OwnedResource> list(ReadContext context, ApiPath path, Function<ObjectNode, Optional<OwnedResource>> toOwnedResource)
             throws RemoteException, InterruptedException {
-        return switch (Managers.find(window)) {
-            case Managers.Found.Gone() -> List.of();
-            case Managers.Found.Silent(String why, var _) -> throw new RemoteException(why, true);
-            case Managers.Found.Reached reached -> {
-                List<OwnedResource> ours = new ArrayList<>();
-                for (ObjectNode object : reached.engine().list(route)) {
-                    owned.apply(object).ifPresent(ours::add);
+        return switch (Managers.find(context)) {
+            case Managers.SearchResult.NoSwarm() -> List.of();
+            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Reached reached -> {
+                List<OwnedResource> resources = new ArrayList<>();
+                for (ObjectNode object : reached.engine().list(path)) {
+                    toOwnedResource.apply(object).ifPresent(resources::add);
                 }
-                yield ours;
+                yield resources;
             }
         };
     }

@@ -25,33 +25,33 @@ public final class StaleMember {
      * is a host of this topology, and each of them is in no swarm, is in this state's swarm, or is certainly gone. Call
      * this only for a member that this state's managers do not know.
      *
-     * @param ours the ID of this state's swarm; empty if there is none
+     * @param clusterId the ID of this state's swarm; empty if there is none
      */
-    public static boolean is(ReadContext window, Membership membership, Optional<String> ours) throws InterruptedException {
-        List<String> others = membership.managers().stream()
+    public static boolean isStale(ReadContext context, Membership membership, Optional<String> clusterId) throws InterruptedException {
+        List<String> otherManagers = membership.managers().stream()
                 // The host may still list itself from when it was a manager.
                 .filter(address -> !address.equals(membership.address()))
                 .toList();
-        if (membership.manager() || others.isEmpty()) {
+        if (membership.manager() || otherManagers.isEmpty()) {
             return false;
         }
-        for (String address : others) {
-            Optional<Address> host = host(window, address);
-            if (host.isEmpty() || !released(window, host.get(), ours)) {
+        for (String address : otherManagers) {
+            Optional<Address> host = findHost(context, address);
+            if (host.isEmpty() || !hasLeftPreviousSwarm(context, host.get(), clusterId)) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean released(ReadContext window, Address host, Optional<String> ours) throws InterruptedException {
-        if (window.seen(host) instanceof Observed.Absent) {
+    private static boolean hasLeftPreviousSwarm(ReadContext context, Address host, Optional<String> clusterId) throws InterruptedException {
+        if (context.observed(host) instanceof Observed.Absent) {
             return true;
         }
         try {
-            Membership membership = Membership.of(HostEngines.look(window, host));
-            return membership.inactive() || in(window, membership, ours);
-        } catch (RemoteException unknown) {
+            Membership membership = Membership.of(HostEngines.reader(context, host));
+            return membership.isInactive() || isInSwarm(context, membership, clusterId);
+        } catch (RemoteException e) {
             return false;
         }
     }
@@ -60,31 +60,31 @@ public final class StaleMember {
      * Returns whether a host is in this state's swarm: it is one of its managers, or the managers list it as a node,
      * for example after a demotion.
      */
-    private static boolean in(ReadContext window, Membership membership, Optional<String> ours)
+    private static boolean isInSwarm(ReadContext context, Membership membership, Optional<String> clusterId)
             throws RemoteException, InterruptedException {
         if (membership.manager()) {
-            return ours.filter(membership.clusterId()::equals).isPresent();
+            return clusterId.filter(membership.clusterId()::equals).isPresent();
         }
-        return ours.isPresent()
+        return clusterId.isPresent()
                 && !membership.nodeId().isEmpty()
-                && Managers.find(window) instanceof Managers.Found.Reached reached
+                && Managers.find(context) instanceof Managers.SearchResult.Reached reached
                 && reached.engine()
                         .find(ApiPath.to("/nodes", membership.nodeId()))
                         .isPresent();
     }
 
-    private static Optional<Address> host(ReadContext window, String address) {
-        return window.outputs("host").entrySet().stream()
+    private static Optional<Address> findHost(ReadContext context, String address) {
+        return context.outputs("host").entrySet().stream()
                 .filter(host ->
-                        addresses(window, host.getKey(), host.getValue()).contains(address))
+                        addresses(context, host.getKey(), host.getValue()).contains(address))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
 
-    private static Set<String> addresses(ReadContext window, Address host, Entries outputs) {
+    private static Set<String> addresses(ReadContext context, Address host, Entries outputs) {
         return Set.copyOf(List.of(
                 Values.textOf(outputs, "address").orElse(""),
                 Values.textOf(outputs, "private_address").orElse(""),
-                Values.textOf(window.outputs(host.as("node")), "address").orElse("")));
+                Values.textOf(context.outputs(host.as("node")), "address").orElse("")));
     }
 }

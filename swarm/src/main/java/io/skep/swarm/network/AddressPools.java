@@ -22,22 +22,22 @@ final class AddressPools {
 
     static final String BLOCK = "pool";
     /** The attribute that holds reserved addresses by name. Engines store these addresses, but swarms do not. */
-    static final String AUXILIARY = "aux_addresses";
+    static final String AUX_ADDRESSES = "aux_addresses";
 
-    private static final List<String> KEYS = List.of("subnet", "gateway", "ip_range", AUXILIARY);
+    private static final List<String> KEYS = List.of("subnet", "gateway", "ip_range", AUX_ADDRESSES);
 
     private AddressPools() {}
 
     /** Returns the body with a single {@code pool} block rewritten as the equivalent top-level attributes. */
-    static Entries settled(Entries body) {
+    static Entries normalize(Entries body) {
         List<Entries> blocks = blocks(body);
-        Entries settled = body;
+        Entries normalized = body;
         if (blocks.size() == 1 && Values.textOf(body, "subnet").isEmpty()) {
             for (String key : KEYS) {
-                settled = settled.with(key, blocks.getFirst().get(key));
+                normalized = normalized.with(key, blocks.getFirst().get(key));
             }
         }
-        return blocks.size() < 2 ? settled.with(BLOCK, Value.NOTHING) : settled;
+        return blocks.size() < 2 ? normalized.with(BLOCK, Value.NOTHING) : normalized;
     }
 
     /** Returns all pools of a spec, in either notation. The list is empty if the swarm allocates the subnet. */
@@ -64,14 +64,14 @@ final class AddressPools {
     }
 
     /** Returns the pools of a spec as the API's {@code IPAM.Config} array. */
-    static ArrayNode written(Entries spec) {
+    static ArrayNode toIpamConfig(Entries spec) {
         ArrayNode documents = EngineJson.array();
         for (Entries pool : of(spec)) {
             new DocumentWriter(pool, documents.addObject())
                     .text("subnet", "Subnet")
                     .text("gateway", "Gateway")
                     .text("ip_range", "IPRange")
-                    .map(AUXILIARY, "AuxiliaryAddresses");
+                    .map(AUX_ADDRESSES, "AuxiliaryAddresses");
         }
         return documents;
     }
@@ -80,7 +80,7 @@ final class AddressPools {
      * Adds the pools in {@code IPAM.Config} to the observed values: a single pool as attributes, multiple pools as
      * blocks.
      */
-    static void read(JsonNode documents, ObservedValues seeing) {
+    static void read(JsonNode documents, ObservedValues observed) {
         List<Entries> pools = new ArrayList<>();
         for (JsonNode document : documents) {
             ObservedValues pool = new ObservedValues()
@@ -89,14 +89,14 @@ final class AddressPools {
                     .text("ip_range", document.path("IPRange"));
             JsonNode auxiliary = document.path("AuxiliaryAddresses");
             if (!auxiliary.isEmpty()) {
-                pool.map(AUXILIARY, auxiliary);
+                pool.map(AUX_ADDRESSES, auxiliary);
             }
             pools.add(pool.entries());
         }
         if (pools.size() == 1) {
-            KEYS.forEach(key -> seeing.put(key, pools.getFirst().get(key)));
+            KEYS.forEach(key -> observed.put(key, pools.getFirst().get(key)));
         } else if (!pools.isEmpty()) {
-            seeing.put(BLOCK, new Items(List.copyOf(pools)));
+            observed.put(BLOCK, new Items(List.copyOf(pools)));
         }
     }
 

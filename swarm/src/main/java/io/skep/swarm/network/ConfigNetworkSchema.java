@@ -20,8 +20,8 @@ final class ConfigNetworkSchema {
 
     private static final Type TEXT = new Type.Text();
     private static final Type OPTIONS = new Type.MapOf(TEXT, true);
-    private static final Attribute AUXILIARY = optional(
-                    AddressPools.AUXILIARY,
+    private static final Attribute AUX_ADDRESSES = optional(
+                    AddressPools.AUX_ADDRESSES,
                     new Type.MapOf(TEXT, false),
                     "Reserved addresses by name, such as { router = \"10.7.0.2\" }.")
             .replacing();
@@ -38,9 +38,9 @@ final class ConfigNetworkSchema {
                             .replacing(),
                     optional("subnet", TEXT, "The subnet on these hosts, such as 10.7.0.0/24.")
                             .replacing(),
-                    optional("gateway", TEXT, NetworkSchema.GATEWAY).replacing(),
-                    optional("ip_range", TEXT, NetworkSchema.RANGE).replacing(),
-                    AUXILIARY,
+                    optional("gateway", TEXT, NetworkSchema.GATEWAY_DESCRIPTION).replacing(),
+                    optional("ip_range", TEXT, NetworkSchema.IP_RANGE_DESCRIPTION).replacing(),
+                    AUX_ADDRESSES,
                     optional("ipam_driver", TEXT, "The IPAM driver. Default: the engine's built-in driver.")
                             .replacing(),
                     defaulted("ipam_options", OPTIONS, Entries.NONE, "Options of the IPAM driver.")
@@ -54,7 +54,7 @@ final class ConfigNetworkSchema {
                     optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
                     defaulted("labels", OPTIONS, Entries.NONE, "Labels of the network.")
                             .replacing())
-            .withBlock(AddressPools.BLOCK, false, true, NetworkSchema.POOL.withAttributes(List.of(AUXILIARY)));
+            .withBlock(AddressPools.BLOCK, false, true, NetworkSchema.POOL.withAttributes(List.of(AUX_ADDRESSES)));
 
     private ConfigNetworkSchema() {}
 }

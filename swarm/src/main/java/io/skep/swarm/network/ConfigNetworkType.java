@@ -33,7 +33,7 @@ public final class ConfigNetworkType implements ResourceType {
 
     /** Returns the block type for {@code config_network "name" { ... }}. */
     public static BlockType block() {
-        return new ClusterBlock(new ConfigNetworkType(), _ -> List.of(), new NetworkValidator(), AddressPools::settled);
+        return new ClusterBlock(new ConfigNetworkType(), _ -> List.of(), new NetworkValidator(), AddressPools::normalize);
     }
 
     @Override
@@ -47,86 +47,86 @@ public final class ConfigNetworkType implements ResourceType {
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return List.of("name");
     }
 
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
         TreeSet<Address> hosts = new TreeSet<>();
-        target.wanted().ifPresent(spec -> hosts.addAll(ConfigNetworks.hosts(spec)));
-        target.recorded().ifPresent(spec -> hosts.addAll(ConfigNetworks.hosts(spec)));
+        target.desired().ifPresent(spec -> hosts.addAll(ConfigNetworks.hosts(spec)));
+        target.stored().ifPresent(spec -> hosts.addAll(ConfigNetworks.hosts(spec)));
         String name = Values.textOf(target.outputs(), "name")
                 .orElseGet(() -> ConfigNetworks.name(target.address(), target.spec()));
-        List<Address> having = new ArrayList<>();
+        List<Address> matchingHosts = new ArrayList<>();
         Optional<Entries> settings = Optional.empty();
         for (Address host : hosts) {
-            if (!(window.seen(host.as("engine")) instanceof Observed.Present)) {
+            if (!(context.observed(host.as("engine")) instanceof Observed.Present)) {
                 continue;
             }
             try {
-                Optional<ObjectNode> network = ConfigNetworks.find(HostEngines.look(window, host), name);
-                Optional<String> foreign =
-                        network.flatMap(each -> OwnerLabels.foreign(each.path("Labels"), window.ownership()));
-                if (foreign.isPresent()) {
-                    return new Observed.Foreign("network " + name + " exists on " + ObjectNames.shown(host) + ", but " + foreign.get());
+                Optional<ObjectNode> network = ConfigNetworks.find(HostEngines.reader(context, host), name);
+                Optional<String> foreignReason =
+                        network.flatMap(existing -> OwnerLabels.unmanagedReason(existing.path("Labels"), context.ownership()));
+                if (foreignReason.isPresent()) {
+                    return new Observed.Foreign("network " + name + " exists on " + ObjectNames.displayName(host) + ", but " + foreignReason.get());
                 }
-                Optional<Entries> there = network.map(ConfigNetworks::seen);
-                settings = settings.or(() -> there);
-                if (there.isPresent() && there.equals(settings)) {
-                    having.add(host);
+                Optional<Entries> hostSettings = network.map(ConfigNetworks::observedValues);
+                settings = settings.or(() -> hostSettings);
+                if (hostSettings.isPresent() && hostSettings.equals(settings)) {
+                    matchingHosts.add(host);
                 }
-            } catch (RemoteException error) {
-                return new Observed.Unreachable(ErrorText.of(error));
+            } catch (RemoteException e) {
+                return new Observed.Unreachable(ErrorText.of(e));
             }
         }
         return settings.isEmpty()
                 ? new Observed.Absent()
                 : new Observed.Present(
-                        settings.get().with(ConfigNetworkSchema.HOSTS, ConfigNetworks.texts(having)),
+                        settings.get().with(ConfigNetworkSchema.HOSTS, ConfigNetworks.toHostsValue(matchingHosts)),
                         Entries.NONE.with("name", Values.text(name)));
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext plan) {
         return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) -> created(address, after);
+            case Change.Create(Address address, Entries after, boolean _) -> createSteps(address, after);
             case Change.Update(Address address, Entries before, Entries after, var _) -> {
-                List<Step> steps = new ArrayList<>(removed(address, without(before, after), planned));
-                steps.addAll(created(address, after));
+                List<Step> steps = new ArrayList<>(removeSteps(address, withDroppedHosts(before, after), plan));
+                steps.addAll(createSteps(address, after));
                 yield steps;
             }
-            case Change.Delete(Address address, Entries before, String _) -> removed(address, before, planned);
+            case Change.Delete(Address address, Entries before, String _) -> removeSteps(address, before, plan);
             // The planner passes the delete and the create of a replacement as separate changes.
             case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
         };
     }
 
-    private static List<Step> created(Address address, Entries spec) {
+    private static List<Step> createSteps(Address address, Entries spec) {
         List<Step> steps = new ArrayList<>();
         ConfigNetworks.hosts(spec).forEach(host -> steps.add(new CreateConfigNetwork(address, host.toString(), spec)));
         return steps;
     }
 
     /** Returns the steps that remove the network from its hosts, skipping hosts that are being destroyed. */
-    private static List<Step> removed(Address address, Entries spec, PlanContext planned) {
+    private static List<Step> removeSteps(Address address, Entries spec, PlanContext plan) {
         List<Step> steps = new ArrayList<>();
         for (Address host : ConfigNetworks.hosts(spec)) {
-            if (!(planned.change(host) instanceof Change.Delete)) {
+            if (!(plan.change(host) instanceof Change.Delete)) {
                 steps.add(new RemoveConfigNetwork(address, host.toString(), ConfigNetworks.name(address, spec)));
             }
         }
         return steps;
     }
 
-    private static Entries without(Entries before, Entries after) {
-        List<Address> left = new ArrayList<>(ConfigNetworks.hosts(before));
-        left.removeAll(ConfigNetworks.hosts(after));
-        return before.with(ConfigNetworkSchema.HOSTS, ConfigNetworks.texts(left));
+    private static Entries withDroppedHosts(Entries before, Entries after) {
+        List<Address> dropped = new ArrayList<>(ConfigNetworks.hosts(before));
+        dropped.removeAll(ConfigNetworks.hosts(after));
+        return before.with(ConfigNetworkSchema.HOSTS, ConfigNetworks.toHostsValue(dropped));
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
+    public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
                 "CreateConfigNetwork", CreateConfigNetwork.class,
                 "RemoveConfigNetwork", RemoveConfigNetwork.class);

@@ -36,13 +36,13 @@ public final class ConfigNetworks {
 
     /** Returns the Docker name of a config network. */
     static String name(Address address, Entries spec) {
-        return Values.textOf(spec, ConfigNetworkSchema.NAME).orElseGet(() -> ObjectNames.docker(address));
+        return Values.textOf(spec, ConfigNetworkSchema.NAME).orElseGet(() -> ObjectNames.dockerName(address));
     }
 
     /** Returns the hosts that a spec lists. */
     static List<Address> hosts(Entries spec) {
         return Values.textsOf(spec, ConfigNetworkSchema.HOSTS).stream()
-                .map(text -> ObjectNames.referred("host", text))
+                .map(text -> ObjectNames.resolveReference("host", text))
                 .toList();
     }
 
@@ -53,36 +53,36 @@ public final class ConfigNetworks {
     }
 
     /** Returns the request body for {@code POST /networks/create}. */
-    static ObjectNode create(Address address, Entries spec, Ownership ownership) {
+    static ObjectNode createRequest(Address address, Entries spec, Ownership ownership) {
         ObjectNode document = EngineJson.object();
         document.put("Name", name(address, spec));
         document.put("CheckDuplicate", true);
         document.put("ConfigOnly", true);
         new DocumentWriter(spec, document).bool("ipv6", "EnableIPv6");
-        ObjectNode ipam = DocumentWriter.inner(document, "IPAM");
+        ObjectNode ipam = DocumentWriter.getOrCreateObject(document, "IPAM");
         ipam.put("Driver", Values.textOf(spec, "ipam_driver").orElse("default"));
         DocumentWriter.map(ipam, "Options", Values.textMapOf(spec, "ipam_options"));
-        ArrayNode pools = AddressPools.written(spec);
+        ArrayNode pools = AddressPools.toIpamConfig(spec);
         if (!pools.isEmpty()) {
             ipam.set("Config", pools);
         }
         DocumentWriter.map(document, "Options", Values.textMapOf(spec, "options"));
-        OwnerLabels.write(DocumentWriter.inner(document, "Labels"), ownership, address, spec);
+        OwnerLabels.write(DocumentWriter.getOrCreateObject(document, "Labels"), ownership, address, spec);
         return document;
     }
 
     /** Converts a network from the Engine API to spec attributes. The result does not include {@code hosts}. */
-    static Entries seen(JsonNode network) {
+    static Entries observedValues(JsonNode network) {
         JsonNode ipam = network.path("IPAM");
-        ObservedValues seeing = new ObservedValues()
+        ObservedValues observed = new ObservedValues()
                 .text("name", network.path("Name"))
                 .text("ipam_driver", ipam.path("Driver"))
                 .map("ipam_options", ipam.path("Options"))
                 .map("options", network.path("Options"))
                 .bool("ipv6", network.path("EnableIPv6"))
-                .put("labels", OwnerLabels.seen(network.path("Labels")));
-        AddressPools.read(ipam.path("Config"), seeing);
-        return seeing.entries();
+                .put("labels", OwnerLabels.userLabels(network.path("Labels")));
+        AddressPools.read(ipam.path("Config"), observed);
+        return observed.entries();
     }
 
     /** Returns the outputs of a config network that are stored in the state. */
@@ -95,51 +95,51 @@ public final class ConfigNetworks {
      * node. Each config network depends on the engines of its hosts, and each network depends on the config networks
      * that its {@code config_from} names.
      */
-    public static void complete(Map<Address, Resource> resources) {
-        List<Resource> all = resources.values().stream()
+    public static void applyDefaults(Map<Address, Resource> resources) {
+        List<Resource> configNetworks = resources.values().stream()
                 .filter(each -> each.address().kind().equals(KIND))
                 .toList();
-        for (Resource each : all) {
-            resources.put(each.address(), placed(each, resources));
+        for (Resource each : configNetworks) {
+            resources.put(each.address(), withResolvedHosts(each, resources));
         }
         resources.replaceAll(
-                (address, resource) -> address.kind().equals("network") ? configured(resource, all) : resource);
+                (address, resource) -> address.kind().equals("network") ? withConfigDependencies(resource, configNetworks) : resource);
     }
 
-    private static Resource configured(Resource network, List<Resource> all) {
-        Optional<String> from = Values.textOf(network.spec(), NetworkDocument.CONFIG_FROM);
-        TreeSet<Address> needs = new TreeSet<>(network.needs());
-        all.stream()
+    private static Resource withConfigDependencies(Resource network, List<Resource> configNetworks) {
+        Optional<String> configFrom = Values.textOf(network.spec(), NetworkDocument.CONFIG_FROM);
+        TreeSet<Address> dependencies = new TreeSet<>(network.dependencies());
+        configNetworks.stream()
                 .filter(each ->
-                        from.filter(name(each.address(), each.spec())::equals).isPresent())
-                .forEach(each -> needs.add(each.address()));
-        return needing(network, needs);
+                        configFrom.filter(name(each.address(), each.spec())::equals).isPresent())
+                .forEach(each -> dependencies.add(each.address()));
+        return withDependencies(network, dependencies);
     }
 
-    private static Resource placed(Resource resource, Map<Address, Resource> resources) {
+    private static Resource withResolvedHosts(Resource resource, Map<Address, Resource> resources) {
         List<Address> hosts = new ArrayList<>(hosts(resource.spec()));
         if (resource.spec().get(ConfigNetworkSchema.HOSTS) instanceof Value.Nothing) {
             resources.keySet().stream()
                     .filter(each -> each.kind().equals("node"))
                     .forEach(node -> hosts.add(node.as("host")));
         }
-        TreeSet<Address> needs = new TreeSet<>(resource.needs());
-        hosts.forEach(host -> needs.add(host.as("engine")));
-        needs.retainAll(resources.keySet());
-        return needing(resource.with(resource.spec().with(ConfigNetworkSchema.HOSTS, texts(hosts))), needs);
+        TreeSet<Address> dependencies = new TreeSet<>(resource.dependencies());
+        hosts.forEach(host -> dependencies.add(host.as("engine")));
+        dependencies.retainAll(resources.keySet());
+        return withDependencies(resource.withSpec(resource.spec().with(ConfigNetworkSchema.HOSTS, toHostsValue(hosts))), dependencies);
     }
 
-    private static Resource needing(Resource resource, SortedSet<Address> needs) {
-        return new Resource(resource.address(), resource.spec(), needs, resource.place());
+    private static Resource withDependencies(Resource resource, SortedSet<Address> dependencies) {
+        return new Resource(resource.address(), resource.spec(), dependencies, resource.location());
     }
 
     /** Returns the hosts as the value of a spec's {@code hosts} attribute. */
-    static Value texts(List<Address> hosts) {
+    static Value toHostsValue(List<Address> hosts) {
         return Values.texts(
-                hosts.stream().map(ConfigNetworks::text).sorted().distinct().toList());
+                hosts.stream().map(ConfigNetworks::toReference).sorted().distinct().toList());
     }
 
-    private static String text(Address host) {
+    private static String toReference(Address host) {
         return host.module().isEmpty() ? host.toString().substring("host.".length()) : host.toString();
     }
 }

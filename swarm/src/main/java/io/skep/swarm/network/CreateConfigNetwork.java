@@ -29,30 +29,30 @@ public record CreateConfigNetwork(Address address, String host, Entries spec) im
 
     @Override
     public String title() {
-        return "Create config network " + ConfigNetworks.name(address, spec) + " on " + ObjectNames.shown(target());
+        return "Create config network " + ConfigNetworks.name(address, spec) + " on " + ObjectNames.displayName(target());
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Entries wanted = world.resolve(spec);
-        String name = ConfigNetworks.name(address, wanted);
-        EngineApi engine = HostEngines.act(world, target());
-        ObjectNode document = ConfigNetworks.create(address, wanted, world.ownership());
-        Optional<ObjectNode> there = ConfigNetworks.find(engine, name);
-        Optional<String> foreign =
-                there.flatMap(network -> OwnerLabels.foreign(network.path("Labels"), world.ownership()));
-        if (foreign.isPresent()) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Entries desired = context.resolve(spec);
+        String name = ConfigNetworks.name(address, desired);
+        EngineApi engine = HostEngines.api(context, target());
+        ObjectNode request = ConfigNetworks.createRequest(address, desired, context.ownership());
+        Optional<ObjectNode> existing = ConfigNetworks.find(engine, name);
+        Optional<String> foreignReason =
+                existing.flatMap(network -> OwnerLabels.unmanagedReason(network.path("Labels"), context.ownership()));
+        if (foreignReason.isPresent()) {
             throw new RemoteException(
-                    ObjectNames.shown(target()) + ": network " + name + " already exists, but " + foreign.get() + ". Choose a different name, or remove it with `docker network rm " + name + "`",
+                    ObjectNames.displayName(target()) + ": network " + name + " already exists, but " + foreignReason.get() + ". Choose a different name, or remove it with `docker network rm " + name + "`",
                     false);
         }
-        boolean asAsked = there.filter(network -> ConfigNetworks.seen(network).equals(ConfigNetworks.seen(document)))
+        boolean upToDate = existing.filter(network -> ConfigNetworks.observedValues(network).equals(ConfigNetworks.observedValues(request)))
                 .isPresent();
-        if (!asAsked) {
-            if (there.isPresent()) {
-                engine.delete(ApiPath.to("/networks", Networks.id(there.get())));
+        if (!upToDate) {
+            if (existing.isPresent()) {
+                engine.delete(ApiPath.to("/networks", Networks.id(existing.get())));
             }
-            engine.post(ApiPath.to("/networks/create"), document);
+            engine.post(ApiPath.to("/networks/create"), request);
         }
         return Entries.NONE.with("name", Values.text(name));
     }

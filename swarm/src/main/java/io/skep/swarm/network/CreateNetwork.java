@@ -26,9 +26,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record CreateNetwork(Address address, Entries spec) implements Step {
 
-    private static final int DIGITS = 8;
-    private static final Duration ALLOCATION = Duration.ofSeconds(30);
-    private static final Duration PAUSE = Duration.ofMillis(300);
+    private static final int SUFFIX_LENGTH = 8;
+    private static final Duration ALLOCATION_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     @Override
     public Address target() {
@@ -37,41 +37,41 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Create network " + ObjectNames.docker(address);
+        return "Create network " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Entries wanted = world.resolve(spec);
-        if (Values.boolOf(wanted, "ingress").orElse(false)) {
-            Ingress.makeWay(world, address);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Entries desired = context.resolve(spec);
+        if (Values.boolOf(desired, "ingress").orElse(false)) {
+            Ingress.removeDefault(context, address);
         }
-        return Managers.act(world, manager -> create(manager, world, wanted));
+        return Managers.execute(context, manager -> create(manager, context, desired));
     }
 
-    private Entries create(EngineApi manager, ApplyContext world, Entries wanted)
+    private Entries create(EngineApi manager, ApplyContext context, Entries desired)
             throws RemoteException, InterruptedException {
-        RefreshTarget unrecorded = new RefreshTarget(address, Optional.empty(), Optional.empty(), world.outputs(address));
-        Optional<ObjectNode> there = Networks.of(manager, world, unrecorded);
-        if (there.isEmpty()) {
-            ObjectNode document = NetworkDocument.create(address, wanted, world.ownership());
-            if (NetworkDocument.find(manager, ObjectNames.docker(address)).isPresent()) {
-                document.put("Name", another(document));
+        RefreshTarget lookupTarget = new RefreshTarget(address, Optional.empty(), Optional.empty(), context.outputs(address));
+        Optional<ObjectNode> existing = Networks.find(manager, context, lookupTarget);
+        if (existing.isEmpty()) {
+            ObjectNode request = NetworkDocument.createRequest(address, desired, context.ownership());
+            if (NetworkDocument.find(manager, ObjectNames.dockerName(address)).isPresent()) {
+                request.put("Name", suffixedName(request));
             }
-            manager.post(ApiPath.to("/networks/create"), document);
-            there = Networks.of(manager, world, unrecorded);
+            manager.post(ApiPath.to("/networks/create"), request);
+            existing = Networks.find(manager, context, lookupTarget);
         }
-        ObjectNode network = there.orElseThrow(() -> new RemoteException(
-                manager.host() + ": network " + ObjectNames.docker(address) + " was not found after it was created", true));
-        Optional<String> foreign = takenAs(wanted, network)
+        ObjectNode network = existing.orElseThrow(() -> new RemoteException(
+                manager.host() + ": network " + ObjectNames.dockerName(address) + " was not found after it was created", true));
+        Optional<String> foreignReason = isOwnUnlabeledNetwork(desired, network)
                 ? Optional.empty()
-                : Networks.foreign(world, address, world.outputs(address), network);
-        if (foreign.isPresent()) {
+                : Networks.foreignReason(context, address, context.outputs(address), network);
+        if (foreignReason.isPresent()) {
             throw new RemoteException(
-                    "Network " + ObjectNames.docker(address) + " already exists in the swarm, but " + foreign.get() + ". Choose a different name, or remove it with `docker network rm " + ObjectNames.docker(address) + "`",
+                    "Network " + ObjectNames.dockerName(address) + " already exists in the swarm, but " + foreignReason.get() + ". Choose a different name, or remove it with `docker network rm " + ObjectNames.dockerName(address) + "`",
                     false);
         }
-        return NetworkDocument.ownOutputs(allocated(manager, world, network), Entries.NONE);
+        return NetworkDocument.managedOutputs(awaitAllocation(manager, context, network), Entries.NONE);
     }
 
     /**
@@ -79,19 +79,19 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
      * a network first and allocates addresses later. It reports a failed allocation only in its log, and the network
      * never gets a driver.
      */
-    private ObjectNode allocated(EngineApi manager, ApplyContext world, ObjectNode made)
+    private ObjectNode awaitAllocation(EngineApi manager, ApplyContext context, ObjectNode created)
             throws RemoteException, InterruptedException {
-        ApiPath route = ApiPath.to("/networks", made.path("Id").asString(""));
-        Backoff backoff = world.backoff(ALLOCATION, PAUSE);
-        ObjectNode network = made;
+        ApiPath path = ApiPath.to("/networks", created.path("Id").asString(""));
+        Backoff backoff = context.backoff(ALLOCATION_TIMEOUT, POLL_INTERVAL);
+        ObjectNode network = created;
         while (network.path("Driver").asString("").isEmpty()) {
             if (!backoff.awaitNext()) {
-                manager.delete(route);
+                manager.delete(path);
                 throw new RemoteException(
-                        "The swarm did not allocate addresses for network " + ObjectNames.docker(address) + ", so skep removed the network. Its subnet may already be in use." + " Docker Engine 28.5 also does not accept IPv6 subnets." + " To see the cause, run `journalctl -u docker | grep 'Failed allocation'` on the leader",
+                        "The swarm did not allocate addresses for network " + ObjectNames.dockerName(address) + ", so skep removed the network. Its subnet may already be in use." + " Docker Engine 28.5 also does not accept IPv6 subnets." + " To see the cause, run `journalctl -u docker | grep 'Failed allocation'` on the leader",
                         false);
             }
-            network = manager.object(route);
+            network = manager.getObject(path);
         }
         return network;
     }
@@ -100,19 +100,19 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
      * Returns whether a network is the unlabeled {@code config_from} network that this step creates. It cannot belong
      * to anyone else, because a plan is not applied if an unmanaged network has the name.
      */
-    private static boolean takenAs(Entries wanted, ObjectNode network) {
-        return NetworkDocument.takes(wanted)
-                && OwnerLabels.unmarked(network.path("Labels"))
-                && Values.textOf(wanted, NetworkDocument.CONFIG_FROM)
-                        .equals(Optional.of(NetworkDocument.from(network)));
+    private static boolean isOwnUnlabeledNetwork(Entries desired, ObjectNode network) {
+        return NetworkDocument.usesConfigFrom(desired)
+                && OwnerLabels.hasNoOwner(network.path("Labels"))
+                && Values.textOf(desired, NetworkDocument.CONFIG_FROM)
+                        .equals(Optional.of(NetworkDocument.configFrom(network)));
     }
 
     /**
      * Returns the name to use while a deposed network exists. The suffix is a hash of the request, so every retry uses
      * the same name.
      */
-    private String another(ObjectNode document) {
-        String digest = Sha256.hex(EngineJson.write(document).getBytes(StandardCharsets.UTF_8));
-        return ObjectNames.docker(address) + "-" + digest.substring(0, DIGITS);
+    private String suffixedName(ObjectNode request) {
+        String digest = Sha256.hex(EngineJson.write(request).getBytes(StandardCharsets.UTF_8));
+        return ObjectNames.dockerName(address) + "-" + digest.substring(0, SUFFIX_LENGTH);
     }
 }

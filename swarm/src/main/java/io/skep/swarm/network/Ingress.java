@@ -23,27 +23,27 @@ final class Ingress {
      * Removes the default ingress network, if it exists, so that a custom one can be created. The engine allows this
      * only while no service publishes a port through the routing mesh.
      */
-    static void makeWay(ApplyContext world, Address address) throws RemoteException, InterruptedException {
-        Optional<String> gone = Managers.act(world, manager -> {
-            Optional<ObjectNode> there = NetworkDocument.ingress(manager);
-            if (there.isEmpty() || OwnerLabels.address(there.get().path("Labels")).equals(address.toString())) {
+    static void removeDefault(ApplyContext context, Address address) throws RemoteException, InterruptedException {
+        Optional<String> removedId = Managers.execute(context, manager -> {
+            Optional<ObjectNode> existing = NetworkDocument.findIngress(manager);
+            if (existing.isEmpty() || OwnerLabels.address(existing.get().path("Labels")).equals(address.toString())) {
                 return Optional.empty();
             }
-            if (!OwnerLabels.address(there.get().path("Labels")).isEmpty()) {
+            if (!OwnerLabels.address(existing.get().path("Labels")).isEmpty()) {
                 throw new RemoteException(
-                        "Network " + Networks.name(there.get()) + " is already the ingress network, and a swarm can have only one. Remove the ingress attribute from " + ObjectNames.shown(address),
+                        "Network " + Networks.name(existing.get()) + " is already the ingress network, and a swarm can have only one. Remove the ingress attribute from " + ObjectNames.displayName(address),
                         false);
             }
-            manager.delete(ApiPath.to("/networks", Networks.id(there.get())));
-            return Optional.of(Networks.id(there.get()));
+            manager.delete(ApiPath.to("/networks", Networks.id(existing.get())));
+            return Optional.of(Networks.id(existing.get()));
         });
-        if (gone.isPresent()) {
-            NetworkRemover.waitOnNodes(world, "ingress", gone.get());
+        if (removedId.isPresent()) {
+            NetworkRemover.awaitRemovalOnNodes(context, "ingress", removedId.get());
         }
     }
 
     /** Returns the request that creates the same ingress network as the engine does when it initializes a swarm. */
-    static ObjectNode usual() {
+    static ObjectNode defaultRequest() {
         return EngineJson.object().put("Name", "ingress").put("Driver", "overlay").put("Ingress", true);
     }
 }

@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record LeaveDeposedNetwork(Address address) implements Step {
 
-    private static final Duration LIMIT = Duration.ofHours(1);
+    private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final String SERVICES = "/services";
 
     @Override
@@ -39,79 +39,79 @@ public record LeaveDeposedNetwork(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Detach services from network " + ObjectNames.docker(address);
+        return "Detach services from network " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        if (Managers.find(world) instanceof Managers.Found.Gone) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        String present = RemoveDeposedNetwork.present(world, address);
-        List<String> left = Managers.act(world, manager -> leave(manager, world, present));
-        for (String service : left) {
-            world.poll(
-                    LIMIT,
-                    "A service did not detach from network " + ObjectNames.docker(address),
-                    () -> Managers.once(world, manager -> settled(manager, service)));
+        String currentId = RemoveDeposedNetwork.currentId(context, address);
+        List<String> updatingServices = Managers.execute(context, manager -> detachServices(manager, context, currentId));
+        for (String service : updatingServices) {
+            context.poll(
+                    TIMEOUT,
+                    "A service did not detach from network " + ObjectNames.dockerName(address),
+                    () -> Managers.executeOnce(context, manager -> checkUpdateCompleted(manager, service)));
         }
         return Entries.NONE;
     }
 
-    private List<String> leave(EngineApi manager, ApplyContext world, String present)
+    private List<String> detachServices(EngineApi manager, ApplyContext context, String currentId)
             throws RemoteException, InterruptedException {
-        Set<String> former = new HashSet<>();
-        for (ObjectNode network : Networks.all(manager, world, address)) {
-            if (!Networks.id(network).equals(present)) {
-                former.add(Networks.id(network));
+        Set<String> deposedIds = new HashSet<>();
+        for (ObjectNode network : Networks.findAll(manager, context, address)) {
+            if (!Networks.id(network).equals(currentId)) {
+                deposedIds.add(Networks.id(network));
             }
         }
-        List<String> left = new ArrayList<>();
+        List<String> updatingServices = new ArrayList<>();
         for (ObjectNode service : manager.list(ApiPath.to(SERVICES))) {
             JsonNode labels = service.path("Spec").path("Labels");
             String id = service.path("ID").asString("");
-            boolean ours = OwnerLabels.foreign(labels, world.ownership()).isEmpty();
-            boolean sent = ours
-                    && manager.revise(
+            boolean managed = OwnerLabels.unmanagedReason(labels, context.ownership()).isEmpty();
+            boolean updated = managed
+                    && manager.updateSpec(
                             ApiPath.to(SERVICES, id),
                             ApiPath.to(SERVICES, id, "update"),
-                            spec -> moved(spec, former, present));
-            if (sent || (ours && updating(service))) {
-                left.add(id);
+                            spec -> moveToCurrentNetwork(spec, deposedIds, currentId));
+            if (updated || (managed && isUpdating(service))) {
+                updatingServices.add(id);
             }
         }
-        return left;
+        return updatingServices;
     }
 
-    private static boolean updating(JsonNode service) {
+    private static boolean isUpdating(JsonNode service) {
         return service.path("UpdateStatus").path("State").asString("").equals("updating");
     }
 
-    private static ObjectNode moved(ObjectNode spec, Set<String> former, String present) {
+    private static ObjectNode moveToCurrentNetwork(ObjectNode spec, Set<String> deposedIds, String currentId) {
         JsonNode attached = spec.path("TaskTemplate").path("Networks");
-        boolean on = false;
-        boolean onFormer = false;
+        boolean onCurrent = false;
+        boolean onDeposed = false;
         for (JsonNode network : attached) {
-            on |= network.path("Target").asString("").equals(present);
-            onFormer |= former.contains(network.path("Target").asString(""));
+            onCurrent |= network.path("Target").asString("").equals(currentId);
+            onDeposed |= deposedIds.contains(network.path("Target").asString(""));
         }
-        if (!onFormer) {
+        if (!onDeposed) {
             return spec;
         }
         ArrayNode networks = EngineJson.array();
         for (JsonNode network : attached) {
-            if (!former.contains(network.path("Target").asString(""))) {
+            if (!deposedIds.contains(network.path("Target").asString(""))) {
                 networks.add(network);
-            } else if (!on) {
-                networks.add(((ObjectNode) network.deepCopy()).put("Target", present));
-                on = true;
+            } else if (!onCurrent) {
+                networks.add(((ObjectNode) network.deepCopy()).put("Target", currentId));
+                onCurrent = true;
             }
         }
-        DocumentWriter.inner(spec, "TaskTemplate").set("Networks", networks);
+        DocumentWriter.getOrCreateObject(spec, "TaskTemplate").set("Networks", networks);
         return spec;
     }
 
-    private Optional<Boolean> settled(EngineApi manager, String id) throws RemoteException, InterruptedException {
+    private Optional<Boolean> checkUpdateCompleted(EngineApi manager, String id) throws RemoteException, InterruptedException {
         Optional<ObjectNode> service = manager.find(ApiPath.to(SERVICES, id));
         JsonNode status = service.isEmpty() ? EngineJson.object() : service.get().path("UpdateStatus");
         String state = status.path("State").asString("completed");
@@ -121,7 +121,7 @@ public record LeaveDeposedNetwork(Address address) implements Step {
             return Optional.of(true);
         }
         throw new RemoteException(
-                "Service " + service.map(each -> each.path("Spec").path("Name").asString("")).orElse(id) + " did not detach from the deposed network " + ObjectNames.docker(address) + ". Its update state is " + state + ": " + status.path("Message").asString(""),
+                "Service " + service.map(each -> each.path("Spec").path("Name").asString("")).orElse(id) + " did not detach from the deposed network " + ObjectNames.dockerName(address) + ". Its update state is " + state + ": " + status.path("Message").asString(""),
                 false);
     }
 }

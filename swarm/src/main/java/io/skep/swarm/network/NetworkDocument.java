@@ -30,8 +30,8 @@ final class NetworkDocument {
     static final String CONFIG_FROM = "config_from";
     private static final String OVERLAY = "overlay";
     private static final String ENCRYPTED = "encrypted";
-    private static final Set<String> THE_DRIVERS_OWN =
-            Set.of("com.docker.network.driver.overlay.vxlanid_list", ENCRYPTED, NetworkValidator.MTU);
+    private static final Set<String> EXCLUDED_OPTIONS =
+            Set.of("com.docker.network.driver.overlay.vxlanid_list", ENCRYPTED, NetworkValidator.MTU_OPTION);
 
     private NetworkDocument() {}
 
@@ -39,47 +39,47 @@ final class NetworkDocument {
      * Returns the body with settings that have two notations (a single pool and the MTU) rewritten in their canonical
      * form.
      */
-    static Entries settled(Entries body) {
-        Entries settled = AddressPools.settled(body);
+    static Entries normalize(Entries body) {
+        Entries normalized = AddressPools.normalize(body);
         Entries options = Values.entriesOf(body, "options");
-        String mtu = Values.textOf(options, NetworkValidator.MTU).orElse("");
+        String mtu = Values.textOf(options, NetworkValidator.MTU_OPTION).orElse("");
         return mtu.matches("\\d{1,9}")
-                ? settled.with("mtu", Values.number(Integer.parseInt(mtu)))
-                        .with("options", options.with(NetworkValidator.MTU, Value.NOTHING))
-                : settled;
+                ? normalized.with("mtu", Values.number(Integer.parseInt(mtu)))
+                        .with("options", options.with(NetworkValidator.MTU_OPTION, Value.NOTHING))
+                : normalized;
     }
 
     /** Returns the swarm-scoped network with the given name. Local networks on the manager's host are ignored. */
     static Optional<ObjectNode> find(EngineReader manager, String name) throws RemoteException, InterruptedException {
-        return filtered(manager, "name", name).stream()
+        return listFiltered(manager, "name", name).stream()
                 .filter(network -> network.path("Name").asString("").equals(name))
                 .findFirst();
     }
 
     /** Returns the swarm-scoped networks that match an Engine API filter. */
-    static List<ObjectNode> filtered(EngineReader manager, String filter, String text)
+    static List<ObjectNode> listFiltered(EngineReader manager, String filter, String text)
             throws RemoteException, InterruptedException {
-        return inSwarm(manager, ApiPath.to("/networks").filtered(new TreeMap<>(Map.of(filter, List.of(text)))));
+        return listSwarmScoped(manager, ApiPath.to("/networks").withFilters(new TreeMap<>(Map.of(filter, List.of(text)))));
     }
 
     /** Returns the ingress network, if there is one. */
-    static Optional<ObjectNode> ingress(EngineReader manager) throws RemoteException, InterruptedException {
-        return inSwarm(manager, ApiPath.to("/networks")).stream()
+    static Optional<ObjectNode> findIngress(EngineReader manager) throws RemoteException, InterruptedException {
+        return listSwarmScoped(manager, ApiPath.to("/networks")).stream()
                 .filter(network -> network.path("Ingress").asBoolean(false))
                 .findFirst();
     }
 
-    private static List<ObjectNode> inSwarm(EngineReader manager, ApiPath route)
+    private static List<ObjectNode> listSwarmScoped(EngineReader manager, ApiPath path)
             throws RemoteException, InterruptedException {
-        return manager.list(route).stream()
+        return manager.list(path).stream()
                 .filter(network -> network.path("Scope").asString("").equals("swarm"))
                 .toList();
     }
 
     /** Returns the request body for {@code POST /networks/create}. */
-    static ObjectNode create(Address address, Entries spec, Ownership ownership) {
+    static ObjectNode createRequest(Address address, Entries spec, Ownership ownership) {
         ObjectNode document = EngineJson.object();
-        document.put("Name", ObjectNames.docker(address));
+        document.put("Name", ObjectNames.dockerName(address));
         document.put("CheckDuplicate", true);
         new DocumentWriter(spec, document)
                 .text("driver", "Driver")
@@ -91,38 +91,38 @@ final class NetworkDocument {
             // Only the overlay driver defaults to swarm scope.
             document.put("Scope", "swarm");
         }
-        Optional<String> from = Values.textOf(spec, CONFIG_FROM);
-        if (from.isPresent()) {
+        Optional<String> configFrom = Values.textOf(spec, CONFIG_FROM);
+        if (configFrom.isPresent()) {
             // The engine rejects all other settings on such a network, including the ownership labels.
-            DocumentWriter.inner(document, "ConfigFrom").put("Network", from.get());
+            DocumentWriter.getOrCreateObject(document, "ConfigFrom").put("Network", configFrom.get());
             return document;
         }
-        ObjectNode ipam = DocumentWriter.inner(document, "IPAM");
+        ObjectNode ipam = DocumentWriter.getOrCreateObject(document, "IPAM");
         ipam.put("Driver", Values.textOf(spec, "ipam_driver").orElse("default"));
         DocumentWriter.map(ipam, "Options", Values.textMapOf(spec, "ipam_options"));
-        ArrayNode pools = AddressPools.written(spec);
+        ArrayNode pools = AddressPools.toIpamConfig(spec);
         if (!pools.isEmpty()) {
             ipam.set("Config", pools);
         }
         TreeMap<String, String> options = new TreeMap<>(Values.textMapOf(spec, "options"));
-        Values.textOf(spec, "mtu").ifPresent(mtu -> options.put(NetworkValidator.MTU, mtu));
+        Values.textOf(spec, "mtu").ifPresent(mtu -> options.put(NetworkValidator.MTU_OPTION, mtu));
         if (Values.boolOf(spec, ENCRYPTED).orElse(false)) {
             options.put(ENCRYPTED, "");
         }
         DocumentWriter.map(document, "Options", options);
-        OwnerLabels.write(DocumentWriter.inner(document, "Labels"), ownership, address, spec);
+        OwnerLabels.write(DocumentWriter.getOrCreateObject(document, "Labels"), ownership, address, spec);
         return document;
     }
 
     /** Converts a network from the Engine API to spec attributes. */
-    static Entries seen(JsonNode network) {
+    static Entries observedValues(JsonNode network) {
         Entries options = new ObservedValues().map("options", network.path("Options")).entries();
-        Entries others = Values.entriesOf(options, "options");
-        for (String own : THE_DRIVERS_OWN) {
-            others = others.with(own, Value.NOTHING);
+        Entries userOptions = Values.entriesOf(options, "options");
+        for (String excluded : EXCLUDED_OPTIONS) {
+            userOptions = userOptions.with(excluded, Value.NOTHING);
         }
         JsonNode ipam = network.path("IPAM");
-        ObservedValues seeing = new ObservedValues()
+        ObservedValues observed = new ObservedValues()
                 .text("driver", network.path("Driver"))
                 .text("ipam_driver", ipam.path("Driver"))
                 .map("ipam_options", ipam.path("Options"))
@@ -132,24 +132,24 @@ final class NetworkDocument {
                 .bool("ipv6", network.path("EnableIPv6"))
                 .bool("ingress", network.path("Ingress"))
                 .put(ENCRYPTED, Values.bool(network.path("Options").has(ENCRYPTED)))
-                .put("options", others)
-                .put("labels", OwnerLabels.seen(network.path("Labels")));
-        Optional.of(network.path("Options").path(NetworkValidator.MTU).asString(""))
+                .put("options", userOptions)
+                .put("labels", OwnerLabels.userLabels(network.path("Labels")));
+        Optional.of(network.path("Options").path(NetworkValidator.MTU_OPTION).asString(""))
                 .filter(mtu -> mtu.matches("\\d{1,9}"))
-                .ifPresent(mtu -> seeing.put("mtu", Values.number(Integer.parseInt(mtu))));
-        AddressPools.read(ipam.path("Config"), seeing);
-        return seeing.entries();
+                .ifPresent(mtu -> observed.put("mtu", Values.number(Integer.parseInt(mtu))));
+        AddressPools.read(ipam.path("Config"), observed);
+        return observed.entries();
     }
 
     /** Returns whether a spec sets {@code config_from}, even if the value is not known yet. */
-    static boolean takes(Entries spec) {
+    static boolean usesConfigFrom(Entries spec) {
         return !(spec.get(CONFIG_FROM) instanceof Value.Nothing);
     }
 
     /**
      * Returns the name of the config-only network that holds a network's settings, or an empty string if there is none.
      */
-    static String from(JsonNode network) {
+    static String configFrom(JsonNode network) {
         return network.path("ConfigFrom").path("Network").asString("");
     }
 
@@ -165,9 +165,9 @@ final class NetworkDocument {
      * Returns the outputs of a managed network, carrying over the {@code imported} flag from the state. A network that
      * cannot have ownership labels is flagged as imported, so that the state records its ownership.
      */
-    static Entries ownOutputs(JsonNode network, Entries recorded) {
-        boolean bare = !from(network).isEmpty() && OwnerLabels.unmarked(network.path("Labels"));
-        Entries outputs = OwnerLabels.kept(recorded, outputs(network));
-        return bare ? outputs.with(OwnerLabels.TAKEN_UP, Values.bool(true)) : outputs;
+    static Entries managedOutputs(JsonNode network, Entries storedOutputs) {
+        boolean unlabeled = !configFrom(network).isEmpty() && OwnerLabels.hasNoOwner(network.path("Labels"));
+        Entries outputs = OwnerLabels.keepImportedFlag(storedOutputs, outputs(network));
+        return unlabeled ? outputs.with(OwnerLabels.IMPORTED, Values.bool(true)) : outputs;
     }
 }

@@ -22,14 +22,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** Converts the networks of a running swarm to topology resources. Does not modify the swarm. */
 public final class NetworkImporter {
 
-    private static final NonDefaultValues UNUSUAL = new NonDefaultValues(Map.of("ipam_driver", Values.text("default")));
-    private static final Set<String> THE_DRIVERS_OWN = Set.of(
-            "/Options/com.docker.network.driver.overlay.vxlanid_list", "/Options/" + NetworkValidator.MTU, "/Driver");
+    private static final NonDefaultValues NON_DEFAULT_VALUES = new NonDefaultValues(Map.of("ipam_driver", Values.text("default")));
+    private static final Set<String> IGNORED_PATHS = Set.of(
+            "/Options/com.docker.network.driver.overlay.vxlanid_list", "/Options/" + NetworkValidator.MTU_OPTION, "/Driver");
 
     private NetworkImporter() {}
 
     /** Returns all swarm-scoped networks except the ingress network, regardless of who created them. */
-    public static List<ObjectNode> in(EngineReader manager) throws RemoteException, InterruptedException {
+    public static List<ObjectNode> list(EngineReader manager) throws RemoteException, InterruptedException {
         return manager.list(ApiPath.to("/networks")).stream()
                 .filter(network -> network.path("Scope").asString("").equals("swarm"))
                 .filter(network -> !network.path("Ingress").asBoolean(false))
@@ -40,24 +40,24 @@ public final class NetworkImporter {
      * Converts one network. A subnet that the swarm allocated is written explicitly, so that the network keeps it if it
      * is recreated.
      */
-    public static AdoptedResource of(ObjectNode network) {
+    public static AdoptedResource toResource(ObjectNode network) {
         Address address = Address.of("network", Networks.name(network));
-        Entries seen = NetworkDocument.seen(network);
-        Entries body = UNUSUAL.of(NetworkSchema.SCHEMA, seen);
-        if (usualGateway(body).equals(Values.textOf(body, "gateway"))) {
+        Entries observed = NetworkDocument.observedValues(network);
+        Entries body = NON_DEFAULT_VALUES.filter(NetworkSchema.SCHEMA, observed);
+        if (defaultGateway(body).equals(Values.textOf(body, "gateway"))) {
             body = body.with("gateway", Value.NOTHING);
         }
-        List<String> unsaid = new ArrayList<>(UnsupportedFields.fields(
+        List<String> unsupported = new ArrayList<>(UnsupportedFields.fields(
                 settings(network),
-                settings(NetworkDocument.create(address, seen, new Ownership("", ""))),
-                THE_DRIVERS_OWN));
-        Entries wanted = NetworkDocument.settled(NonDefaultValues.filled(NetworkSchema.SCHEMA, body));
-        unsaid.addAll(UnsupportedFields.differences(NetworkSchema.SCHEMA, wanted, seen));
-        return new AdoptedResource(address, NetworkSchema.SCHEMA, body, Networks.id(network), unsaid);
+                settings(NetworkDocument.createRequest(address, observed, new Ownership("", ""))),
+                IGNORED_PATHS));
+        Entries desired = NetworkDocument.normalize(NonDefaultValues.withDefaults(NetworkSchema.SCHEMA, body));
+        unsupported.addAll(UnsupportedFields.differences(NetworkSchema.SCHEMA, desired, observed));
+        return new AdoptedResource(address, NetworkSchema.SCHEMA, body, Networks.id(network), unsupported);
     }
 
     /** Returns the first address of the subnet, which the engine uses as the default gateway. */
-    private static Optional<String> usualGateway(Entries body) {
+    private static Optional<String> defaultGateway(Entries body) {
         return Values.textOf(body, "subnet")
                 .filter(subnet -> subnet.matches("[\\d.]+\\.0/\\d+"))
                 .map(subnet -> subnet.replaceFirst("\\.0/\\d+$", ".1"));
@@ -65,9 +65,9 @@ public final class NetworkImporter {
 
     private static ObjectNode settings(ObjectNode network) {
         ObjectNode settings = EngineJson.object();
-        for (String part : List.of("IPAM", "Options", "ConfigFrom")) {
-            if (network.has(part)) {
-                settings.set(part, network.path(part));
+        for (String field : List.of("IPAM", "Options", "ConfigFrom")) {
+            if (network.has(field)) {
+                settings.set(field, network.path(field));
             }
         }
         return settings;

@@ -23,65 +23,65 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class NetworkRemover {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     /**
      * The timeout after services were detached. It is long because a rolling update takes as long as its settings
      * require.
      */
-    private static final Duration OF_UPDATES = Duration.ofHours(1);
+    private static final Duration ROLLING_UPDATE_TIMEOUT = Duration.ofHours(1);
 
-    private static final Duration ON_NODES = Duration.ofSeconds(30);
+    private static final Duration NODE_TIMEOUT = Duration.ofSeconds(30);
 
     private NetworkRemover() {}
 
     /** Removes the networks of a resource whose IDs match the predicate. */
-    static Entries of(ApplyContext world, Address address, Predicate<String> goes)
+    static Entries remove(ApplyContext context, Address address, Predicate<String> shouldRemove)
             throws RemoteException, InterruptedException {
-        return of(world, address, goes, LIMIT);
+        return remove(context, address, shouldRemove, TIMEOUT);
     }
 
     /**
      * Removes the matching networks after all managed services have been detached, allowing time for their tasks to be
      * replaced.
      */
-    static Entries ofLeft(ApplyContext world, Address address, Predicate<String> goes)
+    static Entries removeAfterDetach(ApplyContext context, Address address, Predicate<String> shouldRemove)
             throws RemoteException, InterruptedException {
-        return of(world, address, goes, OF_UPDATES);
+        return remove(context, address, shouldRemove, ROLLING_UPDATE_TIMEOUT);
     }
 
-    private static Entries of(ApplyContext world, Address address, Predicate<String> goes, Duration limit)
+    private static Entries remove(ApplyContext context, Address address, Predicate<String> shouldRemove, Duration timeout)
             throws RemoteException, InterruptedException {
-        if (Managers.find(world) instanceof Managers.Found.Gone) {
+        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        String name = ObjectNames.docker(address);
+        String name = ObjectNames.dockerName(address);
         List<String> removed = new ArrayList<>();
-        boolean left = limit.equals(OF_UPDATES);
-        world.poll(
-                limit,
+        boolean detached = timeout.equals(ROLLING_UPDATE_TIMEOUT);
+        context.poll(
+                timeout,
                 "Network " + name + " could not be removed",
-                () -> Optional.of(Managers.once(world, manager -> {
-                    removed.addAll(remove(manager, Networks.all(manager, world, address), goes, left));
+                () -> Optional.of(Managers.executeOnce(context, manager -> {
+                    removed.addAll(deleteMatching(manager, Networks.findAll(manager, context, address), shouldRemove, detached));
                     return true;
                 })));
         for (String id : removed) {
-            waitOnNodes(world, name, id);
+            awaitRemovalOnNodes(context, name, id);
         }
         return Entries.NONE;
     }
 
-    private static List<String> remove(
-            EngineApi manager, List<ObjectNode> networks, Predicate<String> goes, boolean left)
+    private static List<String> deleteMatching(
+            EngineApi manager, List<ObjectNode> networks, Predicate<String> shouldRemove, boolean detached)
             throws RemoteException, InterruptedException {
         List<String> removed = new ArrayList<>();
         for (ObjectNode network : networks) {
             String id = Networks.id(network);
-            if (goes.test(id)) {
+            if (shouldRemove.test(id)) {
                 try {
                     manager.delete(ApiPath.to("/networks", id));
                     removed.add(id);
                 } catch (EngineError error) {
-                    throw held(error, left);
+                    throw classifyError(error, detached);
                 }
             }
         }
@@ -92,10 +92,10 @@ final class NetworkRemover {
      * Decides whether a failed removal can be retried. Tasks that are shutting down use a network briefly, but an
      * unmanaged service may use it indefinitely.
      */
-    private static RemoteException held(EngineError error, boolean left) {
-        boolean passes = error.words().contains("in use") || error.words().contains("active endpoints");
-        return passes
-                ? new RemoteException(ErrorText.of(error), !left || !error.words().contains("by service"), error)
+    private static RemoteException classifyError(EngineError error, boolean detached) {
+        boolean inUse = error.engineMessage().contains("in use") || error.engineMessage().contains("active endpoints");
+        return inUse
+                ? new RemoteException(ErrorText.of(error), !detached || !error.engineMessage().contains("by service"), error)
                 : error;
     }
 
@@ -103,18 +103,18 @@ final class NetworkRemover {
      * Waits until a network is gone from every node. If it were recreated earlier, its subnet would still be in use
      * there.
      */
-    static void waitOnNodes(ApplyContext world, String name, String id) throws InterruptedException {
-        for (Address node : world.outputs("node").keySet()) {
-            waitOn(world, node, name, id);
+    static void awaitRemovalOnNodes(ApplyContext context, String name, String id) throws InterruptedException {
+        for (Address node : context.outputs("node").keySet()) {
+            awaitRemovalOnNode(context, node, name, id);
         }
     }
 
-    private static void waitOn(ApplyContext world, Address node, String name, String id) throws InterruptedException {
+    private static void awaitRemovalOnNode(ApplyContext context, Address node, String name, String id) throws InterruptedException {
         try {
-            world.poll(
-                    ON_NODES,
-                    ObjectNames.shown(node) + ": the network still exists",
-                    () -> HostEngines.look(world, node)
+            context.poll(
+                    NODE_TIMEOUT,
+                    ObjectNames.displayName(node) + ": the network still exists",
+                    () -> HostEngines.reader(context, node)
                                     .find(ApiPath.to("/networks", id))
                                     .isPresent()
                             ? Optional.empty()
@@ -122,7 +122,7 @@ final class NetworkRemover {
         } catch (RemoteException error) {
             // A node that is unreachable, or that keeps the network for a standalone container, must not block the
             // removal.
-            world.say("Network " + name + " may still exist on a node: " + ErrorText.of(error));
+            context.progress("Network " + name + " may still exist on a node: " + ErrorText.of(error));
         }
     }
 }

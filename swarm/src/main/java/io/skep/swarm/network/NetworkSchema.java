@@ -18,28 +18,28 @@ final class NetworkSchema {
 
     private static final Type TEXT = new Type.Text();
     private static final Type OPTIONS = new Type.MapOf(TEXT, true);
-    static final String GATEWAY = "The address of its gateway.";
-    static final String RANGE = "The part of the subnet that tasks get addresses from.";
+    static final String GATEWAY_DESCRIPTION = "The address of its gateway.";
+    static final String IP_RANGE_DESCRIPTION = "The part of the subnet that tasks get addresses from.";
 
     static final Schema POOL = Schema.of(
             required("subnet", TEXT, "The subnet, such as 10.7.0.0/24.").replacing(),
-            optional("gateway", TEXT, GATEWAY).replacing(),
-            optional("ip_range", TEXT, RANGE).replacing());
+            optional("gateway", TEXT, GATEWAY_DESCRIPTION).replacing(),
+            optional("ip_range", TEXT, IP_RANGE_DESCRIPTION).replacing());
 
     static final Schema SCHEMA = Schema.of(
-                    usual("driver", TEXT, Values.text("overlay"), "The network driver."),
+                    replacingWithDefault("driver", TEXT, Values.text("overlay"), "The network driver."),
                     optional("subnet", TEXT, "The subnet, such as 10.7.0.0/24. Default: allocated by the swarm.")
                             .replacing(),
-                    optional("gateway", TEXT, GATEWAY).replacing(),
-                    optional("ip_range", TEXT, RANGE).replacing(),
+                    optional("gateway", TEXT, GATEWAY_DESCRIPTION).replacing(),
+                    optional("ip_range", TEXT, IP_RANGE_DESCRIPTION).replacing(),
                     optional("ipam_driver", TEXT, "The IPAM driver. Default: the engine's built-in driver.")
                             .replacing(),
-                    usual("ipam_options", OPTIONS, Entries.NONE, "Options of that driver."),
-                    usual("options", OPTIONS, Entries.NONE, "Options of the driver."),
+                    replacingWithDefault("ipam_options", OPTIONS, Entries.NONE, "Options of that driver."),
+                    replacingWithDefault("options", OPTIONS, Entries.NONE, "Options of the driver."),
                     optional("mtu", new Type.Number(true), "The MTU in bytes.").replacing(),
-                    truth("attachable", "Whether plain containers may join it."),
-                    truth("internal", "Whether it has no way out."),
-                    truth("encrypted", "Whether traffic between nodes is encrypted."),
+                    flag("attachable", "Whether plain containers may join it."),
+                    flag("internal", "Whether it has no way out."),
+                    flag("encrypted", "Whether traffic between nodes is encrypted."),
                     optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
                     optional(
                                     "ingress",
@@ -51,16 +51,16 @@ final class NetworkSchema {
                                     TEXT,
                                     "The config-only network that holds each node's settings: config_network.NAME.name.")
                             .replacing(),
-                    usual("labels", OPTIONS, Entries.NONE, "Labels of the network."))
+                    replacingWithDefault("labels", OPTIONS, Entries.NONE, "Labels of the network."))
             .withBlock("pool", false, true, POOL);
 
     private NetworkSchema() {}
 
-    private static Attribute truth(String name, String meaning) {
-        return usual(name, new Type.Bool(), Values.bool(false), meaning);
+    private static Attribute flag(String name, String description) {
+        return replacingWithDefault(name, new Type.Bool(), Values.bool(false), description);
     }
 
-    private static Attribute usual(String name, Type type, Value otherwise, String meaning) {
-        return defaulted(name, type, otherwise, meaning).replacing();
+    private static Attribute replacingWithDefault(String name, Type type, Value defaultValue, String description) {
+        return defaulted(name, type, defaultValue, description).replacing();
     }
 }

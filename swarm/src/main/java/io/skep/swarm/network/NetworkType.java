@@ -39,7 +39,7 @@ public final class NetworkType implements ResourceType {
 
     /** Returns the block type for {@code network "name" { ... }}. */
     public static BlockType block() {
-        return new ClusterBlock(new NetworkType(), _ -> List.of(), new NetworkValidator(), NetworkDocument::settled);
+        return new ClusterBlock(new NetworkType(), _ -> List.of(), new NetworkValidator(), NetworkDocument::normalize);
     }
 
     @Override
@@ -53,32 +53,32 @@ public final class NetworkType implements ResourceType {
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return List.of(ID, "name");
     }
 
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
-        return Managers.look(window, manager -> seen(window, target, Networks.of(manager, window, target)));
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        return Managers.read(context, manager -> toObserved(context, target, Networks.find(manager, context, target)));
     }
 
-    private static Observed seen(ReadContext window, RefreshTarget target, Optional<ObjectNode> network) {
+    private static Observed toObserved(ReadContext context, RefreshTarget target, Optional<ObjectNode> network) {
         if (network.isEmpty()) {
             return new Observed.Absent();
         }
-        Optional<String> foreign = Networks.foreign(window, target.address(), target.outputs(), network.get());
-        return foreign.isPresent()
-                ? new Observed.Foreign("network " + ObjectNames.docker(target.address()) + " exists, but " + foreign.get())
+        Optional<String> foreignReason = Networks.foreignReason(context, target.address(), target.outputs(), network.get());
+        return foreignReason.isPresent()
+                ? new Observed.Foreign("network " + ObjectNames.dockerName(target.address()) + " exists, but " + foreignReason.get())
                 : new Observed.Present(
-                        NetworkDocument.seen(network.get()),
-                        NetworkDocument.ownOutputs(network.get(), target.outputs()));
+                        NetworkDocument.observedValues(network.get()),
+                        NetworkDocument.managedOutputs(network.get(), target.outputs()));
     }
 
     @Override
-    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
         return Optional.of(AdoptionCheck.of(
                 this,
-                window,
+                context,
                 target,
                 id,
                 ID,
@@ -87,17 +87,17 @@ public final class NetworkType implements ResourceType {
     }
 
     @Override
-    public Optional<String> bound(Address from, Address to, Entries spec) {
-        return AdoptionCheck.bound(from, to);
+    public Optional<String> moveRestriction(Address from, Address to, Entries spec) {
+        return AdoptionCheck.moveRefusal(from, to);
     }
 
     @Override
-    public List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
-        return OwnedObjects.in(
-                window,
+    public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
+        return OwnedObjects.list(
+                context,
                 ApiPath.to("/networks"),
-                network -> OwnerLabels.owned(
-                        network.path("Labels"), window.ownership(), kind(), NetworkDocument.outputs(network)));
+                network -> OwnerLabels.toOwnedResource(
+                        network.path("Labels"), context.ownership(), kind(), NetworkDocument.outputs(network)));
     }
 
     /**
@@ -105,23 +105,23 @@ public final class NetworkType implements ResourceType {
      * at once.
      */
     @Override
-    public boolean madeFirst() {
+    public boolean createsBeforeDestroy() {
         return true;
     }
 
     @Override
-    public Optional<String> alone(Address address, Entries before, Entries after) {
+    public Optional<String> coexistenceConflict(Address address, Entries before, Entries after) {
         if (Values.boolOf(after, "ingress").orElse(false)
                 || Values.boolOf(before, "ingress").orElse(false)) {
             return Optional.of("a swarm can have only one ingress network");
         }
-        if (NetworkDocument.takes(after) || NetworkDocument.takes(before)) {
+        if (NetworkDocument.usesConfigFrom(after) || NetworkDocument.usesConfigFrom(before)) {
             return Optional.of("a network with config_from can be identified only by its name");
         }
-        for (Cidr wanted : AddressPools.subnets(after)) {
-            for (Cidr there : AddressPools.subnets(before)) {
-                if (wanted.overlaps(there)) {
-                    return Optional.of("both networks would use the subnet " + wanted);
+        for (Cidr desired : AddressPools.subnets(after)) {
+            for (Cidr existing : AddressPools.subnets(before)) {
+                if (desired.overlaps(existing)) {
+                    return Optional.of("both networks would use the subnet " + desired);
                 }
             }
         }
@@ -129,10 +129,10 @@ public final class NetworkType implements ResourceType {
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext plan) {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) -> List.of(new CreateNetwork(address, after));
-            case Change.Delete delete -> removal(delete, planned);
+            case Change.Delete delete -> removeSteps(delete, plan);
             // The planner passes the delete and the create of a replacement as separate changes.
             case Change.Replace _ -> List.of();
             // Every attribute forces replacement, so there is no in-place update.
@@ -140,35 +140,35 @@ public final class NetworkType implements ResourceType {
         };
     }
 
-    private static List<Step> removal(Change.Delete delete, PlanContext planned) {
+    private static List<Step> removeSteps(Change.Delete delete, PlanContext plan) {
         Address address = delete.address();
-        boolean stays = switch (planned.change(address)) {
+        boolean hasSuccessor = switch (plan.change(address)) {
             case Change.Delete _, Change.Forget _ -> false;
             // No two networks have the same subnets, so the observed values distinguish the deposed network from the
             // current one.
             case Change.Replace replace ->
-                replace.createFirst() || !replace.before().equals(delete.before());
+                replace.createBeforeDestroy() || !replace.before().equals(delete.before());
             case Change.Create _, Change.Update _, Change.NoOp _ ->
-                planned.spec(address).isPresent();
+                plan.spec(address).isPresent();
         };
-        if (stays) {
+        if (hasSuccessor) {
             return List.of(new LeaveDeposedNetwork(address), new RemoveDeposedNetwork(address));
         }
-        if (delete.isOfFormer() && !(planned.change(address) instanceof Change.Replace)) {
+        if (delete.isDeposed() && !(plan.change(address) instanceof Change.Replace)) {
             // The network was deposed for a replacement that is no longer in the topology, so services have no network
             // to move to.
             return List.of(new RemoveDeposedNetwork(address));
         }
-        boolean mesh = Values.boolOf(delete.before(), "ingress").orElse(false);
-        boolean meshAgain = planned.change(address) instanceof Change.Replace replace
+        boolean wasIngress = Values.boolOf(delete.before(), "ingress").orElse(false);
+        boolean replacedByIngress = plan.change(address) instanceof Change.Replace replace
                 && Values.boolOf(replace.after(), "ingress").orElse(false);
-        return mesh && !meshAgain
+        return wasIngress && !replacedByIngress
                 ? List.of(new RemoveNetwork(address), new RestoreIngress(address))
                 : List.of(new RemoveNetwork(address));
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
+    public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
                 "CreateNetwork", CreateNetwork.class,
                 "LeaveFormerNetwork", LeaveDeposedNetwork.class,

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
  */
 final class NetworkValidator implements Consumer<EvaluatedBlock> {
 
-    static final String MTU = "com.docker.network.driver.mtu";
-    private static final List<String> SETTINGS = List.of(
+    static final String MTU_OPTION = "com.docker.network.driver.mtu";
+    private static final List<String> CONFIG_FROM_CONFLICTS = List.of(
             "subnet",
             "gateway",
             "ip_range",
@@ -30,147 +30,147 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
             "encrypted",
             "ipv6",
             "labels");
-    private static final Set<Value> EMPTY =
+    private static final Set<Value> EMPTY_VALUES =
             Set.of(Value.NOTHING, Entries.NONE, Values.bool(false), new Items(List.of()));
-    private static final int LEAST_MTU = 68;
-    private static final int LEAST_MTU_OF_IPV6 = 1280;
-    private static final int MOST_MTU = 65_535;
+    private static final int MIN_MTU = 68;
+    private static final int MIN_IPV6_MTU = 1280;
+    private static final int MAX_MTU = 65_535;
 
     @Override
-    public void accept(EvaluatedBlock item) {
-        Entries body = item.body();
-        boolean blocks = !Values.itemsOf(body, AddressPools.BLOCK).isEmpty();
-        if (blocks && Values.textOf(body, "subnet").isPresent()) {
-            wrong(item, "subnet", "has both a subnet attribute and a pool block. Use one pool block for each subnet.");
+    public void accept(EvaluatedBlock block) {
+        Entries body = block.body();
+        boolean hasPoolBlocks = !Values.itemsOf(body, AddressPools.BLOCK).isEmpty();
+        if (hasPoolBlocks && Values.textOf(body, "subnet").isPresent()) {
+            reportError(block, "subnet", "has both a subnet attribute and a pool block. Use one pool block for each subnet.");
         }
         List<Entries> pools = AddressPools.of(body);
-        for (int each = 0; each < pools.size(); each++) {
-            pool(item, blocks ? AddressPools.BLOCK + "[" + each + "]." : "", pools.get(each));
+        for (int index = 0; index < pools.size(); index++) {
+            validatePool(block, hasPoolBlocks ? AddressPools.BLOCK + "[" + index + "]." : "", pools.get(index));
         }
         List<Cidr> subnets = AddressPools.subnets(body);
-        for (int one = 0; one < subnets.size(); one++) {
-            for (int other = one + 1; other < subnets.size(); other++) {
-                if (subnets.get(one).overlaps(subnets.get(other))) {
-                    wrong(
-                            item,
+        for (int first = 0; first < subnets.size(); first++) {
+            for (int second = first + 1; second < subnets.size(); second++) {
+                if (subnets.get(first).overlaps(subnets.get(second))) {
+                    reportError(
+                            block,
                             AddressPools.BLOCK + "[0]",
-                            "has overlapping pools: " + subnets.get(one) + " and " + subnets.get(other) + ".");
+                            "has overlapping pools: " + subnets.get(first) + " and " + subnets.get(second) + ".");
                 }
             }
         }
-        versions(item, subnets);
-        mtu(item);
-        ingress(item);
-        from(item);
+        validateIpv6(block, subnets);
+        validateMtu(block);
+        validateIngress(block);
+        validateConfigFrom(block);
     }
 
     /** Reports the settings that the engine rejects on a network with {@code config_from}. */
-    private static void from(EvaluatedBlock item) {
-        Entries body = item.body();
-        if (!NetworkDocument.takes(body)) {
+    private static void validateConfigFrom(EvaluatedBlock block) {
+        Entries body = block.body();
+        if (!NetworkDocument.usesConfigFrom(body)) {
             return;
         }
-        for (String key : SETTINGS) {
-            if (!EMPTY.contains(body.get(key))) {
-                wrong(
-                        item,
+        for (String key : CONFIG_FROM_CONFLICTS) {
+            if (!EMPTY_VALUES.contains(body.get(key))) {
+                reportError(
+                        block,
                         key,
                         "cannot set " + key + " together with config_from. Set it on the network that config_from refers to.");
             }
         }
         if (Values.textOf(body, "driver").filter("overlay"::equals).isPresent()) {
-            wrong(
-                    item,
+            reportError(
+                    block,
                     NetworkDocument.CONFIG_FROM,
                     "sets config_from, which the overlay driver does not support. Use another driver, such as macvlan.");
         }
     }
 
-    private static void pool(EvaluatedBlock item, String at, Entries pool) {
+    private static void validatePool(EvaluatedBlock block, String pathPrefix, Entries pool) {
         Optional<String> subnet = Values.textOf(pool, "subnet");
-        Optional<Cidr> block = subnet.flatMap(Cidr::parse);
-        if (subnet.isPresent() && block.isEmpty()) {
-            wrong(item, at + "subnet", "has an invalid subnet \"" + subnet.get() + "\". Use CIDR notation, such as 10.7.0.0/24.");
+        Optional<Cidr> cidr = subnet.flatMap(Cidr::parse);
+        if (subnet.isPresent() && cidr.isEmpty()) {
+            reportError(block, pathPrefix + "subnet", "has an invalid subnet \"" + subnet.get() + "\". Use CIDR notation, such as 10.7.0.0/24.");
         } else if (subnet.isPresent()
-                && !subnet.get().equals(block.orElseThrow().toString())
-                && !block.get().isIpv6()) {
-            wrong(
-                    item,
-                    at + "subnet",
-                    "has the subnet \"" + subnet.get() + "\", which does not start at a network address. Use " + block.get() + ".");
+                && !subnet.get().equals(cidr.orElseThrow().toString())
+                && !cidr.get().isIpv6()) {
+            reportError(
+                    block,
+                    pathPrefix + "subnet",
+                    "has the subnet \"" + subnet.get() + "\", which does not start at a network address. Use " + cidr.get() + ".");
         }
-        within(item, at, pool, "gateway", "a single address, such as 10.7.0.1", block);
-        within(item, at, pool, "ip_range", "a range in CIDR notation, such as 10.7.0.128/25", block);
-        for (Value address : Values.entriesOf(pool, AddressPools.AUXILIARY).entries().values()) {
-            Entries alone = pool.with(AddressPools.AUXILIARY, address);
-            within(item, at, alone, AddressPools.AUXILIARY, "a single address for each name, such as 10.7.0.2", block);
+        validateWithinSubnet(block, pathPrefix, pool, "gateway", "a single address, such as 10.7.0.1", cidr);
+        validateWithinSubnet(block, pathPrefix, pool, "ip_range", "a range in CIDR notation, such as 10.7.0.128/25", cidr);
+        for (Value address : Values.entriesOf(pool, AddressPools.AUX_ADDRESSES).entries().values()) {
+            Entries singleAddress = pool.with(AddressPools.AUX_ADDRESSES, address);
+            validateWithinSubnet(block, pathPrefix, singleAddress, AddressPools.AUX_ADDRESSES, "a single address for each name, such as 10.7.0.2", cidr);
         }
     }
 
-    private static void within(EvaluatedBlock item, String at, Entries pool, String key, String form, Optional<Cidr> subnet) {
+    private static void validateWithinSubnet(EvaluatedBlock block, String pathPrefix, Entries pool, String key, String expectedFormat, Optional<Cidr> subnet) {
         Optional<String> text = Values.textOf(pool, key);
         if (text.isEmpty()) {
             return;
         }
-        Optional<Cidr> part = key.equals("ip_range") ? text.flatMap(Cidr::parse) : text.flatMap(Cidr::parseAddress);
-        if (part.isEmpty()) {
-            wrong(item, at + key, "has an invalid " + key + " \"" + text.get() + "\". Use " + form + ".");
+        Optional<Cidr> parsed = key.equals("ip_range") ? text.flatMap(Cidr::parse) : text.flatMap(Cidr::parseAddress);
+        if (parsed.isEmpty()) {
+            reportError(block, pathPrefix + key, "has an invalid " + key + " \"" + text.get() + "\". Use " + expectedFormat + ".");
         } else if (!pool.entries().containsKey("subnet")) {
-            wrong(item, at + key, "sets " + key + " without a subnet. Add the subnet that contains it.");
-        } else if (subnet.isPresent() && !subnet.get().contains(part.get())) {
-            wrong(
-                    item,
-                    at + key,
+            reportError(block, pathPrefix + key, "sets " + key + " without a subnet. Add the subnet that contains it.");
+        } else if (subnet.isPresent() && !subnet.get().contains(parsed.get())) {
+            reportError(
+                    block,
+                    pathPrefix + key,
                     "sets " + key + " to " + text.get() + ", which is outside its subnet " + subnet.get() + ".");
         }
     }
 
-    private static void versions(EvaluatedBlock item, List<Cidr> subnets) {
-        boolean asked = Values.boolOf(item.body(), "ipv6").orElse(false);
-        boolean given = subnets.stream().anyMatch(Cidr::isIpv6);
-        boolean known = subnets.size() == AddressPools.of(item.body()).size();
-        if (asked && !given && known) {
-            wrong(
-                    item,
+    private static void validateIpv6(EvaluatedBlock block, List<Cidr> subnets) {
+        boolean ipv6Enabled = Values.boolOf(block.body(), "ipv6").orElse(false);
+        boolean hasIpv6Subnet = subnets.stream().anyMatch(Cidr::isIpv6);
+        boolean allSubnetsKnown = subnets.size() == AddressPools.of(block.body()).size();
+        if (ipv6Enabled && !hasIpv6Subnet && allSubnetsKnown) {
+            reportError(
+                    block,
                     "ipv6",
                     "enables ipv6 but has no IPv6 subnet, and a swarm does not allocate one." + " Add pool { subnet = \"fd00:7::/64\" }.");
-        } else if (given && !asked) {
-            wrong(item, AddressPools.BLOCK + "[0]", "has an IPv6 subnet but does not set ipv6 = true.");
+        } else if (hasIpv6Subnet && !ipv6Enabled) {
+            reportError(block, AddressPools.BLOCK + "[0]", "has an IPv6 subnet but does not set ipv6 = true.");
         }
     }
 
-    private static void mtu(EvaluatedBlock item) {
-        int least = Values.boolOf(item.body(), "ipv6").orElse(false) ? LEAST_MTU_OF_IPV6 : LEAST_MTU;
-        Values.longOf(item.body(), "mtu")
-                .filter(mtu -> mtu < least || mtu > MOST_MTU)
+    private static void validateMtu(EvaluatedBlock block) {
+        int minimum = Values.boolOf(block.body(), "ipv6").orElse(false) ? MIN_IPV6_MTU : MIN_MTU;
+        Values.longOf(block.body(), "mtu")
+                .filter(mtu -> mtu < minimum || mtu > MAX_MTU)
                 .ifPresent(mtu ->
-                        wrong(item, "mtu", "has an mtu of " + mtu + ". It must be between " + least + " and " + MOST_MTU + "."));
-        if (Values.longOf(item.body(), "mtu").isPresent()
-                && Values.textMapOf(item.body(), "options").containsKey(MTU)) {
-            wrong(item, "mtu", "sets both mtu and the option " + MTU + ". Remove the option.");
+                        reportError(block, "mtu", "has an mtu of " + mtu + ". It must be between " + minimum + " and " + MAX_MTU + "."));
+        if (Values.longOf(block.body(), "mtu").isPresent()
+                && Values.textMapOf(block.body(), "options").containsKey(MTU_OPTION)) {
+            reportError(block, "mtu", "sets both mtu and the option " + MTU_OPTION + ". Remove the option.");
         }
     }
 
-    private static void ingress(EvaluatedBlock item) {
-        Entries body = item.body();
+    private static void validateIngress(EvaluatedBlock block) {
+        Entries body = block.body();
         if (!Values.boolOf(body, "ingress").orElse(false)) {
             return;
         }
         if (!Values.textOf(body, "driver").filter("overlay"::equals).isPresent()) {
-            wrong(item, "driver", "is an ingress network, which requires the overlay driver.");
+            reportError(block, "driver", "is an ingress network, which requires the overlay driver.");
         }
         for (String key : List.of("attachable", "internal")) {
             if (Values.boolOf(body, key).orElse(false)) {
-                wrong(item, key, "is an ingress network and cannot be " + key + ".");
+                reportError(block, key, "is an ingress network and cannot be " + key + ".");
             }
         }
     }
 
-    private static void wrong(EvaluatedBlock item, String key, String what) {
-        item.problems()
+    private static void reportError(EvaluatedBlock block, String key, String detail) {
+        block.diagnostics()
                 .error(
                         "Invalid network",
-                        item.address() + " " + what,
-                        item.written().getOrDefault(key, item.place()));
+                        block.address() + " " + detail,
+                        block.sourceRanges().getOrDefault(key, block.range()));
     }
 }

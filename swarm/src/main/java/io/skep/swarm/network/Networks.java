@@ -29,27 +29,27 @@ public final class Networks {
      * Returns the current network of a resource. It is looked up by the ID in the state, and then by ownership labels
      * or name, ignoring deposed networks.
      */
-    static Optional<ObjectNode> of(EngineReader manager, ReadContext window, RefreshTarget target)
+    static Optional<ObjectNode> find(EngineReader manager, ReadContext context, RefreshTarget target)
             throws RemoteException, InterruptedException {
         Address address = target.address();
-        Optional<String> recorded = Values.textOf(target.outputs(), NetworkType.ID);
-        if (recorded.isPresent()) {
-            Optional<ObjectNode> there = manager.find(ApiPath.to("/networks", recorded.get()))
-                    .filter(network -> id(network).equals(recorded.get()));
-            if (there.isPresent()) {
-                return there;
+        Optional<String> storedId = Values.textOf(target.outputs(), NetworkType.ID);
+        if (storedId.isPresent()) {
+            Optional<ObjectNode> existing = manager.find(ApiPath.to("/networks", storedId.get()))
+                    .filter(network -> id(network).equals(storedId.get()));
+            if (existing.isPresent()) {
+                return existing;
             }
         }
-        Set<String> formers = formers(window, address);
+        Set<String> deposedIds = deposedIds(context, address);
         List<ObjectNode> candidates = candidates(manager, address.current()).stream()
-                .filter(network -> !formers.contains(id(network)))
+                .filter(network -> !deposedIds.contains(id(network)))
                 .toList();
         Optional<ObjectNode> found = candidates.stream()
-                .filter(network -> recorded.isEmpty() && isOf(window, address, network))
+                .filter(network -> storedId.isEmpty() && belongsTo(context, address, network))
                 .findFirst()
                 // An unmanaged network with the same name is returned too, because it is a conflict.
                 .or(() -> candidates.stream()
-                        .filter(network -> name(network).equals(ObjectNames.docker(address)))
+                        .filter(network -> name(network).equals(ObjectNames.dockerName(address)))
                         .findFirst());
         return found.isEmpty() ? found : manager.find(ApiPath.to("/networks", id(found.get())));
     }
@@ -60,31 +60,31 @@ public final class Networks {
      */
     private static List<ObjectNode> candidates(EngineReader manager, Address address)
             throws RemoteException, InterruptedException {
-        List<ObjectNode> candidates = new ArrayList<>(NetworkDocument.filtered(manager, "name", ObjectNames.docker(address)));
-        for (ObjectNode marked : NetworkDocument.filtered(manager, "label", Ownership.ADDRESS_LABEL + "=" + address)) {
-            if (candidates.stream().noneMatch(there -> id(there).equals(id(marked)))) {
-                candidates.add(marked);
+        List<ObjectNode> candidates = new ArrayList<>(NetworkDocument.listFiltered(manager, "name", ObjectNames.dockerName(address)));
+        for (ObjectNode labeled : NetworkDocument.listFiltered(manager, "label", Ownership.ADDRESS_LABEL + "=" + address)) {
+            if (candidates.stream().noneMatch(existing -> id(existing).equals(id(labeled)))) {
+                candidates.add(labeled);
             }
         }
         return candidates;
     }
 
     /** Returns the current and deposed networks of a resource, identified by the state and by ownership labels. */
-    static List<ObjectNode> all(EngineReader manager, ReadContext window, Address address)
+    static List<ObjectNode> findAll(EngineReader manager, ReadContext context, Address address)
             throws RemoteException, InterruptedException {
-        List<ObjectNode> ours = new ArrayList<>();
+        List<ObjectNode> managed = new ArrayList<>();
         for (ObjectNode network : candidates(manager, address)) {
-            if (isOf(window, address, network)) {
-                ours.add(network);
+            if (belongsTo(context, address, network)) {
+                managed.add(network);
             }
         }
-        return ours;
+        return managed;
     }
 
     /** Returns the IDs of a resource's deposed networks that are still in the state. */
-    static Set<String> formers(ReadContext window, Address address) {
+    static Set<String> deposedIds(ReadContext context, Address address) {
         Set<String> ids = new HashSet<>();
-        window.outputs(address.kind()).forEach((each, outputs) -> {
+        context.outputs(address.kind()).forEach((each, outputs) -> {
             if (each.isFormer() && each.current().equals(address)) {
                 Values.textOf(outputs, NetworkType.ID).ifPresent(ids::add);
             }
@@ -92,22 +92,22 @@ public final class Networks {
         return ids;
     }
 
-    private static boolean isOf(ReadContext window, Address address, ObjectNode network) {
-        String marked = OwnerLabels.address(network.path("Labels"));
-        if (!marked.isEmpty()) {
-            return marked.equals(address.toString())
-                    && OwnerLabels.foreign(network.path("Labels"), window.ownership())
+    private static boolean belongsTo(ReadContext context, Address address, ObjectNode network) {
+        String addressLabel = OwnerLabels.address(network.path("Labels"));
+        if (!addressLabel.isEmpty()) {
+            return addressLabel.equals(address.toString())
+                    && OwnerLabels.unmanagedReason(network.path("Labels"), context.ownership())
                             .isEmpty();
         }
-        if (begun(window, address, network)) {
+        if (isFromInterruptedCreate(context, address, network)) {
             return true;
         }
         // An imported network has no ownership labels.
-        return window.outputs(address.kind()).entrySet().stream()
+        return context.outputs(address.kind()).entrySet().stream()
                 .filter(each -> each.getKey().current().equals(address))
-                .anyMatch(each -> OwnerLabels.foreign(
+                .anyMatch(each -> OwnerLabels.unmanagedReason(
                                 network.path("Labels"),
-                                window.ownership(),
+                                context.ownership(),
                                 each.getValue(),
                                 NetworkType.ID,
                                 id(network))
@@ -118,10 +118,10 @@ public final class Networks {
      * Returns the reason why a network with the resource's name is not managed by this state, or empty if it is
      * managed.
      */
-    static Optional<String> foreign(ReadContext window, Address address, Entries recorded, ObjectNode network) {
-        return begun(window, address, network)
+    static Optional<String> foreignReason(ReadContext context, Address address, Entries storedOutputs, ObjectNode network) {
+        return isFromInterruptedCreate(context, address, network)
                 ? Optional.empty()
-                : OwnerLabels.foreign(network.path("Labels"), window.ownership(), recorded, NetworkType.ID, id(network));
+                : OwnerLabels.unmanagedReason(network.path("Labels"), context.ownership(), storedOutputs, NetworkType.ID, id(network));
     }
 
     /**
@@ -129,13 +129,13 @@ public final class Networks {
      * labels on a network with {@code config_from}. Matching by name is safe, because the step never starts if an
      * unmanaged network has that name.
      */
-    private static boolean begun(ReadContext window, Address address, ObjectNode network) {
-        Entries outputs = window.outputs(address.kind()).get(address);
+    private static boolean isFromInterruptedCreate(ReadContext context, Address address, ObjectNode network) {
+        Entries outputs = context.outputs(address.kind()).get(address);
         return outputs != null
                 && Values.textOf(outputs, NetworkType.ID).isEmpty()
-                && !NetworkDocument.from(network).isEmpty()
-                && OwnerLabels.unmarked(network.path("Labels"))
-                && name(network).equals(ObjectNames.docker(address));
+                && !NetworkDocument.configFrom(network).isEmpty()
+                && OwnerLabels.hasNoOwner(network.path("Labels"))
+                && name(network).equals(ObjectNames.dockerName(address));
     }
 
     static String id(ObjectNode network) {
@@ -147,19 +147,19 @@ public final class Networks {
     }
 
     /** Returns the IDs of the networks that a spec refers to, keyed by reference. */
-    public static SortedMap<String, String> ids(EngineReader manager, ReadContext window, List<String> references)
+    public static SortedMap<String, String> resolveIds(EngineReader manager, ReadContext context, List<String> references)
             throws RemoteException, InterruptedException {
         TreeMap<String, String> ids = new TreeMap<>();
         for (String reference : references) {
-            Address address = ObjectNames.referred("network", reference);
-            Entries outputs = window.outputs(address);
+            Address address = ObjectNames.resolveReference("network", reference);
+            Entries outputs = context.outputs(address);
             RefreshTarget target = new RefreshTarget(address, Optional.empty(), Optional.empty(), outputs);
             ids.put(
                     reference,
-                    of(manager, window, target)
+                    find(manager, context, target)
                             .map(Networks::id)
                             .orElseThrow(() ->
-                                    new RemoteException("Network " + ObjectNames.docker(address) + " does not exist in the swarm", false)));
+                                    new RemoteException("Network " + ObjectNames.dockerName(address) + " does not exist in the swarm", false)));
         }
         return ids;
     }
@@ -168,9 +168,9 @@ public final class Networks {
      * Returns the IDs of the deposed instances of the networks that a spec refers to. A service stays attached to them
      * until all services have moved.
      */
-    public static Set<String> formers(ReadContext window, List<String> references) {
+    public static Set<String> deposedIds(ReadContext context, List<String> references) {
         Set<String> ids = new HashSet<>();
-        references.forEach(reference -> ids.addAll(formers(window, ObjectNames.referred("network", reference))));
+        references.forEach(reference -> ids.addAll(deposedIds(context, ObjectNames.resolveReference("network", reference))));
         return ids;
     }
 
@@ -179,20 +179,20 @@ public final class Networks {
      * network counts as its replacement if the service is also attached to the replacement, or if the replacement does
      * not exist yet.
      */
-    public static SortedMap<String, String> called(
-            EngineReader manager, ReadContext window, List<String> references, List<String> attached)
+    public static SortedMap<String, String> referencesById(
+            EngineReader manager, ReadContext context, List<String> references, List<String> attached)
             throws RemoteException, InterruptedException {
-        TreeMap<String, String> called = new TreeMap<>();
+        TreeMap<String, String> referencesById = new TreeMap<>();
         for (ObjectNode network : manager.list(ApiPath.to("/networks"))) {
-            called.put(id(network), name(network));
+            referencesById.put(id(network), name(network));
         }
         for (String reference : references) {
-            Address address = ObjectNames.referred("network", reference);
-            Optional<String> present = Values.textOf(window.outputs(address), NetworkType.ID);
-            boolean moved = present.isEmpty() || attached.contains(present.get());
-            formers(window, address).forEach(former -> called.put(former, moved ? reference : former));
-            present.ifPresent(id -> called.put(id, reference));
+            Address address = ObjectNames.resolveReference("network", reference);
+            Optional<String> currentId = Values.textOf(context.outputs(address), NetworkType.ID);
+            boolean moved = currentId.isEmpty() || attached.contains(currentId.get());
+            deposedIds(context, address).forEach(deposedId -> referencesById.put(deposedId, moved ? reference : deposedId));
+            currentId.ifPresent(id -> referencesById.put(id, reference));
         }
-        return called;
+        return referencesById;
     }
 }

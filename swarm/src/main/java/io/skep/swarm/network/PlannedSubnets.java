@@ -14,51 +14,51 @@ import java.util.Optional;
 /**
  * The subnets of a network as far as they are known at plan time.
  *
- * @param chosen whether the topology sets the subnets. Otherwise the swarm allocates them.
- * @param all the subnets, or an empty list if the swarm has not allocated them yet
- * @param usable the number of usable IPv4 addresses in the subnets
+ * @param explicit whether the topology sets the subnets. Otherwise the swarm allocates them.
+ * @param subnets the subnets, or an empty list if the swarm has not allocated them yet
+ * @param countUsable the number of usable IPv4 addresses in the subnets
  */
-public record PlannedSubnets(boolean chosen, List<Cidr> all, long usable) {
+public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long countUsable) {
 
     /** Returns the subnets of an overlay network that uses the default IPAM driver, or empty for any other network. */
-    public static Optional<PlannedSubnets> of(PlanContext planned, Address network) {
-        Entries spec = planned.spec(network).orElse(Entries.NONE);
-        boolean ours = says(spec, "driver", "overlay") && says(spec, "ipam_driver", "default");
-        if (!ours) {
+    public static Optional<PlannedSubnets> of(PlanContext plan, Address network) {
+        Entries spec = plan.spec(network).orElse(Entries.NONE);
+        boolean defaultOverlay = isUnsetOrEquals(spec, "driver", "overlay") && isUnsetOrEquals(spec, "ipam_driver", "default");
+        if (!defaultOverlay) {
             return Optional.empty();
         }
         List<Entries> pools = AddressPools.of(spec);
-        boolean stays = !(planned.change(network) instanceof Change.Replace);
-        boolean chosen = !pools.isEmpty();
-        if (!chosen && stays && planned.seen(network) instanceof Observed.Present(Entries values, Entries _)) {
+        boolean retained = !(plan.change(network) instanceof Change.Replace);
+        boolean explicit = !pools.isEmpty();
+        if (!explicit && retained && plan.observed(network) instanceof Observed.Present(Entries values, Entries _)) {
             pools = AddressPools.of(values);
         }
-        long usable = 0;
+        long usableAddresses = 0;
         for (Entries pool : pools) {
             Optional<Cidr> subnet = AddressPools.cidr(pool, "subnet").filter(each -> !each.isIpv6());
             if (subnet.isPresent()) {
-                usable += usable(AddressPools.cidr(pool, "ip_range").orElse(subnet.get()), subnet.get());
+                usableAddresses += countUsable(AddressPools.cidr(pool, "ip_range").orElse(subnet.get()), subnet.get());
             }
         }
-        List<Cidr> all = pools.stream()
+        List<Cidr> subnets = pools.stream()
                 .flatMap(pool -> AddressPools.cidr(pool, "subnet").stream())
                 .toList();
-        return Optional.of(new PlannedSubnets(chosen, all, usable));
+        return Optional.of(new PlannedSubnets(explicit, subnets, usableAddresses));
     }
 
     /** Formats the IPv4 subnets for a message. */
-    public String shown() {
+    public String format() {
         return String.join(
                 " and ",
-                all.stream().filter(each -> !each.isIpv6()).map(Cidr::toString).toList());
+                subnets.stream().filter(each -> !each.isIpv6()).map(Cidr::toString).toList());
     }
 
-    private static boolean says(Entries spec, String key, String word) {
-        return Values.textOf(spec, key).orElse(word).equals(word);
+    private static boolean isUnsetOrEquals(Entries spec, String key, String expected) {
+        return Values.textOf(spec, key).orElse(expected).equals(expected);
     }
 
     /** Counts the addresses of a range, without the network and broadcast addresses of its subnet. */
-    private static long usable(Cidr range, Cidr subnet) {
+    private static long countUsable(Cidr range, Cidr subnet) {
         int reserved = (range.network().equals(subnet.network()) ? 1 : 0)
                 + (range.end().equals(subnet.end()) ? 1 : 0);
         return range.size()

@@ -29,20 +29,20 @@ public record RemoveConfigNetwork(Address address, String host, String name) imp
 
     @Override
     public String title() {
-        return "Remove config network " + name + " from " + ObjectNames.shown(target());
+        return "Remove config network " + name + " from " + ObjectNames.displayName(target());
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        if (!(world.seen(target().as("engine")) instanceof Observed.Present)) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        if (!(context.observed(target().as("engine")) instanceof Observed.Present)) {
             return Entries.NONE;
         }
-        EngineApi engine = HostEngines.act(world, target());
-        Optional<ObjectNode> there = ConfigNetworks.find(engine, name)
-                .filter(network -> OwnerLabels.foreign(network.path("Labels"), world.ownership())
+        EngineApi engine = HostEngines.api(context, target());
+        Optional<ObjectNode> existing = ConfigNetworks.find(engine, name)
+                .filter(network -> OwnerLabels.unmanagedReason(network.path("Labels"), context.ownership())
                         .isEmpty());
-        if (there.isPresent()) {
-            engine.delete(ApiPath.to("/networks", Networks.id(there.get())));
+        if (existing.isPresent()) {
+            engine.delete(ApiPath.to("/networks", Networks.id(existing.get())));
         }
         return Entries.NONE;
     }

@@ -19,20 +19,20 @@ public record RemoveDeposedNetwork(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Remove network " + ObjectNames.docker(address);
+        return "Remove network " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Optional<String> kept = Values.textOf(world.outputs(address), NetworkType.ID);
-        return kept.isPresent()
-                ? NetworkRemover.ofLeft(world, address, id -> !id.equals(kept.get()))
-                : NetworkRemover.of(world, address, Networks.formers(world, address)::contains);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<String> currentId = Values.textOf(context.outputs(address), NetworkType.ID);
+        return currentId.isPresent()
+                ? NetworkRemover.removeAfterDetach(context, address, id -> !id.equals(currentId.get()))
+                : NetworkRemover.remove(context, address, Networks.deposedIds(context, address)::contains);
     }
 
     /** Returns the ID of the resource's current network. */
-    static String present(ApplyContext world, Address address) throws RemoteException {
-        return Values.textOf(world.outputs(address), NetworkType.ID)
+    static String currentId(ApplyContext context, Address address) throws RemoteException {
+        return Values.textOf(context.outputs(address), NetworkType.ID)
                 .orElseThrow(() ->
                         new RemoteException("Cannot determine which network of " + address + " to keep, because the state has no ID for it", false));
     }

@@ -21,12 +21,12 @@ public record RemoveNetwork(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Remove network " + ObjectNames.docker(address);
+        return "Remove network " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Set<String> formers = Networks.formers(world, address);
-        return NetworkRemover.of(world, address, id -> !formers.contains(id));
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Set<String> deposedIds = Networks.deposedIds(context, address);
+        return NetworkRemover.remove(context, address, id -> !deposedIds.contains(id));
     }
 }

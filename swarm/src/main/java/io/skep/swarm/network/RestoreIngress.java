@@ -22,13 +22,13 @@ public record RestoreIngress(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        if (Managers.find(world) instanceof Managers.Found.Gone) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        return Managers.act(world, manager -> {
-            if (NetworkDocument.ingress(manager).isEmpty()) {
-                manager.post(ApiPath.to("/networks/create"), Ingress.usual());
+        return Managers.execute(context, manager -> {
+            if (NetworkDocument.findIngress(manager).isEmpty()) {
+                manager.post(ApiPath.to("/networks/create"), Ingress.defaultRequest());
             }
             return Entries.NONE;
         });

@@ -21,7 +21,7 @@ public final class NodeImporter {
     private NodeImporter() {}
 
     /** Returns all nodes that the manager knows. */
-    public static List<ObjectNode> in(EngineReader manager) throws RemoteException, InterruptedException {
+    public static List<ObjectNode> list(EngineReader manager) throws RemoteException, InterruptedException {
         return manager.list(ApiPath.to("/nodes"));
     }
 
@@ -40,16 +40,16 @@ public final class NodeImporter {
 
     /** Returns the node as the {@code swarm} block of its host. */
     public static AdoptedResource of(ObjectNode node, Address host) {
-        Entries seen = new ObservedValues()
+        Entries observed = new ObservedValues()
                 .text("role", node.path("Spec").path("Role"))
                 .text("availability", node.path("Spec").path("Availability"))
-                .put("labels", OwnerLabels.seen(node.path("Spec").path("Labels")))
+                .put("labels", OwnerLabels.userLabels(node.path("Spec").path("Labels")))
                 .entries();
         String name = node.path("Spec").path("Name").asString("");
         return new AdoptedResource(
                 host.as("node"),
-                NodeType.BLOCK,
-                new NonDefaultValues(Map.of()).of(NodeType.BLOCK, seen),
+                NodeType.BLOCK_SCHEMA,
+                new NonDefaultValues(Map.of()).filter(NodeType.BLOCK_SCHEMA, observed),
                 id(node),
                 name.isEmpty()
                         ? List.of()

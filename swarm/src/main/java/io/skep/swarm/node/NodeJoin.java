@@ -28,47 +28,47 @@ import java.util.Optional;
  * Plans the steps that join a host to the swarm, and the steps that follow the first and the last join of a plan. Has
  * no side effects.
  *
- * @param after the desired spec
+ * @param desired the desired spec
  */
-record NodeJoin(Address address, Entries after, PlanContext planned) {
+record NodeJoin(Address address, Entries desired, PlanContext context) {
 
     /** Returns the steps for a node that is not in the state. An interrupted run may already have started its join. */
     List<Step> steps() {
-        List<Step> steps = completed();
-        steps.addAll(afterFirst());
-        steps.addAll(afterLast());
+        List<Step> steps = membershipSteps();
+        steps.addAll(stepsAfterFirstJoin());
+        steps.addAll(stepsAfterLastJoin());
         return steps;
     }
 
-    private List<Step> completed() {
+    private List<Step> membershipSteps() {
         List<Step> steps = new ArrayList<>();
         if (mayBeLocked()) {
             steps.add(new UnlockNode(address));
         }
-        if (!begunAsManager() && planned.begun(address)) {
+        if (!wasJoinedAsManager() && context.isPending(address)) {
             steps.add(new RemoveBrokenJoin(address));
         }
-        steps.addAll(begunAsManager() ? asWorker() : joined());
-        if (isChecked()) {
-            steps.add(NodeUpdate.check(address, planned));
+        steps.addAll(wasJoinedAsManager() ? joinAndDemoteSteps() : joinSteps());
+        if (needsUpgradeCheck()) {
+            steps.add(NodeUpdate.upgradeCheck(address, context));
         }
         return steps;
     }
 
     /** Returns the steps for a node that rejoins after its previous membership has ended. */
-    List<Step> anew() {
-        List<Step> steps = new ArrayList<>(joined());
-        steps.addAll(afterLast());
+    List<Step> rejoinSteps() {
+        List<Step> steps = new ArrayList<>(joinSteps());
+        steps.addAll(stepsAfterLastJoin());
         return steps;
     }
 
-    private List<Step> joined() {
-        return List.of(new JoinNode(address, after), new ApplyNodeSettings(address, after, Entries.NONE));
+    private List<Step> joinSteps() {
+        return List.of(new JoinNode(address, desired), new ApplyNodeSettings(address, desired, Entries.NONE));
     }
 
-    private List<Step> asWorker() {
-        List<Step> steps = new ArrayList<>(joined());
-        if (!NodeUpdate.demotedBefore(address, planned)) {
+    private List<Step> joinAndDemoteSteps() {
+        List<Step> steps = new ArrayList<>(joinSteps());
+        if (!NodeUpdate.isDemotedBeforeEngineChange(address, context)) {
             steps.add(1, new DemoteNode(address, DemoteNode.SWARM_STAYS));
         }
         return steps;
@@ -79,33 +79,33 @@ record NodeJoin(Address address, Entries after, PlanContext planned) {
      * unlocked for the swarm's creation.
      */
     private boolean mayBeLocked() {
-        return Autolock.mayBeOn(planned)
-                && found().isPresent()
-                && NodeType.manager(after)
-                && !(planned.change(Cluster.ADDRESS) instanceof Change.Create);
+        return Autolock.mayBeEnabled(context)
+                && resumedOutputs().isPresent()
+                && NodeType.isManager(desired)
+                && !(context.change(Cluster.ADDRESS) instanceof Change.Create);
     }
 
     /** Returns whether the host is already a node that this run or an earlier one drains for an engine change. */
-    private boolean isChecked() {
-        return found().filter(outputs ->
-                        EngineOutage.comes(planned, address) || PreDrainSnapshot.in(outputs).isPresent())
+    private boolean needsUpgradeCheck() {
+        return resumedOutputs().filter(outputs ->
+                        EngineOutage.isPlanned(context, address) || PreDrainSnapshot.fromOutputs(outputs).isPresent())
                 .isPresent();
     }
 
     /** Returns the outputs of the node that an earlier run joined, or empty if there is none or it is not kept. */
-    private Optional<Entries> found() {
-        return planned.change(address) instanceof Change.Create create
+    private Optional<Entries> resumedOutputs() {
+        return context.change(address) instanceof Change.Create create
                         && create.resumed()
-                        && planned.seen(address) instanceof Observed.Present(Entries _, Entries outputs)
+                        && context.observed(address) instanceof Observed.Present(Entries _, Entries outputs)
                 ? Optional.of(outputs)
                 : Optional.empty();
     }
 
     /** Returns whether an interrupted run joined the host as a manager, although it should now be a worker. */
-    private boolean begunAsManager() {
-        return !NodeType.manager(after)
-                && planned.seen(address) instanceof Observed.Present seen
-                && NodeType.manager(seen.values());
+    private boolean wasJoinedAsManager() {
+        return !NodeType.isManager(desired)
+                && context.observed(address) instanceof Observed.Present observed
+                && NodeType.isManager(observed.values());
     }
 
     /**
@@ -113,41 +113,41 @@ record NodeJoin(Address address, Entries after, PlanContext planned) {
      * stale address while that manager is demoted and promoted again. Only a manager that was restored alone from a
      * backup has such an address.
      */
-    private List<Step> afterFirst() {
+    private List<Step> stepsAfterFirstJoin() {
         // An earlier run may have been interrupted during this step. If it was not, the step does nothing.
-        boolean brokenOff = planned.begun(address) && planned.seen(address) instanceof Observed.Present;
-        return brokenOff || (tellsFormerAddress() && firstToJoin().equals(Optional.of(address)))
+        boolean interrupted = context.isPending(address) && context.observed(address) instanceof Observed.Present;
+        return interrupted || (hasStaleManagerAddress() && firstToJoin().equals(Optional.of(address)))
                 ? List.of(new RenewAddresses(address))
                 : List.of();
     }
 
-    private boolean tellsFormerAddress() {
-        return Cluster.begunOn(planned)
-                .map(host -> planned.seen(host.as("node")))
-                .filter(seen -> seen instanceof Observed.Present(Entries values, var _)
+    private boolean hasStaleManagerAddress() {
+        return Cluster.initializedOn(context)
+                .map(host -> context.observed(host.as("node")))
+                .filter(observed -> observed instanceof Observed.Present(Entries values, var _)
                         && Values.textOf(values, NodeDocument.FORMER_ADDRESS).isPresent())
                 .isPresent();
     }
 
     /** Returns the first node that the plan joins. Managers join before workers. */
     private Optional<Address> firstToJoin() {
-        return planned.wanted("node").stream()
-                .filter(node -> planned.change(node) instanceof Change.Create)
+        return context.desiredAddresses("node").stream()
+                .filter(node -> context.change(node) instanceof Change.Create)
                 .min(Comparator.comparing((Address node) ->
-                                planned.spec(node).filter(NodeType::manager).isEmpty())
+                                context.spec(node).filter(NodeType::isManager).isEmpty())
                         .thenComparing(Comparator.naturalOrder()));
     }
 
     /** Returns the step that rotates the join tokens if this node joins last and the swarm's spec requests it. */
-    private List<Step> afterLast() {
-        boolean asked = planned.spec(Cluster.ADDRESS)
+    private List<Step> stepsAfterLastJoin() {
+        boolean rotationRequested = context.spec(Cluster.ADDRESS)
                 .flatMap(swarm -> Values.boolOf(swarm, "rotate_after_join"))
                 .orElse(false);
-        boolean last = asked
-                && planned.wanted("node").tailSet(address).stream()
+        boolean joinsLast = rotationRequested
+                && context.desiredAddresses("node").tailSet(address).stream()
                         .filter(other -> !other.equals(address))
-                        .map(planned::change)
+                        .map(context::change)
                         .noneMatch(change -> change instanceof Change.Create || change instanceof Change.Replace);
-        return last ? List.of(new RotateJoinTokens(address)) : List.of();
+        return joinsLast ? List.of(new RotateJoinTokens(address)) : List.of();
     }
 }

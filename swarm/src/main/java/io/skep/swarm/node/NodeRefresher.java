@@ -30,163 +30,163 @@ final class NodeRefresher {
     private NodeRefresher() {}
 
     /** The host's own view: it reported its membership, it certainly has no engine, or it did not respond. */
-    private sealed interface Own {
-        record Says(Membership membership) implements Own {}
+    private sealed interface LocalView {
+        record Reported(Membership membership) implements LocalView {}
 
-        record NoEngine() implements Own {}
+        record NoEngine() implements LocalView {}
 
-        record Silent(String why) implements Own {}
+        record Unreachable(String reason) implements LocalView {}
     }
 
-    static Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
+    static Observed refresh(ReadContext context, RefreshTarget target) throws InterruptedException {
         Address node = target.address();
-        Own own = ask(window, node);
-        Optional<String> recorded = NodeDocument.id(target.outputs());
-        return switch (Managers.find(window)) {
-            case Managers.Found.Reached reached -> {
+        LocalView localView = readLocalView(context, node);
+        Optional<String> storedId = NodeDocument.id(target.outputs());
+        return switch (Managers.find(context)) {
+            case Managers.SearchResult.Reached reached -> {
                 try {
-                    yield recorded.isPresent()
-                            ? known(reached, window, target, recorded.get(), own)
-                            : unknown(window, reached, target, own);
-                } catch (RemoteException error) {
-                    yield new Observed.Unreachable(ErrorText.of(error));
+                    yield storedId.isPresent()
+                            ? refreshStored(reached, context, target, storedId.get(), localView)
+                            : discover(context, reached, target, localView);
+                } catch (RemoteException e) {
+                    yield new Observed.Unreachable(ErrorText.of(e));
                 }
             }
-            case Managers.Found.Gone() -> withoutSwarm(window, node, own, recorded);
-            case Managers.Found.Silent(String why, var _) ->
-                recorded.isEmpty() && own instanceof Own.NoEngine ? new Observed.Absent() : new Observed.Unreachable(why);
+            case Managers.SearchResult.NoSwarm() -> observeWithoutSwarm(context, node, localView, storedId);
+            case Managers.SearchResult.Unavailable(String reason, var _) ->
+                storedId.isEmpty() && localView instanceof LocalView.NoEngine ? new Observed.Absent() : new Observed.Unreachable(reason);
         };
     }
 
-    private static Observed known(Managers.Found.Reached manager, ReadContext window, RefreshTarget target, String id, Own own)
+    private static Observed refreshStored(Managers.SearchResult.Reached manager, ReadContext context, RefreshTarget target, String id, LocalView localView)
             throws RemoteException, InterruptedException {
-        Optional<ObjectNode> entry = manager.engine().find(NodeDocument.route(id));
+        Optional<ObjectNode> entry = manager.engine().find(NodeDocument.path(id));
         if (entry.isEmpty()) {
-            return removed(target, id, own);
+            return observeRemoved(target, id, localView);
         }
         // The managers may still list it as ready for a few seconds after its engine restarted.
-        boolean locked = own instanceof Own.Says(Membership membership) && membership.locked();
+        boolean locked = localView instanceof LocalView.Reported(Membership membership) && membership.isLocked();
         // If autolock was disabled while the node was down, the swarm no longer has a key for it.
-        boolean opens = locked && Autolock.isOn(manager.membership());
-        boolean unasked = target.wanted()
-                .filter(wanted -> !NodeDocument.mayBeLocked(wanted))
+        boolean unlockable = locked && Autolock.isEnabled(manager.membership());
+        boolean autolockUnmanaged = target.desired()
+                .filter(desired -> !NodeDocument.mayBeLocked(desired))
                 .isPresent();
-        if (opens && unasked && !NodeDocument.mayBeLocked(target.spec())) {
-            return new Observed.Unreachable(ObjectNames.shown(target.address()) + " is locked because autolock was enabled outside skep. Set autolock = true in the swarm block" + " and run `skep apply` to unlock it");
+        if (unlockable && autolockUnmanaged && !NodeDocument.mayBeLocked(target.spec())) {
+            return new Observed.Unreachable(ObjectNames.displayName(target.address()) + " is locked because autolock was enabled outside skep. Set autolock = true in the swarm block" + " and run `skep apply` to unlock it");
         }
-        boolean joined = locked ? opens : agrees(own, id, entry.get()) && !moved(window, target, own);
+        boolean joined = locked ? unlockable : isSameNode(localView, id, entry.get()) && !hasMoved(context, target, localView);
         return new Observed.Present(
-                told(NodeDocument.seen(entry.get(), joined, locked, target), entry.get(), own),
-                ManualDrain.kept(
-                        target.outputs(), entry.get(), PreDrainSnapshot.kept(target.outputs(), NodeDocument.outputs(entry.get()))));
+                withStaleAddress(NodeDocument.observedValues(entry.get(), joined, locked, target), entry.get(), localView),
+                ManualDrain.carryOver(
+                        target.outputs(), entry.get(), PreDrainSnapshot.carryOver(target.outputs(), NodeDocument.outputs(entry.get()))));
     }
 
     /**
      * Returns the observed state of a node whose entry the managers have removed. If its host still considers itself
      * that node, it must leave before it can join again.
      */
-    private static Observed removed(RefreshTarget target, String id, Own own) {
-        boolean left = own instanceof Own.Says(Membership membership)
+    private static Observed observeRemoved(RefreshTarget target, String id, LocalView localView) {
+        boolean stillMember = localView instanceof LocalView.Reported(Membership membership)
                 && membership.nodeId().equals(id);
-        if (!left) {
+        if (!stillMember) {
             return new Observed.Absent();
         }
         ObjectNode entry = EngineJson.object();
         entry.putObject("Spec").put("Role", "worker");
         return new Observed.Present(
-                NodeDocument.seen(entry, false, false, target), target.outputs().with("role", Values.text("worker")));
+                NodeDocument.observedValues(entry, false, false, target), target.outputs().with("role", Values.text("worker")));
     }
 
-    private static Entries told(Entries values, ObjectNode entry, Own own) {
-        Optional<String> former =
-                own instanceof Own.Says(Membership membership) ? StaleAddress.of(entry, membership) : Optional.empty();
-        return former.map(told -> values.with(NodeDocument.FORMER_ADDRESS, Values.text(told)))
+    private static Entries withStaleAddress(Entries values, ObjectNode entry, LocalView localView) {
+        Optional<String> staleAddress =
+                localView instanceof LocalView.Reported(Membership membership) ? StaleAddress.of(entry, membership) : Optional.empty();
+        return staleAddress.map(address -> values.with(NodeDocument.FORMER_ADDRESS, Values.text(address)))
                 .orElse(values);
     }
 
     /** Returns whether the host no longer has the address that the node advertises. */
-    private static boolean moved(ReadContext window, RefreshTarget target, Own own) throws RemoteException, InterruptedException {
-        return own instanceof Own.Says(Membership membership)
-                && MovedAddress.is(window, target.address().as("host"), membership, target.spec());
+    private static boolean hasMoved(ReadContext context, RefreshTarget target, LocalView localView) throws RemoteException, InterruptedException {
+        return localView instanceof LocalView.Reported(Membership membership)
+                && MovedAddress.hasMoved(context, target.address().as("host"), membership, target.spec());
     }
 
     /** Refreshes a node whose ID is not in the state. An interrupted join is detected from the host's own view. */
-    private static Observed unknown(ReadContext window, Managers.Found.Reached reached, RefreshTarget target, Own own)
+    private static Observed discover(ReadContext context, Managers.SearchResult.Reached reached, RefreshTarget target, LocalView localView)
             throws RemoteException, InterruptedException {
-        return switch (own) {
-            case Own.NoEngine() -> {
-                boolean begun = target.recorded().isPresent();
-                boolean left = begun
-                        && !RemoveBrokenJoin.left(reached.engine(), window, target.address(), "")
+        return switch (localView) {
+            case LocalView.NoEngine() -> {
+                boolean joinStarted = target.stored().isPresent();
+                boolean hasLeftovers = joinStarted
+                        && !RemoveBrokenJoin.findOrphans(reached.engine(), context, target.address(), "")
                                 .isEmpty();
-                yield left ? new Observed.Absent("its entry among the nodes") : new Observed.Absent();
+                yield hasLeftovers ? new Observed.Absent("its entry among the nodes") : new Observed.Absent();
             }
-            case Own.Silent(String why) -> new Observed.Unreachable(why);
-            case Own.Says(Membership membership) -> {
-                if (membership.inactive() || membership.brokenOff()) {
+            case LocalView.Unreachable(String reason) -> new Observed.Unreachable(reason);
+            case LocalView.Reported(Membership membership) -> {
+                if (membership.isInactive() || membership.isJoinIncomplete()) {
                     yield new Observed.Absent();
                 }
                 Optional<ObjectNode> entry = membership.nodeId().isEmpty()
                         ? Optional.empty()
-                        : reached.engine().find(NodeDocument.route(membership.nodeId()));
-                Optional<String> ours = Optional.of(reached.membership().clusterId());
+                        : reached.engine().find(NodeDocument.path(membership.nodeId()));
+                Optional<String> clusterId = Optional.of(reached.membership().clusterId());
                 if (entry.isPresent()) {
-                    yield present(entry.get(), target, own);
+                    yield present(entry.get(), target, localView);
                 }
-                yield StaleMember.is(window, membership, ours) ? new Observed.Absent() : foreign(target.address(), membership);
+                yield StaleMember.isStale(context, membership, clusterId) ? new Observed.Absent() : foreign(target.address(), membership);
             }
         };
     }
 
-    private static Observed withoutSwarm(ReadContext window, Address node, Own own, Optional<String> recorded)
+    private static Observed observeWithoutSwarm(ReadContext context, Address node, LocalView localView, Optional<String> storedId)
             throws InterruptedException {
-        return switch (own) {
-            case Own.NoEngine() -> new Observed.Absent();
-            case Own.Silent(String why) -> new Observed.Unreachable(why);
-            case Own.Says(Membership membership) -> {
-                boolean ours = recorded.filter(membership.nodeId()::equals).isPresent();
-                yield membership.inactive()
-                                || membership.brokenOff()
-                                || ours
-                                || StaleMember.is(window, membership, Optional.empty())
+        return switch (localView) {
+            case LocalView.NoEngine() -> new Observed.Absent();
+            case LocalView.Unreachable(String reason) -> new Observed.Unreachable(reason);
+            case LocalView.Reported(Membership membership) -> {
+                boolean isStoredNode = storedId.filter(membership.nodeId()::equals).isPresent();
+                yield membership.isInactive()
+                                || membership.isJoinIncomplete()
+                                || isStoredNode
+                                || StaleMember.isStale(context, membership, Optional.empty())
                         ? new Observed.Absent()
                         : foreign(node, membership);
             }
         };
     }
 
-    private static Observed present(ObjectNode entry, RefreshTarget target, Own own) {
+    private static Observed present(ObjectNode entry, RefreshTarget target, LocalView localView) {
         return new Observed.Present(
-                told(NodeDocument.seen(entry, true, false, target), entry, own), NodeDocument.outputs(entry));
+                withStaleAddress(NodeDocument.observedValues(entry, true, false, target), entry, localView), NodeDocument.outputs(entry));
     }
 
-    private static boolean agrees(Own own, String id, ObjectNode entry) {
-        return switch (own) {
-            case Own.NoEngine() -> false;
+    private static boolean isSameNode(LocalView localView, String id, ObjectNode entry) {
+        return switch (localView) {
+            case LocalView.NoEngine() -> false;
             // A host that does not respond proves nothing.
-            case Own.Silent _ -> true;
+            case LocalView.Unreachable _ -> true;
             // An engine that is still starting cannot report its node ID, but the managers still list it as ready.
-            case Own.Says(Membership membership) ->
+            case LocalView.Reported(Membership membership) ->
                 membership.nodeId().equals(id)
-                        || (membership.unaware() && NodeDocument.state(entry).equals("ready"));
+                        || (membership.isNodeIdUnknown() && NodeDocument.state(entry).equals("ready"));
         };
     }
 
     private static Observed foreign(Address node, Membership membership) {
-        String trouble = membership.trouble().isEmpty() ? "" : ": " + membership.trouble();
-        return new Observed.Foreign(ObjectNames.shown(node) + " is in a swarm that skep did not create (" + membership.state() + trouble + "). Run `docker swarm leave --force` on the host, or remove the host from the topology");
+        String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
+        return new Observed.Foreign(ObjectNames.displayName(node) + " is in a swarm that skep did not create (" + membership.state() + detail + "). Run `docker swarm leave --force` on the host, or remove the host from the topology");
     }
 
-    private static Own ask(ReadContext window, Address node) throws InterruptedException {
-        Observed host = window.seen(node.as("host"));
-        Observed engine = window.seen(node.as("engine"));
+    private static LocalView readLocalView(ReadContext context, Address node) throws InterruptedException {
+        Observed host = context.observed(node.as("host"));
+        Observed engine = context.observed(node.as("engine"));
         if (host instanceof Observed.Absent || engine instanceof Observed.Absent) {
-            return new Own.NoEngine();
+            return new LocalView.NoEngine();
         }
         try {
-            return new Own.Says(Membership.of(HostEngines.look(window, node)));
-        } catch (RemoteException error) {
-            return new Own.Silent(ErrorText.of(error));
+            return new LocalView.Reported(Membership.of(HostEngines.reader(context, node)));
+        } catch (RemoteException e) {
+            return new LocalView.Unreachable(ErrorText.of(e));
         }
     }
 }

@@ -56,7 +56,7 @@ public final class NodeType implements ResourceType {
 
 
     /** The schema of a host's {@code swarm} block. */
-    public static final Schema BLOCK = Schema.of(
+    public static final Schema BLOCK_SCHEMA = Schema.of(
             required("role", new Type.OneOf(List.of(NodeDocument.MANAGER, "worker")), "Manager or worker."),
             defaulted(
                     "labels",
@@ -101,7 +101,7 @@ public final class NodeType implements ResourceType {
                             NodeDocument.OTHER_LABELS,
                             new Type.ListOf(new Type.Text(), false),
                             "Labels on the node that the topology does not set."))
-            .withAttributes(BLOCK.attributes());
+            .withAttributes(BLOCK_SCHEMA.attributes());
 
     private final Function<Address, List<Step>> engineChecks;
 
@@ -118,29 +118,29 @@ public final class NodeType implements ResourceType {
      * Returns the node resource that a host's {@code swarm} block declares.
      *
      * @param host the address of kind {@code host}
-     * @param body the body of the block, which conforms to {@link #BLOCK}
-     * @param place the block's source location, such as {@code main.hcl:12:3}
+     * @param body the body of the block, which conforms to {@link #BLOCK_SCHEMA}
+     * @param location the block's source location, such as {@code main.hcl:12:3}
      */
-    public static Resource resource(Address host, Entries body, String place) {
-        TreeSet<Address> needs = new TreeSet<>(List.of(host, host.as("engine"), Cluster.ADDRESS));
+    public static Resource resource(Address host, Entries body, String location) {
+        TreeSet<Address> dependencies = new TreeSet<>(List.of(host, host.as("engine"), Cluster.ADDRESS));
         Entries spec = body.with(NodeDocument.JOINED, Values.bool(true));
         if (Values.boolOf(body, NodeDocument.EXCLUSIVE).orElse(false)) {
             spec = spec.with(NodeDocument.OTHER_LABELS, Values.texts(List.of()));
         }
-        return new Resource(host.as("node"), spec, needs, place);
+        return new Resource(host.as("node"), spec, dependencies, location);
     }
 
     /**
      * Returns the node with the added requirement that a manager is unlocked. Used when the topology manages the
      * swarm's autolock setting.
      */
-    public static Resource unlocked(Resource node) {
-        return manager(node.spec())
+    public static Resource requireUnlocked(Resource node) {
+        return isManager(node.spec())
                 ? new Resource(
                         node.address(),
                         node.spec().with(NodeDocument.LOCKED, Values.bool(false)),
-                        node.needs(),
-                        node.place())
+                        node.dependencies(),
+                        node.location())
                 : node;
     }
 
@@ -155,24 +155,24 @@ public final class NodeType implements ResourceType {
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return List.of("node_id", "role", "address", "hostname");
     }
 
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
-        return NodeRefresher.look(window, target);
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        return NodeRefresher.refresh(context, target);
     }
 
     /** Imports a node of a manually created swarm, provided that its ID or host name is the one that the user gave. */
     @Override
-    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
-        Observed seen = look(window, target);
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+        Observed observed = read(context, target);
         return Optional.of(
-                seen instanceof Observed.Present(Entries _, Entries outputs) && !NodeDocument.called(outputs, id)
+                observed instanceof Observed.Present(Entries _, Entries outputs) && !NodeDocument.hasIdOrHostname(outputs, id)
                         ? new Observed.Foreign(
                                 "the host's node ID is " + NodeDocument.id(outputs).orElse("?"))
-                        : seen);
+                        : observed);
     }
 
     /**
@@ -180,16 +180,16 @@ public final class NodeType implements ResourceType {
      * also updates a manager, because it may lock it.
      */
     @Override
-    public List<Difference> following(Entries wanted, Change need) {
-        boolean changed = need.address().kind().equals(EngineOutage.ENGINE)
-                && (need instanceof Change.Update || need instanceof Change.Replace);
-        Optional<String> outage = EngineOutage.of(need);
-        if (outage.isEmpty() && !(changed && NodeDocument.mayBeLocked(wanted))) {
+    public List<Difference> inducedDifferences(Entries desired, Change dependency) {
+        boolean engineChanged = dependency.address().kind().equals(EngineOutage.ENGINE)
+                && (dependency instanceof Change.Update || dependency instanceof Change.Replace);
+        Optional<String> outage = EngineOutage.describe(dependency);
+        if (outage.isEmpty() && !(engineChanged && NodeDocument.mayBeLocked(desired))) {
             return List.of();
         }
-        String address = need.address().toString();
+        String address = dependency.address().toString();
         return List.of(new Difference(
-                need.address().kind(),
+                dependency.address().kind(),
                 Values.text(address),
                 Values.text(address + ", " + outage.orElse("changed")),
                 false));
@@ -200,58 +200,58 @@ public final class NodeType implements ResourceType {
      * and that update waits for the managers' engines, which may in turn wait for a node.
      */
     @Override
-    public boolean waitsFor(Change need) {
-        return !(need instanceof Change.Update && need.address().equals(Cluster.ADDRESS));
+    public boolean waitsFor(Change dependency) {
+        return !(dependency instanceof Change.Update && dependency.address().equals(Cluster.ADDRESS));
     }
 
     @Override
-    public List<Step> before(Change.Update change, Change need, PlanContext planned) {
-        return new NodeUpdate(change, planned).before(need);
+    public List<Step> stepsBeforeDependencyChange(Change.Update change, Change dependency, PlanContext context) {
+        return new NodeUpdate(change, context).stepsBefore(dependency);
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext context) {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) ->
-                new NodeJoin(address, after, planned).steps();
-            case Change.Update update -> new NodeUpdate(update, planned).steps(engineChecks.apply(update.address()));
+                new NodeJoin(address, after, context).steps();
+            case Change.Update update -> new NodeUpdate(update, context).steps(engineChecks.apply(update.address()));
             case Change.Replace replace -> {
-                List<Step> steps = new ArrayList<>(removed(replace.address(), replace.before(), planned));
-                steps.addAll(new NodeJoin(replace.address(), replace.after(), planned).anew());
+                List<Step> steps = new ArrayList<>(removalSteps(replace.address(), replace.before(), context));
+                steps.addAll(new NodeJoin(replace.address(), replace.after(), context).rejoinSteps());
                 yield steps;
             }
             case Change.Delete(Address address, Entries before, String _) ->
-                planned.seen(address) instanceof Observed.Absent(String left) && !left.isEmpty()
+                context.observed(address) instanceof Observed.Absent(String leftovers) && !leftovers.isEmpty()
                         ? List.of(new RemoveBrokenJoin(address))
-                        : removed(address, before, planned);
+                        : removalSteps(address, before, context);
             case Change.Forget _, Change.NoOp _ -> List.of();
         };
     }
 
-    private static List<Step> removed(Address address, Entries before, PlanContext planned) {
-        String swarm = anyManagerWanted(planned) ? DemoteNode.SWARM_STAYS : DemoteNode.SWARM_ENDS;
+    private static List<Step> removalSteps(Address address, Entries before, PlanContext context) {
+        String swarmFate = hasDesiredManager(context) ? DemoteNode.SWARM_STAYS : DemoteNode.SWARM_ENDS;
         List<Step> steps = new ArrayList<>();
-        if (manager(before)) {
-            steps.add(new DemoteNode(address, swarm));
+        if (isManager(before)) {
+            steps.add(new DemoteNode(address, swarmFate));
         }
         steps.add(new DrainNode(address));
-        steps.add(new LeaveSwarm(address, swarm));
+        steps.add(new LeaveSwarm(address, swarmFate));
         steps.add(new RemoveNode(address));
         return steps;
     }
 
     /** Returns whether the topology declares any manager. If it does not, this plan dissolves the swarm. */
-    public static boolean anyManagerWanted(PlanContext planned) {
-        return planned.wanted("node").stream()
-                .anyMatch(node -> planned.spec(node).filter(NodeType::manager).isPresent());
+    public static boolean hasDesiredManager(PlanContext context) {
+        return context.desiredAddresses("node").stream()
+                .anyMatch(node -> context.spec(node).filter(NodeType::isManager).isPresent());
     }
 
-    static boolean manager(Entries spec) {
+    static boolean isManager(Entries spec) {
         return Values.textOf(spec, "role").filter(NodeDocument.MANAGER::equals).isPresent();
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
+    public Map<String, Class<? extends Step>> stepClasses() {
         return Map.ofEntries(
                 Map.entry("CheckUnlockKey", CheckUnlockKey.class),
                 Map.entry("UnlockNode", UnlockNode.class),

@@ -20,22 +20,22 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Plans the shutdown of nodes' hosts: decides whether it is safe, and provides the steps that run before and after it.
  *
- * @param draining the nodes as the managers report them
- * @param busy the nodes that must be drained first
- * @param returns whether the hosts are started again immediately
+ * @param drain the nodes as the managers report them
+ * @param nodesToDrain the nodes that must be drained first
+ * @param restart whether the hosts are started again immediately
  */
-public record ShutdownPlan(DrainOperations draining, List<Address> busy, boolean returns) {
+public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, boolean restart) {
     public ShutdownPlan {
-        busy = List.copyOf(busy);
+        nodesToDrain = List.copyOf(nodesToDrain);
     }
 
     /** Reads the swarm to plan the shutdown of these hosts, which must be nodes. Fails if no manager responds. */
-    public static ShutdownPlan of(ReadContext window, Collection<Address> hosts, boolean returns)
+    public static ShutdownPlan of(ReadContext context, Collection<Address> hosts, boolean restart)
             throws RemoteException, InterruptedException {
-        DrainOperations draining = DrainOperations.of(window, hosts);
+        DrainOperations drain = DrainOperations.of(context, hosts);
         // The tasks of a swarm's only node cannot move, and they start again when it returns.
-        boolean only = returns && draining.nodes().size() == 1;
-        return new ShutdownPlan(draining, only ? List.of() : draining.others("drain", window), returns);
+        boolean onlyNode = restart && drain.nodes().size() == 1;
+        return new ShutdownPlan(drain, onlyNode ? List.of() : drain.nodesToChange("drain", context), restart);
     }
 
     /**
@@ -44,22 +44,22 @@ public record ShutdownPlan(DrainOperations draining, List<Address> busy, boolean
      */
     public Optional<String> refusal() {
         List<ObjectNode> managers =
-                draining.nodes().stream().filter(NodeDocument::manager).toList();
-        List<ObjectNode> left = managers.stream().filter(each -> !chosen(each)).toList();
-        long answering = left.stream().filter(NodeDocument::reachable).count();
-        boolean missed = left.size() < managers.size() && answering <= managers.size() / 2;
+                drain.nodes().stream().filter(NodeDocument::isManager).toList();
+        List<ObjectNode> remaining = managers.stream().filter(each -> !isSelected(each)).toList();
+        long reachable = remaining.stream().filter(NodeDocument::isReachable).count();
+        boolean losesQuorum = remaining.size() < managers.size() && reachable <= managers.size() / 2;
         // The only manager may be unavailable for the duration of a restart.
-        if (missed && !(returns && left.isEmpty())) {
-            return Optional.of("without " + names() + ", only " + answering + " of " + managers.size() + " managers would be reachable, which is not a quorum. " + (returns ? "Bring the other managers back online first" : "To stop all hosts together, run the command with -all"));
+        if (losesQuorum && !(restart && remaining.isEmpty())) {
+            return Optional.of("without " + selectedNames() + ", only " + reachable + " of " + managers.size() + " managers would be reachable, which is not a quorum. " + (restart ? "Bring the other managers back online first" : "To stop all hosts together, run the command with -all"));
         }
-        return busy.isEmpty() || draining.refusals().isEmpty()
+        return nodesToDrain.isEmpty() || drain.refusals().isEmpty()
                 ? Optional.empty()
-                : Optional.of(String.join("; ", draining.refusals()) + ". To drain the nodes anyway, run `skep drain` with -force first");
+                : Optional.of(String.join("; ", drain.refusals()) + ". To drain the nodes anyway, run `skep drain` with -force first");
     }
 
     /** Returns warnings about the data that moved tasks would leave behind. */
     public List<Diagnostic> warnings() {
-        return busy.isEmpty() ? List.of() : draining.warnings();
+        return nodesToDrain.isEmpty() ? List.of() : drain.warnings();
     }
 
     /**
@@ -68,13 +68,13 @@ public record ShutdownPlan(DrainOperations draining, List<Address> busy, boolean
      *
      * @param surge which services start extra tasks during the drain, as returned by {@link DrainOperations#surge}
      */
-    public List<Step> before(Address node, String surge) {
+    public List<Step> stepsBefore(Address node, String surge) {
         List<Step> steps = new ArrayList<>();
-        if (busy.contains(node)) {
-            steps.addAll(DrainOperations.drain(List.of(node), surge, false));
+        if (nodesToDrain.contains(node)) {
+            steps.addAll(DrainOperations.drainSteps(List.of(node), surge, false));
         }
-        String id = draining.chosen().getOrDefault(node, "");
-        if (draining.nodes().stream().anyMatch(each -> id(each).equals(id) && NodeDocument.manager(each))) {
+        String id = drain.selected().getOrDefault(node, "");
+        if (drain.nodes().stream().anyMatch(each -> id(each).equals(id) && NodeDocument.isManager(each))) {
             steps.add(new CheckQuorum(node));
         }
         return steps;
@@ -83,18 +83,18 @@ public record ShutdownPlan(DrainOperations draining, List<Address> busy, boolean
     /**
      * Returns the steps that run after a node's host has started again.
      *
-     * @param tasks whether the node should accept tasks again
+     * @param activate whether the node should accept tasks again
      */
-    public static List<Step> after(Address node, boolean tasks) {
-        return tasks ? List.of(new AwaitNode(node), new ActivateNode(node)) : List.of(new AwaitNode(node));
+    public static List<Step> stepsAfter(Address node, boolean activate) {
+        return activate ? List.of(new AwaitNode(node), new ActivateNode(node)) : List.of(new AwaitNode(node));
     }
 
-    private boolean chosen(ObjectNode node) {
-        return draining.chosen().containsValue(id(node));
+    private boolean isSelected(ObjectNode node) {
+        return drain.selected().containsValue(id(node));
     }
 
-    private String names() {
-        return draining.chosen().keySet().stream().map(Address::label).collect(Collectors.joining(", "));
+    private String selectedNames() {
+        return drain.selected().keySet().stream().map(Address::label).collect(Collectors.joining(", "));
     }
 
     private static String id(ObjectNode node) {

@@ -38,15 +38,15 @@ import java.util.stream.Collectors;
 
 /** Finds what would certainly fail in a plan's swarm steps, before any node is drained (guarantee 14). Changes nothing. */
 public final class SwarmPreflight {
-    private static final Set<String> ON_HOSTS = Set.of("host", "engine");
+    private static final Set<String> HOST_LEVEL_KINDS = Set.of("host", "engine");
 
     private final Plan plan;
-    private final ReadContext window;
+    private final ReadContext context;
     private final Map<Address, Change> changes = new HashMap<>();
 
-    private SwarmPreflight(Plan plan, ReadContext window) {
+    private SwarmPreflight(Plan plan, ReadContext context) {
         this.plan = plan;
-        this.window = window;
+        this.context = context;
         plan.changes().forEach(change -> changes.put(change.address(), change));
     }
 
@@ -54,26 +54,26 @@ public final class SwarmPreflight {
      * Runs the checks. Any error in the result must stop the apply. A host that does not respond is left to the steps,
      * which wait for it.
      */
-    public static List<Diagnostic> check(Plan plan, ReadContext window) throws InterruptedException {
-        SwarmPreflight preflight = new SwarmPreflight(plan, window);
-        List<Diagnostic> found = new ArrayList<>(preflight.joinAddresses());
-        found.addAll(preflight.drains());
-        return found;
+    public static List<Diagnostic> check(Plan plan, ReadContext context) throws InterruptedException {
+        SwarmPreflight preflight = new SwarmPreflight(plan, context);
+        List<Diagnostic> diagnostics = new ArrayList<>(preflight.checkJoinAddresses());
+        diagnostics.addAll(preflight.checkDrains());
+        return diagnostics;
     }
 
-    private List<Diagnostic> joinAddresses() throws InterruptedException {
+    private List<Diagnostic> checkJoinAddresses() throws InterruptedException {
         List<Diagnostic> errors = new ArrayList<>();
         Map<String, Address> advertised = new HashMap<>();
         for (JoinNode join : steps(JoinNode.class)) {
             Address host = join.address().as("host");
-            Entries asked = NodeAddresses.asked(join.spec());
-            boolean named = asked.entries().keySet().stream()
-                    .anyMatch(key -> Values.textOf(asked, key).isPresent());
-            if (!named || !(window.seen(host) instanceof Observed.Present) || !(change(host) instanceof Change.NoOp)) {
+            Entries configured = NodeAddresses.addressAttributes(join.spec());
+            boolean hasConfiguredAddress = configured.entries().keySet().stream()
+                    .anyMatch(key -> Values.textOf(configured, key).isPresent());
+            if (!hasConfiguredAddress || !(context.observed(host) instanceof Observed.Present) || !(change(host) instanceof Change.NoOp)) {
                 continue;
             }
             try {
-                String address = NodeAddresses.find(window, host, asked).advertise();
+                String address = NodeAddresses.resolve(context, host, configured).advertise();
                 Address other = advertised.putIfAbsent(address, host);
                 if (other != null) {
                     errors.add(
@@ -94,21 +94,21 @@ public final class SwarmPreflight {
         return errors;
     }
 
-    private List<Diagnostic> drains() throws InterruptedException {
+    private List<Diagnostic> checkDrains() throws InterruptedException {
         TreeSet<Address> drained = new TreeSet<>();
         steps(DrainForUpgrade.class).forEach(step -> drained.add(step.address()));
         steps(DrainNode.class).forEach(step -> drained.add(step.address()));
         if (drained.isEmpty()) {
             return List.of();
         }
-        return switch (Managers.find(window)) {
-            case Managers.Found.Gone() -> List.of();
-            case Managers.Found.Silent silent -> withoutManager(silent);
-            case Managers.Found.Reached reached -> {
+        return switch (Managers.find(context)) {
+            case Managers.SearchResult.NoSwarm() -> List.of();
+            case Managers.SearchResult.Unavailable unavailable -> checkUnavailableManagers(unavailable);
+            case Managers.SearchResult.Reached reached -> {
                 try {
                     yield change(Cluster.ADDRESS) instanceof Change.Delete
-                            ? unmanagedServices(reached.engine())
-                            : lostTasks(reached.engine(), drained);
+                            ? checkUnmanagedServices(reached.engine())
+                            : checkLostTasks(reached.engine(), drained);
                 } catch (RemoteException failure) {
                     yield List.of(Diagnostic.warning(
                             "The services could not be checked before the drain", ErrorText.of(failure) + "."));
@@ -121,31 +121,31 @@ public final class SwarmPreflight {
      * Returns an error if no manager can be expected to respond. A plan that changes a host or an engine may itself
      * bring the managers back, and an election ends on its own.
      */
-    private List<Diagnostic> withoutManager(Managers.Found.Silent silent) {
-        List<Address> managers = window.having("node", "role", NodeDocument.MANAGER).stream()
+    private List<Diagnostic> checkUnavailableManagers(Managers.SearchResult.Unavailable unavailable) {
+        List<Address> managers = context.findByOutput("node", "role", NodeDocument.MANAGER).stream()
                 .map(node -> node.as("host"))
                 .toList();
         List<Address> stopped =
-                managers.stream().filter(host -> window.seen(host).stopped()).toList();
+                managers.stream().filter(host -> context.observed(host).isStopped()).toList();
         boolean destroyedWhileOff = managers.stream()
-                .allMatch(host -> window.seen(host) instanceof Observed.Absent
+                .allMatch(host -> context.observed(host) instanceof Observed.Absent
                         || (stopped.contains(host) && change(host) instanceof Change.Delete));
         boolean mayRecover = !steps(UnlockNode.class).isEmpty()
-                || (silent.headless().isPresent() && stopped.isEmpty())
+                || (unavailable.leaderless().isPresent() && stopped.isEmpty())
                 || changes.values().stream()
-                        .anyMatch(change -> ON_HOSTS.contains(change.address().kind())
+                        .anyMatch(change -> HOST_LEVEL_KINDS.contains(change.address().kind())
                                 && (change instanceof Change.Update || change instanceof Change.Create));
         if (destroyedWhileOff || mayRecover) {
             return List.of();
         }
-        String repair = stopped.isEmpty() ? "Bring a manager back online" : "Start the managers with `skep start -all`";
-        return List.of(Diagnostic.error("No manager can remove the nodes", silent.why() + ".")
-                .withHint(repair + ", or add -forget-unreachable to remove unreachable resources from the state."));
+        String advice = stopped.isEmpty() ? "Bring a manager back online" : "Start the managers with `skep start -all`";
+        return List.of(Diagnostic.error("No manager can remove the nodes", unavailable.reason() + ".")
+                .withHint(advice + ", or add -forget-unreachable to remove unreachable resources from the state."));
     }
 
-    private List<Diagnostic> unmanagedServices(EngineReader manager) throws RemoteException, InterruptedException {
+    private List<Diagnostic> checkUnmanagedServices(EngineReader manager) throws RemoteException, InterruptedException {
         List<String> unmanaged = manager.list(ApiPath.to("/services")).stream()
-                .filter(service -> !ServiceType.ours(window, service))
+                .filter(service -> !ServiceType.listOwned(context, service))
                 .map(service -> service.path("Spec").path("Name").asString("?"))
                 .toList();
         return unmanaged.isEmpty()
@@ -156,29 +156,29 @@ public final class SwarmPreflight {
                         .withHint("Remove them first with `docker service rm`."));
     }
 
-    private List<Diagnostic> lostTasks(EngineReader manager, Collection<Address> drained)
+    private List<Diagnostic> checkLostTasks(EngineReader manager, Collection<Address> drained)
             throws RemoteException, InterruptedException {
         // The only node is never drained.
-        if (window.outputs("node").size() == 1) {
+        if (context.outputs("node").size() == 1) {
             return List.of();
         }
         Set<String> removed = steps(RemoveService.class).stream()
-                .map(step -> ObjectNames.docker(step.address()))
+                .map(step -> ObjectNames.dockerName(step.address()))
                 .collect(Collectors.toSet());
-        List<Diagnostic> found = new ArrayList<>();
-        for (ReplicaStatus service : ReplicaStatus.of(manager, window)) {
+        List<Diagnostic> diagnostics = new ArrayList<>();
+        for (ReplicaStatus service : ReplicaStatus.of(manager, context)) {
             for (Address node : removed.contains(service.name()) ? List.<Address>of() : drained) {
-                NodeDocument.recordedId(window, node).flatMap(service::lossOn).ifPresent(loss -> {
+                NodeDocument.storedId(context, node).flatMap(service::lossOn).ifPresent(loss -> {
                     Diagnostic error =
                             Diagnostic.error("Draining " + node.label() + " would stop tasks permanently", loss + ".");
-                    found.add(
+                    diagnostics.add(
                             change(node) instanceof Change.Delete
                                     ? error.asWarning()
                                     : error.withHint(TaskEvacuation.LOSS_ADVICE + "."));
                 });
             }
         }
-        return found;
+        return diagnostics;
     }
 
     private Change change(Address address) {

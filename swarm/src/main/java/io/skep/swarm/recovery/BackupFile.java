@@ -25,29 +25,29 @@ import java.util.List;
 public final class BackupFile {
 
     private static final String KIND = "swarm-backup";
-    private static final int PIECE = 512 * 1024;
-    private static final List<String> MEMBERS = List.of(
+    private static final int CHUNK_SIZE = 512 * 1024;
+    private static final List<String> REQUIRED_ENTRIES = List.of(
             "swarm/docker-state.json",
             "swarm/state.json",
             "swarm/certificates/swarm-node.crt",
             "swarm/certificates/swarm-node.key",
             "swarm/certificates/swarm-root-ca.crt");
 
-    private final BackupMetadata facts;
+    private final BackupMetadata metadata;
     private final byte[] archive;
 
     /**
      * Creates a backup from its metadata and a compressed tar archive of the engine's {@code swarm} directory. The
      * caller must not modify the array afterward.
      */
-    public BackupFile(BackupMetadata facts, byte[] archive) {
-        this.facts = facts;
+    public BackupFile(BackupMetadata metadata, byte[] archive) {
+        this.metadata = metadata;
         this.archive = archive;
     }
 
     /** Returns the metadata of the backup. */
-    public BackupMetadata facts() {
-        return facts;
+    public BackupMetadata metadata() {
+        return metadata;
     }
 
     /** Returns the compressed tar archive. */
@@ -61,20 +61,20 @@ public final class BackupFile {
      * @param name the name of the backup in error messages
      * @throws UserError if the archive is truncated, is not an archive, or is missing a file that an engine needs
      */
-    public void check(String name) {
-        List<String> members;
+    public void validate(String name) {
+        List<String> entries;
         try {
-            members = TarNames.in(archive);
-        } catch (IOException torn) {
+            entries = TarNames.list(archive);
+        } catch (IOException e) {
             throw new UserError(
-                    name + " is damaged: its archive cannot be read to the end (" + torn.getMessage() + ").");
+                    name + " is damaged: its archive cannot be read to the end (" + e.getMessage() + ").");
         }
-        for (String each : MEMBERS) {
-            if (!members.contains(each)) {
-                throw new UserError(name + " is not a complete backup: " + each + " is missing.");
+        for (String entry : REQUIRED_ENTRIES) {
+            if (!entries.contains(entry)) {
+                throw new UserError(name + " is not a complete backup: " + entry + " is missing.");
             }
         }
-        if (members.stream().noneMatch(each -> each.startsWith("swarm/raft/wal") && each.endsWith(".wal"))) {
+        if (entries.stream().noneMatch(entry -> entry.startsWith("swarm/raft/wal") && entry.endsWith(".wal"))) {
             throw new UserError(name + " is not a complete backup: it contains no Raft log.");
         }
     }
@@ -84,38 +84,38 @@ public final class BackupFile {
      *
      * @throws UserError if the file exists
      */
-    public static void refuseExisting(Path file) {
+    public static void requireAbsent(Path file) {
         if (Files.exists(file)) {
             throw new UserError(file + " already exists. Choose another name with -out, or move the existing file.");
         }
     }
 
     /** Writes the backup to a new file that only its owner can read. The encryption must have a key. */
-    public void write(Path file, StateEncryption sealing) {
-        refuseExisting(file);
-        EncryptionEnvelope envelope = sealing.envelope(new EncryptionContext(KIND, facts.lineage(), 0));
+    public void write(Path file, StateEncryption encryption) {
+        requireAbsent(file);
+        EncryptionEnvelope envelope = encryption.envelope(new EncryptionContext(KIND, metadata.lineage(), 0));
         StringBuilder text = new StringBuilder(envelope.header()).append('\n');
-        long number = 0;
-        text.append(envelope.seal(++number, facts.text())).append('\n');
-        for (int start = 0; start < archive.length; start += PIECE) {
-            byte[] piece = Arrays.copyOfRange(archive, start, Math.min(archive.length, start + PIECE));
-            text.append(envelope.seal(++number, Base64.getEncoder().encodeToString(piece)))
+        long recordNumber = 0;
+        text.append(envelope.encrypt(++recordNumber, metadata.toJson())).append('\n');
+        for (int start = 0; start < archive.length; start += CHUNK_SIZE) {
+            byte[] chunk = Arrays.copyOfRange(archive, start, Math.min(archive.length, start + CHUNK_SIZE));
+            text.append(envelope.encrypt(++recordNumber, Base64.getEncoder().encodeToString(chunk)))
                     .append('\n');
         }
-        makeFolderOf(file);
+        createParentDirectories(file);
         AtomicFile.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void makeFolderOf(Path file) {
-        Path folder = file.toAbsolutePath().getParent();
-        if (folder == null) {
+    private static void createParentDirectories(Path file) {
+        Path directory = file.toAbsolutePath().getParent();
+        if (directory == null) {
             return;
         }
         try {
             Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot create the parent directory of " + file, failed);
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot create the parent directory of " + file, e);
         }
     }
 
@@ -124,53 +124,53 @@ public final class BackupFile {
      *
      * @throws UserError if the file is unreadable or invalid; the message names the file
      */
-    public static BackupFile read(Path file, StateEncryption sealing) {
+    public static BackupFile read(Path file, StateEncryption encryption) {
         String name = String.valueOf(file.getFileName());
-        List<String> lines = lines(file);
-        if (lines.size() < 2 || !StateEncryption.isSealed(lines.getFirst())) {
+        List<String> lines = readLines(file);
+        if (lines.size() < 2 || !StateEncryption.isEncrypted(lines.getFirst())) {
             throw new UserError(name + " is not a swarm backup, or it is truncated.");
         }
-        EncryptionEnvelope envelope = sealing.envelope(lines.getFirst(), name);
-        if (!envelope.place().kind().equals(KIND)) {
+        EncryptionEnvelope envelope = encryption.envelope(lines.getFirst(), name);
+        if (!envelope.context().kind().equals(KIND)) {
             throw new UserError(
-                    name + " is not a swarm backup. It is a " + envelope.place().kind() + " file.");
+                    name + " is not a swarm backup. It is a " + envelope.context().kind() + " file.");
         }
-        BackupMetadata facts = BackupMetadata.read(envelope.open(1, lines.get(1), name));
+        BackupMetadata metadata = BackupMetadata.fromJson(envelope.decrypt(1, lines.get(1), name));
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
-        for (int number = 2; number < lines.size(); number++) {
-            archive.writeBytes(Base64.getDecoder().decode(envelope.open(number, lines.get(number), name)));
+        for (int recordNumber = 2; recordNumber < lines.size(); recordNumber++) {
+            archive.writeBytes(Base64.getDecoder().decode(envelope.decrypt(recordNumber, lines.get(recordNumber), name)));
         }
-        BackupFile backup = new BackupFile(facts, archive.toByteArray());
-        if (!Sha256.hex(backup.archive).equals(facts.sha256())) {
-            throw new UserError(name + " is truncated: it contains " + backup.archive.length + " of " + facts.bytes() + " bytes. Use another backup.");
+        BackupFile backup = new BackupFile(metadata, archive.toByteArray());
+        if (!Sha256.hex(backup.archive).equals(metadata.sha256())) {
+            throw new UserError(name + " is truncated: it contains " + backup.archive.length + " of " + metadata.bytes() + " bytes. Use another backup.");
         }
-        backup.check(name);
+        backup.validate(name);
         return backup;
     }
 
-    private static List<String> lines(Path file) {
+    private static List<String> readLines(Path file) {
         try {
             // ISO 8859-1 decodes every byte, so any file can be read and then rejected as not being a backup.
             return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             throw new UserError(
-                    file + " cannot be read: " + unreadable.getClass().getSimpleName() + ".");
+                    file + " cannot be read: " + e.getClass().getSimpleName() + ".");
         }
     }
 
     /** Returns whether the other object is a backup with the same metadata and archive. */
     @Override
     public boolean equals(Object other) {
-        return other instanceof BackupFile file && facts.equals(file.facts) && Arrays.equals(archive, file.archive);
+        return other instanceof BackupFile file && metadata.equals(file.metadata) && Arrays.equals(archive, file.archive);
     }
 
     @Override
     public int hashCode() {
-        return facts.hashCode();
+        return metadata.hashCode();
     }
 
     @Override
     public String toString() {
-        return facts.toString();
+        return metadata.toString();
     }
 }

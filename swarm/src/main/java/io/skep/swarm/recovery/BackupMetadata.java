@@ -17,12 +17,12 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param topology the name of the topology
  * @param lineage the state lineage in the ownership labels of the swarm's objects
- * @param cluster the swarm ID
+ * @param clusterId the swarm ID
  * @param host the display name of the manager that was backed up
- * @param node the node ID of that manager
+ * @param nodeId the node ID of that manager
  * @param address the IP address of that manager
- * @param engine the engine version of that manager
- * @param at when the backup was taken
+ * @param engineVersion the engine version of that manager
+ * @param createdAt when the backup was taken
  * @param autolocked whether an unlock key is needed to start from the backup
  * @param unlockKey the unlock key, or an empty string if none is needed. It is only written encrypted and is never
  *     displayed.
@@ -33,12 +33,12 @@ import tools.jackson.databind.node.ObjectNode;
 public record BackupMetadata(
         String topology,
         String lineage,
-        String cluster,
+        String clusterId,
         String host,
-        String node,
+        String nodeId,
         String address,
-        String engine,
-        Instant at,
+        String engineVersion,
+        Instant createdAt,
         boolean autolocked,
         String unlockKey,
         List<String> nodes,
@@ -59,23 +59,23 @@ public record BackupMetadata(
     }
 
     /** Fails if the swarm in the state is not the one that was backed up. */
-    public void requireSameSwarm(ReadContext window) {
-        Optional<String> other = Cluster.id(window).filter(id -> !id.equals(cluster));
-        if (other.isPresent()) {
-            throw new UserError("The backup is of swarm " + cluster + ", but the state contains swarm " + other.get() + ", which was initialized later. To return to the older swarm, first restore the state from that time" + " with `skep state push COPY`.");
+    public void requireSameSwarm(ReadContext context) {
+        Optional<String> otherClusterId = Cluster.id(context).filter(id -> !id.equals(clusterId));
+        if (otherClusterId.isPresent()) {
+            throw new UserError("The backup is of swarm " + clusterId + ", but the state contains swarm " + otherClusterId.get() + ", which was initialized later. To return to the older swarm, first restore the state from that time" + " with `skep state push COPY`.");
         }
     }
 
-    String text() {
+    String toJson() {
         ObjectNode document = EngineJson.object()
                 .put("topology", topology)
                 .put("lineage", lineage)
-                .put("cluster", cluster)
+                .put("cluster", clusterId)
                 .put("host", host)
-                .put("node", node)
+                .put("node", nodeId)
                 .put("address", address)
-                .put("engine", engine)
-                .put("at", at.toString())
+                .put("engine", engineVersion)
+                .put("at", createdAt.toString())
                 .put("autolocked", autolocked)
                 .put("unlock_key", unlockKey)
                 .put("sha256", sha256)
@@ -85,7 +85,7 @@ public record BackupMetadata(
         return EngineJson.write(document);
     }
 
-    static BackupMetadata read(String text) {
+    static BackupMetadata fromJson(String text) {
         JsonNode document = EngineJson.parse(text);
         return new BackupMetadata(
                 document.path("topology").asString(""),
@@ -100,7 +100,7 @@ public record BackupMetadata(
                 document.path("unlock_key").asString(""),
                 document.path("nodes")
                         .valueStream()
-                        .map(node -> node.asString(""))
+                        .map(nodeId -> nodeId.asString(""))
                         .toList(),
                 document.path("sha256").asString(""),
                 document.path("bytes").asLong(0));
@@ -109,6 +109,6 @@ public record BackupMetadata(
     /** Returns a short description that never includes the unlock key. */
     @Override
     public String toString() {
-        return "backup of " + cluster + " at " + at;
+        return "backup of " + clusterId + " at " + createdAt;
     }
 }

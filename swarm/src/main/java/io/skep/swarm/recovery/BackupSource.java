@@ -25,81 +25,81 @@ import tools.jackson.databind.node.ObjectNode;
  * The manager that a backup is taken from, with a description of the swarm at that time.
  *
  * @param address the address of the manager's node
- * @param root the data root of its engine
- * @param managers the number of managers in the swarm
+ * @param dataRoot the data root of its engine
+ * @param managerCount the number of managers in the swarm
  */
-public record BackupSource(Address address, String root, int managers, BackupMetadata facts) {
+public record BackupSource(Address address, String dataRoot, int managerCount, BackupMetadata metadata) {
 
     /**
      * Selects a reachable manager: the requested one, or else the first by name that is not the leader. The leader is
      * selected by default only if it is the sole manager.
      *
-     * @param asked the address of the manager's host, or its label if that is unique. Empty selects a manager
+     * @param requestedHost the address of the manager's host, or its label if that is unique. Empty selects a manager
      *     automatically.
      */
-    public static BackupSource of(ReadContext window, Optional<String> asked, Instant at)
+    public static BackupSource select(ReadContext context, Optional<String> requestedHost, Instant createdAt)
             throws RemoteException, InterruptedException {
-        Managers.Found.Reached reached = reached(window);
+        Managers.SearchResult.Reached reached = requireManager(context);
         EngineReader manager = reached.engine();
-        List<ObjectNode> entries = manager.list(ApiPath.to("/nodes"));
+        List<ObjectNode> nodes = manager.list(ApiPath.to("/nodes"));
         List<ObjectNode> managers =
-                entries.stream().filter(node -> node.has("ManagerStatus")).toList();
-        Map<Address, ObjectNode> candidates = candidates(window, managers);
+                nodes.stream().filter(node -> node.has("ManagerStatus")).toList();
+        Map<Address, ObjectNode> candidates = reachableManagers(context, managers);
         List<Address> hosts =
                 candidates.keySet().stream().map(node -> node.as("host")).toList();
-        Optional<Address> named = asked.flatMap(name -> HostLookup.among(hosts, name));
-        Map.Entry<Address, ObjectNode> chosen = candidates.entrySet().stream()
-                .filter(each -> asked.isEmpty()
-                        || named.filter(each.getKey().as("host")::equals).isPresent())
-                .filter(each -> asked.isPresent() || managers.size() == 1 || !leads(each.getValue()))
+        Optional<Address> requestedAddress = requestedHost.flatMap(name -> HostLookup.find(hosts, name));
+        Map.Entry<Address, ObjectNode> selected = candidates.entrySet().stream()
+                .filter(each -> requestedHost.isEmpty()
+                        || requestedAddress.filter(each.getKey().as("host")::equals).isPresent())
+                .filter(each -> requestedHost.isPresent() || managers.size() == 1 || !isLeader(each.getValue()))
                 .findFirst()
-                .orElseThrow(() -> new UserError(asked.map(name -> name + " is not a reachable manager. ").orElse("There is no reachable manager to back up other than the leader. ") + "Reachable managers: " + candidates.keySet().stream().map(ObjectNames::shown).toList() + "."));
-        Address address = chosen.getKey();
-        ObjectNode entry = chosen.getValue();
-        String key =
-                manager.object(ApiPath.to("/swarm/unlockkey")).path("UnlockKey").asString("");
-        BackupMetadata facts = new BackupMetadata(
-                window.ownership().topology(),
-                window.ownership().lineage(),
+                .orElseThrow(() -> new UserError(requestedHost.map(name -> name + " is not a reachable manager. ").orElse("There is no reachable manager to back up other than the leader. ") + "Reachable managers: " + candidates.keySet().stream().map(ObjectNames::displayName).toList() + "."));
+        Address address = selected.getKey();
+        ObjectNode entry = selected.getValue();
+        String unlockKey =
+                manager.getObject(ApiPath.to("/swarm/unlockkey")).path("UnlockKey").asString("");
+        BackupMetadata metadata = new BackupMetadata(
+                context.ownership().topology(),
+                context.ownership().lineage(),
                 reached.membership().clusterId(),
                 address.label(),
                 entry.path("ID").asString(""),
                 entry.path("Status").path("Addr").asString(""),
                 entry.path("Description").path("Engine").path("EngineVersion").asString(""),
-                at,
-                !key.isEmpty(),
-                key,
-                entries.stream().map(BackupSource::named).toList(),
+                createdAt,
+                !unlockKey.isEmpty(),
+                unlockKey,
+                nodes.stream().map(BackupSource::describeNode).toList(),
                 "",
                 0);
-        return new BackupSource(address, DataRoot.of(HostEngines.look(window, address)), managers.size(), facts);
+        return new BackupSource(address, DataRoot.of(HostEngines.reader(context, address)), managers.size(), metadata);
     }
 
     /** Returns the backup's metadata with the checksum and size of its archive. */
-    public BackupMetadata with(byte[] archive) {
+    public BackupMetadata metadataFor(byte[] archive) {
         return new BackupMetadata(
-                facts.topology(),
-                facts.lineage(),
-                facts.cluster(),
-                facts.host(),
-                facts.node(),
-                facts.address(),
-                facts.engine(),
-                facts.at(),
-                facts.autolocked(),
-                facts.unlockKey(),
-                facts.nodes(),
+                metadata.topology(),
+                metadata.lineage(),
+                metadata.clusterId(),
+                metadata.host(),
+                metadata.nodeId(),
+                metadata.address(),
+                metadata.engineVersion(),
+                metadata.createdAt(),
+                metadata.autolocked(),
+                metadata.unlockKey(),
+                metadata.nodes(),
                 Sha256.hex(archive),
                 archive.length);
     }
 
     /** Fails unless the swarm survives stopping this manager for the backup, or the user has accepted the loss of quorum. */
     public void requireSafeToStop(boolean acceptQuorumLoss, String program) {
-        if (managers < 3 && !acceptQuorumLoss) {
-            throw new UserError("The swarm has " + managers + (managers == 1 ? " manager" : " managers") + ". Stopping a manager's engine for the backup loses the quorum and stops the tasks on that node." + " To back up anyway, run `" + program + " swarm backup -without-majority`.");
+        if (managerCount < 3 && !acceptQuorumLoss) {
+            throw new UserError("The swarm has " + managerCount + (managerCount == 1 ? " manager" : " managers") + ". Stopping a manager's engine for the backup loses the quorum and stops the tasks on that node." + " To back up anyway, run `" + program + " swarm backup -without-majority`.");
         }
-        if (managers < 3 && facts.autolocked()) {
-            throw new UserError("The swarm is autolocked and has " + managers + (managers == 1 ? " manager" : " managers") + ", so a manager could not be unlocked after its engine was stopped. Nothing was changed.");
+        if (managerCount < 3 && metadata.autolocked()) {
+            throw new UserError("The swarm is autolocked and has " + managerCount + (managerCount == 1 ? " manager" : " managers") + ", so a manager could not be unlocked after its engine was stopped. Nothing was changed.");
         }
     }
 
@@ -107,28 +107,28 @@ public record BackupSource(Address address, String root, int managers, BackupMet
      * Downloads the archive that the manager created, writes it encrypted and verifies it by reading it back. Returns
      * the size of the archive in bytes.
      */
-    public int download(ReadContext window, Path file, StateEncryption sealing) throws RemoteException, InterruptedException {
-        byte[] archive = window.look(address.as("host"))
-                .download(RecoveryOperations.archive(root))
+    public int download(ReadContext context, Path file, StateEncryption encryption) throws RemoteException, InterruptedException {
+        byte[] archive = context.connectReadOnly(address.as("host"))
+                .download(RecoveryOperations.backupArchivePath(dataRoot))
                 .orElseThrow(() -> new RemoteException(address.label() + ": the backup archive no longer exists", true));
-        BackupFile backup = new BackupFile(with(archive), archive);
-        backup.check("The archive created on " + address.label());
-        backup.write(file, sealing);
-        BackupFile.read(file, sealing);
+        BackupFile backup = new BackupFile(metadataFor(archive), archive);
+        backup.validate("The archive created on " + address.label());
+        backup.write(file, encryption);
+        BackupFile.read(file, encryption);
         return archive.length;
     }
 
-    private static Managers.Found.Reached reached(ReadContext window) throws RemoteException, InterruptedException {
-        return switch (Managers.find(window)) {
-            case Managers.Found.Reached reached -> reached;
-            case Managers.Found.Gone() -> throw new UserError("There is no swarm to back up.");
-            case Managers.Found.Silent(String why, var _) -> throw new RemoteException(why, true);
+    private static Managers.SearchResult.Reached requireManager(ReadContext context) throws RemoteException, InterruptedException {
+        return switch (Managers.find(context)) {
+            case Managers.SearchResult.Reached reached -> reached;
+            case Managers.SearchResult.NoSwarm() -> throw new UserError("There is no swarm to back up.");
+            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
         };
     }
 
-    private static Map<Address, ObjectNode> candidates(ReadContext window, List<ObjectNode> managers) {
+    private static Map<Address, ObjectNode> reachableManagers(ReadContext context, List<ObjectNode> managers) {
         Map<Address, ObjectNode> candidates = new TreeMap<>();
-        window.outputs("node")
+        context.outputs("node")
                 .forEach((address, outputs) -> managers.stream()
                         .filter(entry -> Values.textOf(outputs, "node_id")
                                 .filter(id -> id.equals(entry.path("ID").asString("")))
@@ -141,11 +141,11 @@ public record BackupSource(Address address, String root, int managers, BackupMet
         return candidates;
     }
 
-    private static boolean leads(ObjectNode entry) {
+    private static boolean isLeader(ObjectNode entry) {
         return entry.path("ManagerStatus").path("Leader").asBoolean(false);
     }
 
-    private static String named(ObjectNode entry) {
+    private static String describeNode(ObjectNode entry) {
         return entry.path("Description").path("Hostname").asString("?") + " ("
                 + entry.path("Spec").path("Role").asString("") + ")";
     }

@@ -1,5 +1,6 @@
 package io.skep.swarm.recovery;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
@@ -15,9 +16,9 @@ import io.skep.swarm.manager.HostEngines;
  *
  * @param address the address of the swarm
  * @param host the manager's host
- * @param stamp the timestamp of the operation, which becomes part of the copy's name
+ * @param timestamp the timestamp of the operation, which becomes part of the copy's name
  */
-public record CopyRaft(Address address, Address host, String stamp) implements Step {
+public record CopyRaft(Address address, Address host, @JsonProperty("stamp") String timestamp) implements Step {
 
     @Override
     public Address target() {
@@ -26,20 +27,20 @@ public record CopyRaft(Address address, Address host, String stamp) implements S
 
     @Override
     public String title() {
-        return "Save a copy of the Raft log on " + ObjectNames.shown(host);
+        return "Save a copy of the Raft log on " + ObjectNames.displayName(host);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        String root = DataRoot.of(HostEngines.look(world, host));
-        Connection connection = world.connect(host);
-        CommandResult output = connection.runDetached(world.stepId(), RaftCommands.keep(root, stamp), world::say);
-        if (!output.ok()) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String dataRoot = DataRoot.of(HostEngines.reader(context, host));
+        Connection connection = context.connect(host);
+        CommandResult result = connection.runDetached(context.stepId(), RaftCommands.copy(dataRoot, timestamp), context::progress);
+        if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + ": failed to copy the Raft log to " + RaftCommands.kept(root, stamp) + ", so nothing was changed. Command output: " + CommandError.by(output),
+                    ObjectNames.displayName(host) + ": failed to copy the Raft log to " + RaftCommands.copyPath(dataRoot, timestamp) + ", so nothing was changed. Command output: " + CommandError.summarize(result),
                     false);
         }
-        world.say("Saved the copy as " + RaftCommands.kept(root, stamp));
+        context.progress("Saved the copy as " + RaftCommands.copyPath(dataRoot, timestamp));
         return Entries.NONE;
     }
 }

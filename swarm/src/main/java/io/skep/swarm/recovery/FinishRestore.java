@@ -26,16 +26,16 @@ public record FinishRestore(Address address, Address host, String sha256) implem
 
     @Override
     public String title() {
-        return "Remove the restore marker from " + ObjectNames.shown(host);
+        return "Remove the restore marker from " + ObjectNames.displayName(host);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        String root = DataRoot.of(HostEngines.look(world, host));
-        CommandResult output = world.connect(host).run(RaftCommands.unmark(root, sha256));
-        if (!output.ok()) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String dataRoot = DataRoot.of(HostEngines.reader(context, host));
+        CommandResult result = context.connect(host).run(RaftCommands.removeRestoreMarker(dataRoot, sha256));
+        if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + ": failed to remove the restore marker in " + root + "/swarm: " + CommandError.by(output),
+                    ObjectNames.displayName(host) + ": failed to remove the restore marker in " + dataRoot + "/swarm: " + CommandError.summarize(result),
                     false);
         }
         return Entries.NONE;

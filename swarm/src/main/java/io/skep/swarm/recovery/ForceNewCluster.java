@@ -1,5 +1,6 @@
 package io.skep.swarm.recovery;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
@@ -24,13 +25,13 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param address the address of the swarm
  * @param host the address of the manager's host
- * @param id the node ID that the manager must have
+ * @param nodeId the node ID that the manager must have
  * @param spec the swarm's spec, which the engine would otherwise reset
- * @param node the network addresses from the node's spec
+ * @param nodeSpec the network addresses from the node's spec
  */
-public record ForceNewCluster(Address address, Address host, String id, Entries spec, Entries node) implements Step {
+public record ForceNewCluster(Address address, Address host, @JsonProperty("id") String nodeId, Entries spec, @JsonProperty("node") Entries nodeSpec) implements Step {
 
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @Override
     public Address target() {
@@ -39,46 +40,46 @@ public record ForceNewCluster(Address address, Address host, String id, Entries 
 
     @Override
     public String title() {
-        return "Make " + ObjectNames.shown(host) + " the only manager";
+        return "Make " + ObjectNames.displayName(host) + " the only manager";
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineApi engine = HostEngines.act(world, host);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, host);
         // Wait until the engine reports that it is a manager. If it gets the request earlier, it stops responding
         // altogether.
-        Membership before = world.poll(
-                LIMIT,
-                ObjectNames.shown(host) + ": the engine does not report that it is a manager",
-                () -> Optional.of(unlocked(Membership.of(engine))).filter(Membership::manager));
-        refuseStranger(before);
-        if (before.leaderless()) {
-            refuseLocked(world, engine);
-            engine.post(ApiPath.to("/swarm/init"), ForcedCluster.document(world, host, spec, node));
+        Membership before = context.poll(
+                TIMEOUT,
+                ObjectNames.displayName(host) + ": the engine does not report that it is a manager",
+                () -> Optional.of(requireUnlocked(Membership.of(engine))).filter(Membership::manager));
+        requireExpectedNode(before);
+        if (before.isLeaderless()) {
+            requireNotAutolocked(context, engine);
+            engine.post(ApiPath.to("/swarm/init"), ForcedCluster.initRequest(context, host, spec, nodeSpec));
         } else {
-            refuseOthers(engine, before);
+            requireNoOtherManagers(engine, before);
         }
-        Membership after = world.poll(
-                LIMIT,
-                ObjectNames.shown(host) + ": the swarm still has no leader",
-                () -> Optional.of(Membership.of(engine)).filter(now -> now.manager() && !now.leaderless()));
-        Optional<String> recorded = Cluster.id(world).filter(id -> !id.equals(after.clusterId()));
-        if (recorded.isPresent()) {
+        Membership after = context.poll(
+                TIMEOUT,
+                ObjectNames.displayName(host) + ": the swarm still has no leader",
+                () -> Optional.of(Membership.of(engine)).filter(current -> current.manager() && !current.isLeaderless()));
+        Optional<String> conflictingClusterId = Cluster.id(context).filter(id -> !id.equals(after.clusterId()));
+        if (conflictingClusterId.isPresent()) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + " manages a different swarm (" + after.clusterId() + ") than the one in the state (" + recorded.get() + ")",
+                    ObjectNames.displayName(host) + " manages a different swarm (" + after.clusterId() + ") than the one in the state (" + conflictingClusterId.get() + ")",
                     false);
         }
         return ForcedCluster.outputs(after, host);
     }
 
-    private void refuseLocked(ApplyContext world, EngineApi engine) throws RemoteException, InterruptedException {
-        CommandResult output = world.connect(host).run(RaftCommands.locks(DataRoot.of(engine)));
-        if (output.ok()) {
-            throw locked();
+    private void requireNotAutolocked(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
+        CommandResult output = context.connect(host).run(RaftCommands.testKeyEncrypted(DataRoot.of(engine)));
+        if (output.isSuccess()) {
+            throw autolockedError();
         }
-        if (output.exit() != 1) {
+        if (output.exitCode() != 1) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + ": cannot determine whether the manager is autolocked, so it was not made the only manager." + " Nothing was changed. The check failed with: " + CommandError.by(output),
+                    ObjectNames.displayName(host) + ": cannot determine whether the manager is autolocked, so it was not made the only manager." + " Nothing was changed. The check failed with: " + CommandError.summarize(output),
                     false);
         }
     }
@@ -87,24 +88,24 @@ public record ForceNewCluster(Address address, Address host, String id, Entries 
      * Fails unless the engine has the expected node ID. Without a leader, an engine reports its node ID but not its
      * swarm ID.
      */
-    private void refuseStranger(Membership before) throws RemoteException {
-        if (!before.nodeId().equals(id)) {
+    private void requireExpectedNode(Membership before) throws RemoteException {
+        if (!before.nodeId().equals(nodeId)) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + " has the node ID " + before.nodeId() + ", but skep expected " + (id.isEmpty() ? "a node that is in the state" : id) + ". It may belong to a different swarm, so it was not changed",
+                    ObjectNames.displayName(host) + " has the node ID " + before.nodeId() + ", but skep expected " + (nodeId.isEmpty() ? "a node that is in the state" : nodeId) + ". It may belong to a different swarm, so it was not changed",
                     false);
         }
     }
 
-    private Membership unlocked(Membership membership) throws RemoteException {
-        if (membership.locked()) {
-            throw locked();
+    private Membership requireUnlocked(Membership membership) throws RemoteException {
+        if (membership.isLocked()) {
+            throw autolockedError();
         }
         return membership;
     }
 
-    private RemoteException locked() {
+    private RemoteException autolockedError() {
         return new RemoteException(
-                ObjectNames.shown(host) + " is autolocked and cannot be made the only manager, because its engine" + " would lose the swarm (moby/moby#36852). Nothing was changed. Bring another manager" + " back online and run `docker swarm unlock` on it",
+                ObjectNames.displayName(host) + " is autolocked and cannot be made the only manager, because its engine" + " would lose the swarm (moby/moby#36852). Nothing was changed. Bring another manager" + " back online and run `docker swarm unlock` on it",
                 false);
     }
 
@@ -112,11 +113,11 @@ public record ForceNewCluster(Address address, Address host, String id, Entries 
      * Fails if a swarm that has a leader also has other managers, because they have come back and no recovery is
      * needed. If an interrupted run already forced the new cluster, there are no other managers and this check passes.
      */
-    private void refuseOthers(EngineApi engine, Membership before) throws RemoteException, InterruptedException {
+    private void requireNoOtherManagers(EngineApi engine, Membership before) throws RemoteException, InterruptedException {
         for (ObjectNode entry : engine.list(ApiPath.to("/nodes"))) {
             if (entry.has("ManagerStatus") && !entry.path("ID").asString("").equals(before.nodeId())) {
                 throw new RemoteException(
-                        "The swarm now has a leader and managers other than " + ObjectNames.shown(host) + ", so there is nothing to recover. Nothing was changed",
+                        "The swarm now has a leader and managers other than " + ObjectNames.displayName(host) + ", so there is nothing to recover. Nothing was changed",
                         false);
             }
         }

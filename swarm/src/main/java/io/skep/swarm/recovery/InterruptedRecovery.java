@@ -18,32 +18,32 @@ import tools.jackson.databind.node.ObjectNode;
  * copy of the Raft log, and the caller must ask for confirmation before resuming it.
  *
  * @param host the host of the only manager
- * @param left the hostname and ID of each leftover manager
+ * @param staleManagers the hostname and ID of each leftover manager
  */
-public record InterruptedRecovery(Address host, List<String> left) {
+public record InterruptedRecovery(Address host, List<String> staleManagers) {
     public InterruptedRecovery {
-        left = List.copyOf(left);
+        staleManagers = List.copyOf(staleManagers);
     }
 
     /** Returns the interrupted recovery on the given manager, or empty if there is no sign of one. */
-    public static Optional<InterruptedRecovery> on(ReadContext window, Managers.Found.Reached reached)
+    public static Optional<InterruptedRecovery> detect(ReadContext context, Managers.SearchResult.Reached manager)
             throws RemoteException, InterruptedException {
-        List<ObjectNode> managers = reached.engine().list(ApiPath.to("/nodes")).stream()
+        List<ObjectNode> managers = manager.engine().list(ApiPath.to("/nodes")).stream()
                 .filter(node -> node.path("Spec").path("Role").asString("").equals("manager"))
                 .toList();
-        List<String> left = managers.stream()
+        List<String> staleManagers = managers.stream()
                 .filter(node -> !node.has("ManagerStatus"))
                 .map(node -> node.path("Description").path("Hostname").asString("?") + " ("
                         + node.path("ID").asString("") + ")")
                 .toList();
-        return managers.size() - left.size() == 1 && !left.isEmpty() && began(window, reached)
-                ? Optional.of(new InterruptedRecovery(reached.host(), left))
+        return managers.size() - staleManagers.size() == 1 && !staleManagers.isEmpty() && hasRaftCopy(context, manager)
+                ? Optional.of(new InterruptedRecovery(manager.host(), staleManagers))
                 : Optional.empty();
     }
 
-    private static boolean began(ReadContext window, Managers.Found.Reached reached)
+    private static boolean hasRaftCopy(ReadContext context, Managers.SearchResult.Reached manager)
             throws RemoteException, InterruptedException {
-        CommandResult copies = window.look(reached.host()).look(RaftCommands.copies(DataRoot.of(reached.engine())));
-        return copies.ok() && !copies.out().isBlank();
+        CommandResult copies = context.connectReadOnly(manager.host()).look(RaftCommands.listCopies(DataRoot.of(manager.engine())));
+        return copies.isSuccess() && !copies.stdout().isBlank();
     }
 }

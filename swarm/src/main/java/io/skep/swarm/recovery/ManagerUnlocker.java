@@ -33,23 +33,23 @@ public final class ManagerUnlocker {
     /**
      * Tries every manager, even after one has failed.
      *
-     * @param key called only for a manager that is locked
+     * @param keyProvider called only for a manager that is locked
      * @param onUnlocked called as soon as a manager is unlocked
      */
-    public static UnlockResult unlockAll(HostAccess reach, Function<Address, String> key, Consumer<Address> onUnlocked)
+    public static UnlockResult unlockAll(HostAccess hostAccess, Function<Address, String> keyProvider, Consumer<Address> onUnlocked)
             throws InterruptedException {
         List<String> failures = new ArrayList<>();
         int unlocked = 0;
-        for (Address manager : reach.window().having("node", "role", "manager")) {
+        for (Address manager : hostAccess.readContext().findByOutput("node", "role", "manager")) {
             try {
-                EngineApi engine = HostEngines.act(reach.connect(manager.as("host")), manager);
-                if (Membership.of(engine).locked()) {
-                    engine.post(ApiPath.to("/swarm/unlock"), EngineJson.object().put("UnlockKey", key.apply(manager)));
+                EngineApi engine = HostEngines.api(hostAccess.connect(manager.as("host")), manager);
+                if (Membership.of(engine).isLocked()) {
+                    engine.post(ApiPath.to("/swarm/unlock"), EngineJson.object().put("UnlockKey", keyProvider.apply(manager)));
                     onUnlocked.accept(manager);
                     unlocked++;
                 }
             } catch (EngineError rejected) {
-                failures.add(manager.label() + ": the manager rejected the unlock key in " + Autolock.VARIABLE + " (" + rejected.words() + ")");
+                failures.add(manager.label() + ": the manager rejected the unlock key in " + Autolock.KEY_VARIABLE + " (" + rejected.engineMessage() + ")");
             } catch (RemoteException unreachable) {
                 failures.add(String.valueOf(unreachable.getMessage()));
             }

@@ -1,5 +1,6 @@
 package io.skep.swarm.recovery;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
@@ -20,14 +21,14 @@ import tools.jackson.databind.node.ObjectNode;
  * skep exits.
  *
  * @param address the address of the node
- * @param node the node's ID in the swarm
- * @param stamp the timestamp of the operation, which makes the steps of different operations distinct
- * @param majority {@link #KEPT}, or {@link #GIVEN_UP} if the swarm may lose its quorum temporarily
+ * @param nodeId the node's ID in the swarm
+ * @param timestamp the timestamp of the operation, which makes the steps of different operations distinct
+ * @param quorumPolicy {@link #KEEP_QUORUM}, or {@link #ALLOW_QUORUM_LOSS} if the swarm may lose its quorum temporarily
  */
-public record PackRaft(Address address, String node, String stamp, String majority) implements Step {
+public record PackRaft(Address address, @JsonProperty("node") String nodeId, @JsonProperty("stamp") String timestamp, @JsonProperty("majority") String quorumPolicy) implements Step {
 
-    static final String KEPT = "kept";
-    static final String GIVEN_UP = "given up";
+    static final String KEEP_QUORUM = "kept";
+    static final String ALLOW_QUORUM_LOSS = "given up";
 
     @Override
     public Address target() {
@@ -36,38 +37,38 @@ public record PackRaft(Address address, String node, String stamp, String majori
 
     @Override
     public String title() {
-        return "Stop the engine on " + ObjectNames.shown(address) + ", archive its Raft log and restart it";
+        return "Stop the engine on " + ObjectNames.displayName(address) + ", archive its Raft log and restart it";
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        String root = DataRoot.of(HostEngines.look(world, address));
-        if (majority.equals(KEPT)) {
-            spare(Managers.act(world, manager -> manager.list(ApiPath.to("/nodes"))));
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String dataRoot = DataRoot.of(HostEngines.reader(context, address));
+        if (quorumPolicy.equals(KEEP_QUORUM)) {
+            requireQuorumWithoutNode(Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes"))));
         }
-        CommandResult output = world.connect(target()).runDetached(world.stepId(), RaftCommands.pack(root), world::say);
-        if (!output.ok()) {
+        CommandResult result = context.connect(target()).runDetached(context.stepId(), RaftCommands.pack(dataRoot), context::progress);
+        if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.shown(address) + ": failed to archive the Raft log or to restart the engine. Command output: " + CommandError.by(output),
+                    ObjectNames.displayName(address) + ": failed to archive the Raft log or to restart the engine. Command output: " + CommandError.summarize(result),
                     false);
         }
         return Entries.NONE;
     }
 
-    private void spare(List<ObjectNode> entries) throws RemoteException {
+    private void requireQuorumWithoutNode(List<ObjectNode> nodes) throws RemoteException {
         int managers = 0;
-        int others = 0;
-        for (JsonNode entry : entries) {
+        int reachableOthers = 0;
+        for (JsonNode entry : nodes) {
             JsonNode status = entry.path("ManagerStatus");
             if (!status.isMissingNode()) {
                 managers++;
                 boolean reachable = status.path("Reachability").asString("").equals("reachable");
-                others += reachable && !entry.path("ID").asString("").equals(node) ? 1 : 0;
+                reachableOthers += reachable && !entry.path("ID").asString("").equals(nodeId) ? 1 : 0;
             }
         }
-        if (others <= managers / 2) {
+        if (reachableOthers <= managers / 2) {
             throw new RemoteException(
-                    "Cannot stop the engine on " + ObjectNames.shown(address) + " because the swarm would lose its quorum: only " + others + " of " + managers + " managers would remain reachable",
+                    "Cannot stop the engine on " + ObjectNames.displayName(address) + " because the swarm would lose its quorum: only " + reachableOthers + " of " + managers + " managers would remain reachable",
                     false);
         }
     }

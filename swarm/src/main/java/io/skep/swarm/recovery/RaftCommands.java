@@ -1,7 +1,7 @@
 package io.skep.swarm.recovery;
 
-import static io.skep.plans.remote.Command.changing;
-import static io.skep.plans.remote.Command.reading;
+import static io.skep.plans.remote.Command.mutating;
+import static io.skep.plans.remote.Command.readOnly;
 
 import io.skep.plans.remote.Command;
 import java.time.Duration;
@@ -12,22 +12,22 @@ import java.time.Duration;
  */
 final class RaftCommands {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     // When etcd's Raft logs a vote, it prints the voter's log position first and then the candidate's.
-    private static final String POSITION =
+    private static final String VOTE_PATTERN =
             "logterm: [0-9]+, index: [0-9]+[^]]*\\] (sent|cast|ignored|rejected) Msg(Pre)?Vote";
 
     // Copying a live log is safe: a torn write at its end is not an entry yet, and the engine repairs it.
-    private static final String KEEP = """
+    private static final String COPY_SCRIPT = """
             [ -e "$2" ] && exit 0
             rm -rf "$2.part" && cp -a "$1/swarm" "$2.part" && mv "$2.part" "$2"
             """;
 
-    private static final String SYSTEMD =
+    private static final String REQUIRE_SYSTEMD =
             "command -v systemctl > /dev/null || { echo 'this needs systemd, which can stop the engine with its socket' >&2; exit 1; }\n";
 
-    private static final String PACK = SYSTEMD + """
+    private static final String PACK_SCRIPT = REQUIRE_SYSTEMD + """
             umask 077
             rm -f "$2" "$2.part"
             systemctl stop docker.socket docker.service &&
@@ -38,7 +38,7 @@ final class RaftCommands {
             systemctl start docker.service && [ "$packed" = 0 ]
             """;
 
-    private static final String UNPACK = SYSTEMD + """
+    private static final String UNPACK_SCRIPT = REQUIRE_SYSTEMD + """
             place() {
               echo "$3  $2" | sha256sum --check --status || { echo "the archive arrived damaged" >&2; return 1; }
               rm -rf "$1/skep-restore.part" && mkdir --mode=0700 "$1/skep-restore.part" &&
@@ -60,94 +60,94 @@ final class RaftCommands {
     private RaftCommands() {}
 
     /** Returns the path on the host where a backup archive stays until it is downloaded. */
-    static String archive(String root) {
-        return root + "/skep-backup.tar.gz";
+    static String backupArchivePath(String dataRoot) {
+        return dataRoot + "/skep-backup.tar.gz";
     }
 
     /** Returns the path on the host where an uploaded archive stays until it is extracted. */
-    static String arrived(String root) {
-        return root + "/skep-restore.tar.gz";
+    static String restoreArchivePath(String dataRoot) {
+        return dataRoot + "/skep-restore.tar.gz";
     }
 
     /** Returns the path of the safety copy that is made before a manager's directory is modified. */
-    static String kept(String root, String stamp) {
-        return root + "/swarm-before-" + stamp;
+    static String copyPath(String dataRoot, String timestamp) {
+        return dataRoot + "/swarm-before-" + timestamp;
     }
 
     /**
      * Returns a command that prints the last Raft vote in the engine's log. The first position on that line is the end
      * of the engine's own Raft log.
      */
-    static Command position() {
-        return reading("journalctl", "-u", "docker", "-n", "20000", "--no-pager", "-o", "cat")
-                .pipe(reading("grep", "-E", POSITION))
-                .pipe(reading("tail", "-n", "1"));
+    static Command readLastVote() {
+        return readOnly("journalctl", "-u", "docker", "-n", "20000", "--no-pager", "-o", "cat")
+                .pipe(readOnly("grep", "-E", VOTE_PATTERN))
+                .pipe(readOnly("tail", "-n", "1"));
     }
 
     /**
      * Returns a command that lists the snapshots and write-ahead log files, whose names contain their starting index.
      */
-    static Command files(String root) {
-        return reading("ls", root + "/swarm/raft/snap-v3-encrypted", root + "/swarm/raft/wal-v3-encrypted");
+    static Command listLogFiles(String dataRoot) {
+        return readOnly("ls", dataRoot + "/swarm/raft/snap-v3-encrypted", dataRoot + "/swarm/raft/wal-v3-encrypted");
     }
 
     /** Returns a command that copies the directory while the engine is running. */
-    static Command keep(String root, String stamp) {
-        return script(KEEP, root, kept(root, stamp));
+    static Command copy(String dataRoot, String timestamp) {
+        return script(COPY_SCRIPT, dataRoot, copyPath(dataRoot, timestamp));
     }
 
     /** Returns a command that stops the engine, archives the directory and restarts the engine. */
-    static Command pack(String root) {
-        return script(PACK, root, archive(root));
+    static Command pack(String dataRoot) {
+        return script(PACK_SCRIPT, dataRoot, backupArchivePath(dataRoot));
     }
 
     /**
      * Returns a command that stops the engine, replaces the directory with the uploaded archive and restarts the
      * engine.
      */
-    static Command unpack(String root, String sha256, String stamp) {
-        return script(UNPACK, root, arrived(root), sha256, kept(root, stamp));
+    static Command unpack(String dataRoot, String sha256, String timestamp) {
+        return script(UNPACK_SCRIPT, dataRoot, restoreArchivePath(dataRoot), sha256, copyPath(dataRoot, timestamp));
     }
 
     /** Returns a command that removes the backup archive from the host. */
-    static Command forget(String root) {
-        return changing("rm", "-f", archive(root));
+    static Command removeArchive(String dataRoot) {
+        return mutating("rm", "-f", backupArchivePath(dataRoot));
     }
 
     /** Returns a command that succeeds if the directory was restored from the archive with the given checksum. */
-    static Command unpacked(String root, String sha256) {
-        return reading("test", "-e", mark(root, sha256));
+    static Command testRestoreMarker(String dataRoot, String sha256) {
+        return readOnly("test", "-e", restoreMarkerPath(dataRoot, sha256));
     }
 
-    /** Returns a command that removes the marker file that {@link #unpacked} tests for. */
-    static Command unmark(String root, String sha256) {
-        return changing("rm", "-f", mark(root, sha256));
+    /** Returns a command that removes the marker file that {@link #testRestoreMarker} tests for. */
+    static Command removeRestoreMarker(String dataRoot, String sha256) {
+        return mutating("rm", "-f", restoreMarkerPath(dataRoot, sha256));
     }
 
-    private static String mark(String root, String sha256) {
-        return root + "/swarm/skep-restored-" + sha256;
+    private static String restoreMarkerPath(String dataRoot, String sha256) {
+        return dataRoot + "/swarm/skep-restored-" + sha256;
     }
 
     /** Returns a command that lists the safety copies of the directory. */
-    static Command copies(String root) {
-        return reading("find", root, "-maxdepth", "1", "-name", "swarm-before-*");
+    static Command listCopies(String dataRoot) {
+        return readOnly("find", dataRoot, "-maxdepth", "1", "-name", "swarm-before-*");
     }
 
     /**
      * Returns a command that succeeds if the manager's key is encrypted, as it is in an autolocked swarm. Exit code 1
      * means that the key is definitely not encrypted.
      */
-    static Command locks(String root) {
-        return reading("grep", "-q", "ENCRYPTED", root + "/swarm/certificates/swarm-node.key");
+    static Command testKeyEncrypted(String dataRoot) {
+        return readOnly("grep", "-q", "ENCRYPTED", dataRoot + "/swarm/certificates/swarm-node.key");
     }
 
     private static Command script(String script, String... words) {
-        String[] all = new String[words.length + 4];
-        all[0] = "sh";
-        all[1] = "-c";
-        all[2] = script;
-        all[3] = "sh";
-        System.arraycopy(words, 0, all, 4, words.length);
-        return changing(all).within(PATIENCE);
+        String[] argv = new String[words.length + 4];
+        argv[0] = "sh";
+        argv[1] = "-c";
+        argv[2] = script;
+        argv[3] = "sh";
+        System.arraycopy(words, 0, argv, 4, words.length);
+        return mutating(argv).withTimeout(TIMEOUT);
     }
 }

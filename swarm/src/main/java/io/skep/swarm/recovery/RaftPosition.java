@@ -25,12 +25,12 @@ record RaftPosition(long term, long index) {
 
     static final RaftPosition UNKNOWN = new RaftPosition(0, 0);
 
-    private static final Pattern TOLD = Pattern.compile("logterm: (\\d+), index: (\\d+)");
-    private static final Pattern FILE = Pattern.compile("[0-9a-f]{16}-([0-9a-f]{16})\\.(snap|wal)");
+    private static final Pattern LOG_POSITION = Pattern.compile("logterm: (\\d+), index: (\\d+)");
+    private static final Pattern FILE_NAME = Pattern.compile("[0-9a-f]{16}-([0-9a-f]{16})\\.(snap|wal)");
 
     /** Parses the first position in a line of the engine's log, which is the engine's own position. */
-    static Optional<RaftPosition> told(String line) {
-        Matcher matcher = TOLD.matcher(line);
+    static Optional<RaftPosition> parseLogLine(String line) {
+        Matcher matcher = LOG_POSITION.matcher(line);
         return matcher.find()
                 ? Optional.of(new RaftPosition(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2))))
                 : Optional.empty();
@@ -40,9 +40,9 @@ record RaftPosition(long term, long index) {
      * Derives a lower bound from file names of the forms {@code <term>-<index>.snap} and {@code <number>-<first
      * index>.wal}.
      */
-    static RaftPosition ofFiles(String names) {
+    static RaftPosition fromFileNames(String names) {
         long index = 0;
-        Matcher matcher = FILE.matcher(names);
+        Matcher matcher = FILE_NAME.matcher(names);
         while (matcher.find()) {
             index = Math.max(index, Long.parseUnsignedLong(matcher.group(1), 16));
         }
@@ -50,13 +50,13 @@ record RaftPosition(long term, long index) {
     }
 
     /** Returns whether the position comes from the engine's log, in which case its term is known. */
-    boolean exact() {
+    boolean isExact() {
         return term > 0;
     }
 
     /** Describes the position as a clause for use in a message. */
-    String words() {
-        return exact()
+    String describe() {
+        return isExact()
                 ? "its log ends at index " + index + " of term " + term
                 : index > 0 ? "its log reaches at least index " + index : "its log position is unknown";
     }

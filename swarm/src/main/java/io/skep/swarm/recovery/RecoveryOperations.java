@@ -22,78 +22,78 @@ public final class RecoveryOperations {
      * Returns the steps that recover from a lost quorum. They copy the chosen manager's Raft data, force a new cluster
      * on it, and remove the other managers from the node list.
      */
-    public static List<Step> recovery(State state, Address host, String stamp) {
+    public static List<Step> recoverySteps(State state, Address host, String timestamp) {
         return List.of(
-                new CopyRaft(Cluster.ADDRESS, host, stamp),
-                forced(state, host, recordedId(state, host.as("node"))),
+                new CopyRaft(Cluster.ADDRESS, host, timestamp),
+                forceNewCluster(state, host, storedNodeId(state, host.as("node"))),
                 new RemoveLostNodes(Cluster.ADDRESS, host, RemoveLostNodes.MANAGERS));
     }
 
     /**
      * Returns the steps that back up one manager, which is unavailable in the meantime.
      *
-     * @param id the manager's node ID
-     * @param alone whether the swarm may lose its quorum temporarily
+     * @param nodeId the manager's node ID
+     * @param allowQuorumLoss whether the swarm may lose its quorum temporarily
      */
-    public static List<Step> backup(Address node, String id, String stamp, boolean alone) {
-        return List.of(new PackRaft(node, id, stamp, alone ? PackRaft.GIVEN_UP : PackRaft.KEPT), new AwaitManager(node));
+    public static List<Step> backupSteps(Address node, String nodeId, String timestamp, boolean allowQuorumLoss) {
+        return List.of(new PackRaft(node, nodeId, timestamp, allowQuorumLoss ? PackRaft.ALLOW_QUORUM_LOSS : PackRaft.KEEP_QUORUM), new AwaitManagerReturn(node));
     }
 
     /** Returns the steps that clean up the host after a backup was downloaded. */
-    public static List<Step> fetched(Address node) {
+    public static List<Step> backupCleanupSteps(Address node) {
         return List.of(new RemoveRemoteArchive(node));
     }
 
     /** Returns the steps that restore a single-node swarm from an archive that was uploaded to the host. */
-    public static List<Step> restoration(State state, Address host, BackupMetadata facts, String stamp) {
+    public static List<Step> restoreSteps(State state, Address host, BackupMetadata metadata, String timestamp) {
         return List.of(
-                new UnpackRaft(Cluster.ADDRESS, host, facts.sha256(), stamp),
-                forced(state, host, facts.node()),
+                new UnpackRaft(Cluster.ADDRESS, host, metadata.sha256(), timestamp),
+                forceNewCluster(state, host, metadata.nodeId()),
                 new RemoveLostNodes(Cluster.ADDRESS, host, RemoveLostNodes.ALL),
                 new IdentifyNode(host.as("node")),
-                new FinishRestore(Cluster.ADDRESS, host, facts.sha256()));
+                new FinishRestore(Cluster.ADDRESS, host, metadata.sha256()));
     }
 
-    private static Step forced(State state, Address host, String id) {
+    private static Step forceNewCluster(State state, Address host, String nodeId) {
         return new ForceNewCluster(
-                Cluster.ADDRESS, host, id, swarm(state), ForcedCluster.addresses(spec(state, host.as("node"))));
+                Cluster.ADDRESS, host, nodeId, fixedSwarmSettings(state), ForcedCluster.addresses(storedSpec(state, host.as("node"))));
     }
 
     /** Returns the path under the engine's data root from which a backup archive is downloaded. */
-    public static String archive(String root) {
-        return RaftCommands.archive(root);
+    public static String backupArchivePath(String dataRoot) {
+        return RaftCommands.backupArchivePath(dataRoot);
     }
 
     /** Returns the path under the engine's data root to which an archive is uploaded for a restore. */
-    public static String arrived(String root) {
-        return RaftCommands.arrived(root);
+    public static String restoreArchivePath(String dataRoot) {
+        return RaftCommands.restoreArchivePath(dataRoot);
     }
 
     /** Returns the step types of these operations, keyed by the names that plans and journals store. */
-    public static Map<String, Class<? extends Step>> acts() {
+    public static Map<String, Class<? extends Step>> stepTypes() {
         return Map.of(
                 "KeepRaft", CopyRaft.class,
                 "ForceNewCluster", ForceNewCluster.class,
                 "RemoveLostNodes", RemoveLostNodes.class,
                 "PackRaft", PackRaft.class,
-                "AwaitReturn", AwaitManager.class,
+                "AwaitReturn", AwaitManagerReturn.class,
                 "ForgetArchive", RemoveRemoteArchive.class,
                 "UnpackRaft", UnpackRaft.class,
                 "EndRestoration", FinishRestore.class);
     }
 
-    private static Entries swarm(State state) {
-        return ForcedCluster.fixed(spec(state, Cluster.ADDRESS));
+    private static Entries fixedSwarmSettings(State state) {
+        return ForcedCluster.immutableSettings(storedSpec(state, Cluster.ADDRESS));
     }
 
-    private static String recordedId(State state, Address node) {
+    private static String storedNodeId(State state, Address node) {
         return Optional.ofNullable(state.resources().get(node))
-                .flatMap(recorded -> Values.textOf(recorded.outputs(), "node_id"))
+                .flatMap(stored -> Values.textOf(stored.outputs(), "node_id"))
                 .orElse("");
     }
 
-    private static Entries spec(State state, Address address) {
-        ResourceState recorded = state.resources().get(address);
-        return recorded == null ? Entries.NONE : recorded.spec();
+    private static Entries storedSpec(State state, Address address) {
+        ResourceState stored = state.resources().get(address);
+        return stored == null ? Entries.NONE : stored.spec();
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.swarm.recovery;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -20,9 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param address the address of the swarm
  * @param host the host of its only manager
- * @param which {@link #MANAGERS} or {@link #ALL}
+ * @param scope {@link #MANAGERS} or {@link #ALL}
  */
-public record RemoveLostNodes(Address address, Address host, String which) implements Step {
+public record RemoveLostNodes(Address address, Address host, @JsonProperty("which") String scope) implements Step {
 
     /** Removes only managers. Workers reconnect to the manager they already know. */
     static final String MANAGERS = "managers";
@@ -30,7 +31,7 @@ public record RemoveLostNodes(Address address, Address host, String which) imple
     /** Also removes workers, because they do not know the manager's new address. */
     static final String ALL = "all";
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public Address target() {
@@ -39,28 +40,28 @@ public record RemoveLostNodes(Address address, Address host, String which) imple
 
     @Override
     public String title() {
-        return which.equals(ALL) ? "Remove all other nodes from the node list" : "Remove the other managers from the node list";
+        return scope.equals(ALL) ? "Remove all other nodes from the node list" : "Remove the other managers from the node list";
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineApi engine = HostEngines.act(world, host);
-        world.poll(
-                LIMIT,
-                ObjectNames.shown(host) + ": the lost nodes were not removed from the node list",
-                () -> Optional.of(removed(world, engine)));
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, host);
+        context.poll(
+                TIMEOUT,
+                ObjectNames.displayName(host) + ": the lost nodes were not removed from the node list",
+                () -> Optional.of(removeNodes(context, engine)));
         return Entries.NONE;
     }
 
-    private boolean removed(ApplyContext world, EngineApi engine) throws RemoteException, InterruptedException {
-        String own = Membership.of(engine).nodeId();
-        for (ObjectNode entry : engine.list(ApiPath.to("/nodes"))) {
-            String id = entry.path("ID").asString("");
-            String role = entry.path("Spec").path("Role").asString("");
-            if (!id.equals(own) && (which.equals(ALL) || role.equals("manager"))) {
+    private boolean removeNodes(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
+        String ownNodeId = Membership.of(engine).nodeId();
+        for (ObjectNode node : engine.list(ApiPath.to("/nodes"))) {
+            String id = node.path("ID").asString("");
+            String role = node.path("Spec").path("Role").asString("");
+            if (!id.equals(ownNodeId) && (scope.equals(ALL) || role.equals("manager"))) {
                 engine.delete(ApiPath.to("/nodes", id).with("force", "true"));
-                world.say("Removed " + role + " "
-                        + entry.path("Description").path("Hostname").asString("?") + " (" + id + ")");
+                context.progress("Removed " + role + " "
+                        + node.path("Description").path("Hostname").asString("?") + " (" + id + ")");
             }
         }
         return true;

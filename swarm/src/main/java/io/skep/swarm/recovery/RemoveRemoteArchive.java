@@ -23,16 +23,16 @@ public record RemoveRemoteArchive(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Remove the archive from " + ObjectNames.shown(address);
+        return "Remove the archive from " + ObjectNames.displayName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        String root = DataRoot.of(HostEngines.look(world, address));
-        CommandResult output = world.connect(target()).run(RaftCommands.forget(root));
-        if (!output.ok()) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String dataRoot = DataRoot.of(HostEngines.reader(context, address));
+        CommandResult result = context.connect(target()).run(RaftCommands.removeArchive(dataRoot));
+        if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.shown(address) + ": failed to remove " + RaftCommands.archive(root) + ": " + CommandError.by(output),
+                    ObjectNames.displayName(address) + ": failed to remove " + RaftCommands.backupArchivePath(dataRoot) + ": " + CommandError.summarize(result),
                     false);
         }
         return Entries.NONE;

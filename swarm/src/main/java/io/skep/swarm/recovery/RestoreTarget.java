@@ -14,10 +14,10 @@ import io.skep.swarm.manager.Membership;
 /**
  * The host on which a swarm is restored from a backup.
  *
- * @param root the data root of the host's engine
+ * @param dataRoot the data root of the host's engine
  * @param unpacked whether an interrupted restore has already extracted the backup on this host
  */
-public record RestoreTarget(Address host, String root, boolean unpacked) {
+public record RestoreTarget(Address host, String dataRoot, boolean unpacked) {
 
     /**
      * Finds the host with the given name. Unless an interrupted restore is being resumed, the host must not be in a
@@ -25,20 +25,20 @@ public record RestoreTarget(Address host, String root, boolean unpacked) {
      *
      * @throws UserError if the host is unknown or one of these conditions is not met
      */
-    public static RestoreTarget of(ReadContext window, String name, String sha256)
+    public static RestoreTarget resolve(ReadContext context, String name, String sha256)
             throws RemoteException, InterruptedException {
-        Address host = HostLookup.among(window.outputs("host").keySet(), name)
-                .orElseThrow(() -> new UserError("Host " + name + " is not in the state. Known hosts: " + window.outputs("host").keySet().stream().map(ObjectNames::shown).toList() + ". To create only a host and its engine, run `skep apply -target='" + (name.startsWith("host.") ? name.replaceFirst("host", "engine") : "engine." + name) + "'`. For one instance of a block, use engine.NAME[\"KEY\"]."));
-        EngineReader engine = HostEngines.look(window, host);
-        String root = DataRoot.of(engine);
+        Address host = HostLookup.find(context.outputs("host").keySet(), name)
+                .orElseThrow(() -> new UserError("Host " + name + " is not in the state. Known hosts: " + context.outputs("host").keySet().stream().map(ObjectNames::displayName).toList() + ". To create only a host and its engine, run `skep apply -target='" + (name.startsWith("host.") ? name.replaceFirst("host", "engine") : "engine." + name) + "'`. For one instance of a block, use engine.NAME[\"KEY\"]."));
+        EngineReader engine = HostEngines.reader(context, host);
+        String dataRoot = DataRoot.of(engine);
         boolean unpacked =
-                window.look(host).look(RaftCommands.unpacked(root, sha256)).ok();
-        if (!unpacked && Managers.find(window) instanceof Managers.Found.Reached reached) {
-            throw new UserError("The swarm is still running: manager " + reached.engine().host() + " is reachable. A backup can be restored only if the swarm is lost.");
+                context.connectReadOnly(host).look(RaftCommands.testRestoreMarker(dataRoot, sha256)).isSuccess();
+        if (!unpacked && Managers.find(context) instanceof Managers.SearchResult.Reached manager) {
+            throw new UserError("The swarm is still running: manager " + manager.engine().host() + " is reachable. A backup can be restored only if the swarm is lost.");
         }
-        if (!unpacked && !Membership.of(engine).inactive()) {
+        if (!unpacked && !Membership.of(engine).isInactive()) {
             throw new UserError(name + " is in a swarm. A backup can be restored only on a host that is not in one." + " Choose another host, or run `docker swarm leave --force` on this one.");
         }
-        return new RestoreTarget(host, root, unpacked);
+        return new RestoreTarget(host, dataRoot, unpacked);
     }
 }

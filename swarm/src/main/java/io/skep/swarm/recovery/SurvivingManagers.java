@@ -19,56 +19,56 @@ import java.util.stream.Stream;
  * reachable manager has data that the selected one is missing.
  *
  * @param best the host to recover from; the first by name if there is a tie
- * @param reasons one line per manager that describes its log position
+ * @param positionDescriptions one line per manager that describes its log position
  */
-public record SurvivingManagers(Address best, List<String> reasons) {
+public record SurvivingManagers(Address best, List<String> positionDescriptions) {
     public SurvivingManagers {
-        reasons = List.copyOf(reasons);
+        positionDescriptions = List.copyOf(positionDescriptions);
     }
 
     private record Survivor(Address host, RaftPosition position) {}
 
     /** Compares the reachable managers. Fails if none of them can be read. */
-    public static SurvivingManagers of(ReadContext window, LeaderlessSwarm headless) throws RemoteException, InterruptedException {
-        List<Survivor> found = new ArrayList<>();
-        for (Address host : headless.answering()) {
-            found.add(new Survivor(host, position(window, host)));
+    public static SurvivingManagers compare(ReadContext context, LeaderlessSwarm leaderless) throws RemoteException, InterruptedException {
+        List<Survivor> survivors = new ArrayList<>();
+        for (Address host : leaderless.responding()) {
+            survivors.add(new Survivor(host, position(context, host)));
         }
         return new SurvivingManagers(
-                best(found).host(),
-                found.stream()
-                        .map(each -> ObjectNames.shown(each.host()) + ": "
-                                + each.position().words())
+                best(survivors).host(),
+                survivors.stream()
+                        .map(survivor -> ObjectNames.displayName(survivor.host()) + ": "
+                                + survivor.position().describe())
                         .toList());
     }
 
     /** Selects the highest exact position, unless another manager's file names prove that its log is longer. */
-    private static Survivor best(List<Survivor> found) {
-        Optional<Survivor> told = furthest(found, true, RaftPosition.BY_TERM);
-        Optional<Survivor> ofFiles = furthest(found, false, RaftPosition.BY_INDEX);
-        return Stream.of(told, ofFiles)
+    private static Survivor best(List<Survivor> survivors) {
+        Optional<Survivor> bestExact = furthest(survivors, true, RaftPosition.BY_TERM);
+        Optional<Survivor> bestEstimated = furthest(survivors, false, RaftPosition.BY_INDEX);
+        return Stream.of(bestExact, bestEstimated)
                 .flatMap(Optional::stream)
-                .reduce((exact, atLeast) ->
-                        RaftPosition.BY_INDEX.compare(atLeast.position(), exact.position()) > 0 ? atLeast : exact)
+                .reduce((exact, estimated) ->
+                        RaftPosition.BY_INDEX.compare(estimated.position(), exact.position()) > 0 ? estimated : exact)
                 .orElseThrow();
     }
 
     private static Optional<Survivor> furthest(
-            List<Survivor> found, boolean exact, Comparator<RaftPosition> comparator) {
-        return found.stream()
-                .filter(each -> each.position().exact() == exact)
+            List<Survivor> survivors, boolean exact, Comparator<RaftPosition> comparator) {
+        return survivors.stream()
+                .filter(survivor -> survivor.position().isExact() == exact)
                 .max(Comparator.comparing(Survivor::position, comparator)
                         .thenComparing(Comparator.comparing(Survivor::host).reversed()));
     }
 
-    private static RaftPosition position(ReadContext window, Address host) throws RemoteException, InterruptedException {
-        ReadOnlyConnection looking = window.look(host);
-        Optional<RaftPosition> told =
-                RaftPosition.told(looking.look(RaftCommands.position()).out());
-        if (told.isPresent()) {
-            return told.get();
+    private static RaftPosition position(ReadContext context, Address host) throws RemoteException, InterruptedException {
+        ReadOnlyConnection connection = context.connectReadOnly(host);
+        Optional<RaftPosition> logged =
+                RaftPosition.parseLogLine(connection.look(RaftCommands.readLastVote()).stdout());
+        if (logged.isPresent()) {
+            return logged.get();
         }
-        CommandResult files = looking.look(RaftCommands.files(DataRoot.of(HostEngines.look(window, host))));
-        return files.ok() ? RaftPosition.ofFiles(files.out()) : RaftPosition.UNKNOWN;
+        CommandResult files = connection.look(RaftCommands.listLogFiles(DataRoot.of(HostEngines.reader(context, host))));
+        return files.isSuccess() ? RaftPosition.fromFileNames(files.stdout()) : RaftPosition.UNKNOWN;
     }
 }

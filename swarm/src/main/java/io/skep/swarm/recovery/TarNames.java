@@ -15,38 +15,38 @@ import java.util.zip.GZIPInputStream;
  */
 final class TarNames {
 
-    private static final int BLOCK = 512;
-    private static final int NAME = 100;
-    private static final int SIZE_AT = 124;
-    private static final int SIZE = 12;
+    private static final int BLOCK_SIZE = 512;
+    private static final int NAME_LENGTH = 100;
+    private static final int SIZE_OFFSET = 124;
+    private static final int SIZE_LENGTH = 12;
 
     private TarNames() {}
 
     /** Returns the entry names. Reads the archive to its end, so that the gzip checksum is verified too. */
-    static List<String> in(byte[] archive) throws IOException {
+    static List<String> list(byte[] archive) throws IOException {
         List<String> names = new ArrayList<>();
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(archive))) {
-            boolean ended = false;
-            for (byte[] header = in.readNBytes(BLOCK); header.length > 0; header = in.readNBytes(BLOCK)) {
-                if (header.length < BLOCK) {
+            boolean sawEndMarker = false;
+            for (byte[] header = in.readNBytes(BLOCK_SIZE); header.length > 0; header = in.readNBytes(BLOCK_SIZE)) {
+                if (header.length < BLOCK_SIZE) {
                     throw new EOFException("a tar header is truncated");
                 }
                 if (header[0] == 0) {
-                    ended = true;
+                    sawEndMarker = true;
                     continue;
                 }
-                names.add(text(header, 0, NAME));
-                long size = Long.parseLong("0" + text(header, SIZE_AT, SIZE).strip(), 8);
-                in.skipNBytes((size + BLOCK - 1) / BLOCK * BLOCK);
+                names.add(readField(header, 0, NAME_LENGTH));
+                long size = Long.parseLong("0" + readField(header, SIZE_OFFSET, SIZE_LENGTH).strip(), 8);
+                in.skipNBytes((size + BLOCK_SIZE - 1) / BLOCK_SIZE * BLOCK_SIZE);
             }
-            if (!ended) {
+            if (!sawEndMarker) {
                 throw new EOFException("the end-of-archive marker is missing");
             }
         }
         return names;
     }
 
-    private static String text(byte[] header, int start, int length) {
+    private static String readField(byte[] header, int start, int length) {
         int end = start;
         while (end < start + length && header[end] != 0) {
             end++;

@@ -1,5 +1,6 @@
 package io.skep.swarm.recovery;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
@@ -19,9 +20,9 @@ import io.skep.swarm.manager.Membership;
  * @param address the address of the swarm
  * @param host the host to which the archive was uploaded
  * @param sha256 the checksum of the archive
- * @param stamp the timestamp of the operation, which makes the steps of different operations distinct
+ * @param timestamp the timestamp of the operation, which makes the steps of different operations distinct
  */
-public record UnpackRaft(Address address, Address host, String sha256, String stamp) implements Step {
+public record UnpackRaft(Address address, Address host, String sha256, @JsonProperty("stamp") String timestamp) implements Step {
 
     @Override
     public Address target() {
@@ -30,24 +31,24 @@ public record UnpackRaft(Address address, Address host, String sha256, String st
 
     @Override
     public String title() {
-        return "Extract the backup on " + ObjectNames.shown(host) + " and restart the engine from it";
+        return "Extract the backup on " + ObjectNames.displayName(host) + " and restart the engine from it";
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineReader engine = HostEngines.look(world, host);
-        String root = DataRoot.of(engine);
-        Connection connection = world.connect(host);
-        if (!connection.run(RaftCommands.unpacked(root, sha256)).ok()
-                && !Membership.of(engine).inactive()) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineReader engine = HostEngines.reader(context, host);
+        String dataRoot = DataRoot.of(engine);
+        Connection connection = context.connect(host);
+        if (!connection.run(RaftCommands.testRestoreMarker(dataRoot, sha256)).isSuccess()
+                && !Membership.of(engine).isInactive()) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + " is in a swarm. A backup can be restored only on a host that is not in one." + " Choose another host, or run `docker swarm leave --force` on this one.",
+                    ObjectNames.displayName(host) + " is in a swarm. A backup can be restored only on a host that is not in one." + " Choose another host, or run `docker swarm leave --force` on this one.",
                     false);
         }
-        CommandResult output = connection.runDetached(world.stepId(), RaftCommands.unpack(root, sha256, stamp), world::say);
-        if (!output.ok()) {
+        CommandResult result = connection.runDetached(context.stepId(), RaftCommands.unpack(dataRoot, sha256, timestamp), context::progress);
+        if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + ": failed to extract the backup or to start the engine from it. Command output: " + CommandError.by(output),
+                    ObjectNames.displayName(host) + ": failed to extract the backup or to start the engine from it. Command output: " + CommandError.summarize(result),
                     false);
         }
         return Entries.NONE;

@@ -15,28 +15,28 @@ record Canaries(List<String> names) {
     }
 
     /** Returns an error for each name that matches no node of the swarm, or more than one. */
-    List<Diagnostic> problems(PlanContext planned) {
-        String place = planned.place(Cluster.ADDRESS)
-                .map(written -> " (" + written + ")")
+    List<Diagnostic> validate(PlanContext context) {
+        String locationSuffix = context.location(Cluster.ADDRESS)
+                .map(location -> " (" + location + ")")
                 .orElse("");
-        List<Diagnostic> wrong = new ArrayList<>();
-        for (String word : names) {
-            List<String> hosts = planned.wanted("node").stream()
-                    .filter(node -> matches(node, word))
+        List<Diagnostic> errors = new ArrayList<>();
+        for (String name : names) {
+            List<String> hosts = context.desiredAddresses("node").stream()
+                    .filter(node -> matches(node, name))
                     .map(node -> node.as("host").toString())
                     .toList();
             if (hosts.isEmpty()) {
-                wrong.add(Diagnostic.error(
+                errors.add(Diagnostic.error(
                                 "Unknown canary host",
-                                "upgrade.canary lists \"" + word + "\", but no host in the swarm has that name" + place + ".")
+                                "upgrade.canary lists \"" + name + "\", but no host in the swarm has that name" + locationSuffix + ".")
                         .withHint("Use the name or address of a host that has a `swarm` block."));
             } else if (hosts.size() > 1) {
-                wrong.add(Diagnostic.error(
+                errors.add(Diagnostic.error(
                                 "Ambiguous canary host",
-                                "upgrade.canary lists \"" + word + "\", which matches " + String.join(" and ", hosts) + place + ".")
+                                "upgrade.canary lists \"" + name + "\", which matches " + String.join(" and ", hosts) + locationSuffix + ".")
                         .withHint("Use the host's address as a string, such as " + hosts.getFirst() + "."));
             }
         }
-        return wrong;
+        return errors;
     }
 }

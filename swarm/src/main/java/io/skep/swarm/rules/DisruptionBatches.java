@@ -9,7 +9,7 @@ import io.skep.plans.resource.Address;
 import io.skep.swarm.cluster.UpgradePolicy;
 import io.skep.swarm.node.drain.DrainForUpgrade;
 import io.skep.swarm.node.drain.DrainNode;
-import io.skep.swarm.rules.Ordering.Stretch;
+import io.skep.swarm.rules.Ordering.StepRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,42 +39,42 @@ public final class DisruptionBatches implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        UpgradePolicy upgrades = UpgradePolicy.of(planned);
-        Disruptions disruptions = Disruptions.of(graph, planned);
-        Map<Address, Stretch> left = new TreeMap<>(disruptions.temporary());
-        List<List<Stretch>> batches = new ArrayList<>();
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        UpgradePolicy policy = UpgradePolicy.of(context);
+        Disruptions disruptions = Disruptions.of(graph, context);
+        Map<Address, StepRange> remaining = new TreeMap<>(disruptions.temporary());
+        List<List<StepRange>> batches = new ArrayList<>();
         batches.add(disruptions.recoveries());
-        for (String name : upgrades.canary()) {
-            take(left, node -> Canaries.matches(node, name)).forEach(canary -> batches.add(List.of(canary)));
+        for (String name : policy.canary()) {
+            removeMatching(remaining, node -> Canaries.matches(node, name)).forEach(canary -> batches.add(List.of(canary)));
         }
-        int size = Math.toIntExact(upgrades.batch());
-        for (List<Stretch> workers : split(take(left, node -> !Disruptions.isManager(planned, node)), size)) {
-            noteBeforeDraining(graph, workers);
+        int batchSize = Math.toIntExact(policy.batch());
+        for (List<StepRange> workers : split(removeMatching(remaining, node -> !Disruptions.isManager(context, node)), batchSize)) {
+            snapshotBeforeDraining(graph, workers);
             batches.add(workers);
         }
-        batches.addAll(split(disruptions.undrained(), size));
-        batches.add(List.copyOf(left.values()));
+        batches.addAll(split(disruptions.undrained(), batchSize));
+        batches.add(List.copyOf(remaining.values()));
         batches.add(disruptions.removals());
-        inSequence(graph, batches.stream().filter(batch -> !batch.isEmpty()).toList());
-        return new Canaries(upgrades.canary()).problems(planned);
+        orderSequentially(graph, batches.stream().filter(batch -> !batch.isEmpty()).toList());
+        return new Canaries(policy.canary()).validate(context);
     }
 
-    private static List<Stretch> take(Map<Address, Stretch> from, Predicate<Address> which) {
-        List<Address> nodes = from.keySet().stream().filter(which).toList();
-        List<Stretch> taken = nodes.stream().map(from::get).toList();
-        nodes.forEach(from::remove);
-        return taken;
+    private static List<StepRange> removeMatching(Map<Address, StepRange> rangesByNode, Predicate<Address> filter) {
+        List<Address> nodes = rangesByNode.keySet().stream().filter(filter).toList();
+        List<StepRange> removed = nodes.stream().map(rangesByNode::get).toList();
+        nodes.forEach(rangesByNode::remove);
+        return removed;
     }
 
-    private static List<List<Stretch>> split(List<Stretch> all, int size) {
-        return all.stream().gather(Gatherers.windowFixed(size)).toList();
+    private static List<List<StepRange>> split(List<StepRange> ranges, int batchSize) {
+        return ranges.stream().gather(Gatherers.windowFixed(batchSize)).toList();
     }
 
-    private static void inSequence(StepGraph graph, List<List<Stretch>> batches) {
+    private static void orderSequentially(StepGraph graph, List<List<StepRange>> batches) {
         for (int index = 1; index < batches.size(); index++) {
-            List<Node> starts = batches.get(index).stream().map(Stretch::first).toList();
-            batches.get(index - 1).forEach(earlier -> graph.allAfter(starts, earlier.last()));
+            List<Node> starts = batches.get(index).stream().map(StepRange::first).toList();
+            batches.get(index - 1).forEach(earlier -> graph.orderAllAfter(starts, earlier.last()));
         }
     }
 
@@ -82,15 +82,15 @@ public final class DisruptionBatches implements OrderRule {
      * Takes all service snapshots of a batch before any of its drains. Otherwise a snapshot could record a replica
      * count that another drain has reduced as the service's normal size.
      */
-    private static void noteBeforeDraining(StepGraph graph, List<Stretch> batch) {
-        List<Node> notes = batch.stream()
-                .map(Stretch::first)
+    private static void snapshotBeforeDraining(StepGraph graph, List<StepRange> batch) {
+        List<Node> snapshots = batch.stream()
+                .map(StepRange::first)
                 .filter(first -> !(first.step() instanceof DrainNode))
                 .toList();
-        for (Stretch drained : batch) {
-            graph.steps(drained.first().step().address()).stream()
+        for (StepRange range : batch) {
+            graph.steps(range.first().step().address()).stream()
                     .filter(step -> step.step() instanceof DrainForUpgrade || step.step() instanceof DrainNode)
-                    .forEach(drain -> notes.forEach(note -> Ordering.order(graph, note, drain)));
+                    .forEach(drain -> snapshots.forEach(snapshot -> Ordering.order(graph, snapshot, drain)));
         }
     }
 }

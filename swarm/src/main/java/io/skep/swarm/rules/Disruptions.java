@@ -11,7 +11,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.node.drain.CheckUpgraded;
 import io.skep.swarm.node.drain.DrainForUpgrade;
 import io.skep.swarm.node.membership.DemoteNode;
-import io.skep.swarm.rules.Ordering.Stretch;
+import io.skep.swarm.rules.Ordering.StepRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,53 +29,53 @@ import java.util.stream.Stream;
  * @param removals steps that permanently remove a healthy worker
  */
 record Disruptions(
-        List<Stretch> recoveries,
-        SortedMap<Address, Stretch> temporary,
-        List<Stretch> undrained,
-        List<Stretch> removals) {
+        List<StepRange> recoveries,
+        SortedMap<Address, StepRange> temporary,
+        List<StepRange> undrained,
+        List<StepRange> removals) {
 
-    static Disruptions of(StepGraph graph, PlanContext planned) {
-        Disruptions found = new Disruptions(new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
-        Set<Address> checked = Ordering.having(graph, CheckUpgraded.class);
+    static Disruptions of(StepGraph graph, PlanContext context) {
+        Disruptions disruptions = new Disruptions(new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
+        Set<Address> checked = Ordering.addressesWith(graph, CheckUpgraded.class);
         List<Address> joining = new ArrayList<>();
-        boolean replaces = false;
-        for (Address node : planned.wanted("node")) {
+        boolean hasReplacement = false;
+        for (Address node : context.desiredAddresses("node")) {
             List<Node> steps = graph.steps(node);
             if (checked.contains(node)) {
-                found.add(node, untilChecked(steps), steps.stream().anyMatch(step -> step.step() instanceof DrainForUpgrade));
-            } else if (planned.change(node) instanceof Change.Replace replace && !replace.createFirst()) {
-                found.add(node, whole(steps), inService(planned, node));
-                replaces = true;
-            } else if (planned.change(node) instanceof Change.Create) {
+                disruptions.add(node, rangeUntilCheck(steps), steps.stream().anyMatch(step -> step.step() instanceof DrainForUpgrade));
+            } else if (context.change(node) instanceof Change.Replace replace && !replace.createBeforeDestroy()) {
+                disruptions.add(node, rangeOf(steps), isInService(context, node));
+                hasReplacement = true;
+            } else if (context.change(node) instanceof Change.Create) {
                 joining.add(node);
-            } else if (!isManager(planned, node) && Ordering.goesUnwatched(graph, planned, node)) {
-                found.addUndrained(graph, node);
+            } else if (!isManager(context, node) && Ordering.hasUnmonitoredOutage(graph, context, node)) {
+                disruptions.addUndrained(graph, node);
             }
         }
-        Set<Address> managers = Ordering.having(graph, DemoteNode.class);
-        found.removals.addAll(Ordering.removals(
+        Set<Address> managers = Ordering.addressesWith(graph, DemoteNode.class);
+        disruptions.removals.addAll(Ordering.removals(
                 graph,
-                node -> planned.change(node) instanceof Change.Delete
+                node -> context.change(node) instanceof Change.Delete
                         && !managers.contains(node)
-                        && inService(planned, node)));
+                        && isInService(context, node)));
         // A joining node may be the result of a replacement that failed halfway. New hosts wait only in a plain
         // upgrade.
         for (Address node : joining) {
-            if (replaces || !found.removals.isEmpty() || startedEarlier(planned, node.as("host"))) {
-                found.recoveries.add(whole(graph.steps(node)));
+            if (hasReplacement || !disruptions.removals.isEmpty() || wasCreationStarted(context, node.as("host"))) {
+                disruptions.recoveries.add(rangeOf(graph.steps(node)));
             }
         }
-        return found;
+        return disruptions;
     }
 
-    static boolean isManager(PlanContext planned, Address node) {
-        return Values.textOf(planned.spec(node).orElse(Entries.NONE), "role")
+    static boolean isManager(PlanContext context, Address node) {
+        return Values.textOf(context.spec(node).orElse(Entries.NONE), "role")
                 .filter("manager"::equals)
                 .isPresent();
     }
 
-    private void add(Address node, Stretch steps, boolean takesItOut) {
-        if (takesItOut) {
+    private void add(Address node, StepRange steps, boolean disruptive) {
+        if (disruptive) {
             temporary.put(node, steps);
         } else {
             recoveries.add(steps);
@@ -87,28 +87,28 @@ record Disruptions(
                 .flatMap(kind -> graph.steps(node.as(kind)).stream())
                 .toList();
         if (!steps.isEmpty()) {
-            undrained.add(whole(steps));
+            undrained.add(rangeOf(steps));
         }
     }
 
-    private static boolean inService(PlanContext planned, Address node) {
-        return planned.seen(node) instanceof Observed.Present present
+    private static boolean isInService(PlanContext context, Address node) {
+        return context.observed(node) instanceof Observed.Present present
                 && Values.boolOf(present.values(), "joined").orElse(true)
-                && !(planned.change(node.as("host")) instanceof Change.Create);
+                && !(context.change(node.as("host")) instanceof Change.Create);
     }
 
-    private static boolean startedEarlier(PlanContext planned, Address host) {
-        return !(planned.change(host) instanceof Change.Create) || planned.begun(host);
+    private static boolean wasCreationStarted(PlanContext context, Address host) {
+        return !(context.change(host) instanceof Change.Create) || context.isPending(host);
     }
 
-    private static Stretch whole(List<Node> steps) {
-        return new Stretch(steps.getFirst(), steps.getLast());
+    private static StepRange rangeOf(List<Node> steps) {
+        return new StepRange(steps.getFirst(), steps.getLast());
     }
 
-    private static Stretch untilChecked(List<Node> steps) {
+    private static StepRange rangeUntilCheck(List<Node> steps) {
         Node check = steps.stream()
                 .filter(step -> step.step() instanceof CheckUpgraded)
                 .reduce(steps.getLast(), (_, later) -> later);
-        return new Stretch(steps.getFirst(), check);
+        return new StepRange(steps.getFirst(), check);
     }
 }

@@ -28,10 +28,10 @@ import java.util.Map;
 public final class DistinctPorts implements OrderRule {
 
     /** A service's claim to a published port, such as {@code 80/tcp}. */
-    private record Claim(Address service, String port, boolean mesh) {
+    private record PortClaim(Address service, String port, boolean ingress) {
 
-        boolean excludes(Claim other) {
-            return !service.equals(other.service) && (mesh || other.mesh);
+        boolean conflictsWith(PortClaim other) {
+            return !service.equals(other.service) && (ingress || other.ingress);
         }
     }
 
@@ -41,89 +41,89 @@ public final class DistinctPorts implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        List<Diagnostic> refused = new ArrayList<>();
-        Map<String, List<Claim>> wanted = new HashMap<>();
-        for (Address service : planned.wanted("service")) {
-            boolean sent = !sending(graph, service).isEmpty();
-            for (Claim claim :
-                    claims(service, sent ? planned.spec(service).orElse(Entries.NONE) : seen(planned, service))) {
-                List<Claim> others = wanted.computeIfAbsent(claim.port(), _ -> new ArrayList<>());
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Diagnostic> errors = new ArrayList<>();
+        Map<String, List<PortClaim>> claimsByPort = new HashMap<>();
+        for (Address service : context.desiredAddresses("service")) {
+            boolean submitted = !submitSteps(graph, service).isEmpty();
+            for (PortClaim claim :
+                    claims(service, submitted ? context.spec(service).orElse(Entries.NONE) : observedValues(context, service))) {
+                List<PortClaim> others = claimsByPort.computeIfAbsent(claim.port(), _ -> new ArrayList<>());
                 others.stream()
-                        .filter(claim::excludes)
+                        .filter(claim::conflictsWith)
                         .filter(other ->
-                                sent || !sending(graph, other.service()).isEmpty())
+                                submitted || !submitSteps(graph, other.service()).isEmpty())
                         .findFirst()
-                        .ifPresent(other -> refused.add(twice(planned, other, claim)));
+                        .ifPresent(other -> errors.add(duplicatePortError(context, other, claim)));
                 others.add(claim);
             }
         }
-        return refused.isEmpty() ? handOver(graph, planned, wanted) : refused;
+        return errors.isEmpty() ? orderHandovers(graph, context, claimsByPort) : errors;
     }
 
-    private static List<Diagnostic> handOver(StepGraph graph, PlanContext planned, Map<String, List<Claim>> wanted) {
-        List<Diagnostic> refused = new ArrayList<>();
-        for (Node frees : graph.steps()) {
-            Address service = frees.step().address();
-            if (frees.step() instanceof RemoveService || frees.step() instanceof UpdateService) {
-                for (Claim held : claims(service, seen(planned, service))) {
-                    for (Node takes : takers(graph, held, wanted)) {
-                        Ordering.order(graph, frees, takes);
-                        if (!graph.comesAfter(takes, frees)) {
-                            refused.add(stillHeld(planned, held, takes.step().address()));
+    private static List<Diagnostic> orderHandovers(StepGraph graph, PlanContext context, Map<String, List<PortClaim>> claimsByPort) {
+        List<Diagnostic> errors = new ArrayList<>();
+        for (Node releasingStep : graph.steps()) {
+            Address service = releasingStep.step().address();
+            if (releasingStep.step() instanceof RemoveService || releasingStep.step() instanceof UpdateService) {
+                for (PortClaim held : claims(service, observedValues(context, service))) {
+                    for (Node claimingStep : claimingSteps(graph, held, claimsByPort)) {
+                        Ordering.order(graph, releasingStep, claimingStep);
+                        if (!graph.comesAfter(claimingStep, releasingStep)) {
+                            errors.add(portInUseError(context, held, claimingStep.step().address()));
                         }
                     }
                 }
             }
         }
-        return refused;
+        return errors;
     }
 
-    private static List<Node> takers(StepGraph graph, Claim held, Map<String, List<Claim>> wanted) {
-        return wanted.getOrDefault(held.port(), List.of()).stream()
-                .filter(held::excludes)
-                .flatMap(claim -> sending(graph, claim.service()).stream())
+    private static List<Node> claimingSteps(StepGraph graph, PortClaim held, Map<String, List<PortClaim>> claimsByPort) {
+        return claimsByPort.getOrDefault(held.port(), List.of()).stream()
+                .filter(held::conflictsWith)
+                .flatMap(claim -> submitSteps(graph, claim.service()).stream())
                 .toList();
     }
 
-    private static Entries seen(PlanContext planned, Address service) {
-        return planned.seen(service) instanceof Observed.Present there ? there.values() : Entries.NONE;
+    private static Entries observedValues(PlanContext context, Address service) {
+        return context.observed(service) instanceof Observed.Present present ? present.values() : Entries.NONE;
     }
 
     /** Returns the steps that create or update a service, or none if the plan leaves it unchanged. */
-    private static List<Node> sending(StepGraph graph, Address service) {
+    private static List<Node> submitSteps(StepGraph graph, Address service) {
         return graph.steps(service).stream()
                 .filter(node -> node.step() instanceof CreateService || node.step() instanceof UpdateService)
                 .toList();
     }
 
     /** Returns the ports that a service publishes, except those with a sensitive or unknown value. */
-    private static List<Claim> claims(Address service, Entries spec) {
-        List<Claim> claims = new ArrayList<>();
-        for (Value each : Values.itemsOf(spec, "port")) {
-            if (each instanceof Entries port
+    private static List<PortClaim> claims(Address service, Entries spec) {
+        List<PortClaim> claims = new ArrayList<>();
+        for (Value item : Values.itemsOf(spec, "port")) {
+            if (item instanceof Entries port
                     && port.get("published") instanceof Value.Numeric published
                     && published.number().signum() > 0
                     && port.get("protocol") instanceof Value.Text(String protocol)
                     && port.get("mode") instanceof Value.Text(String mode)) {
-                claims.add(new Claim(service, published.number().longValue() + "/" + protocol, mode.equals("ingress")));
+                claims.add(new PortClaim(service, published.number().longValue() + "/" + protocol, mode.equals("ingress")));
             }
         }
         return claims;
     }
 
-    private static Diagnostic twice(PlanContext planned, Claim one, Claim other) {
+    private static Diagnostic duplicatePortError(PlanContext context, PortClaim first, PortClaim other) {
         return Diagnostic.error(
                         "Duplicate published port",
-                        planned.told(one.service()) + " and " + planned.told(other.service()) + " both publish "
-                                + one.port() + ".")
+                        context.describe(first.service()) + " and " + context.describe(other.service()) + " both publish "
+                                + first.port() + ".")
                 .withHint("Change the port of one of the services, and include both in the plan.");
     }
 
-    private static Diagnostic stillHeld(PlanContext planned, Claim held, Address taker) {
+    private static Diagnostic portInUseError(PlanContext context, PortClaim held, Address claimant) {
         return Diagnostic.error(
                         "Published port is still in use",
-                        planned.told(taker) + " needs to publish " + held.port() + ", but " + held.service() + " cannot release that port until later in the plan.")
-                .withHint("Remove the port from " + held.service() + " and apply. Then add it to " + taker + ".");
+                        context.describe(claimant) + " needs to publish " + held.port() + ", but " + held.service() + " cannot release that port until later in the plan.")
+                .withHint("Remove the port from " + held.service() + " and apply. Then add it to " + claimant + ".");
     }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public final class DistinctSubnets implements OrderRule {
 
-    private record Used(Address network, Cidr subnet, boolean chosen) {}
+    private record NetworkSubnet(Address network, Cidr subnet, boolean explicit) {}
 
     @Override
     public String name() {
@@ -28,32 +28,32 @@ public final class DistinctSubnets implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        List<Used> used = new ArrayList<>();
-        for (Address network : planned.wanted("network")) {
-            PlannedSubnets.of(planned, network)
+    public List<Diagnostic> apply(StepGraph graph, PlanContext plan) {
+        List<NetworkSubnet> networkSubnets = new ArrayList<>();
+        for (Address network : plan.desiredAddresses("network")) {
+            PlannedSubnets.of(plan, network)
                     .ifPresent(subnets ->
-                            subnets.all().forEach(each -> used.add(new Used(network, each, subnets.chosen()))));
+                            subnets.subnets().forEach(each -> networkSubnets.add(new NetworkSubnet(network, each, subnets.explicit()))));
         }
-        used.sort((one, other) -> one.subnet().compareTo(other.subnet()));
-        List<Diagnostic> said = new ArrayList<>();
-        Optional<Used> widest = Optional.empty();
-        for (Used each : used) {
-            Optional<Used> before = widest.filter(other ->
+        networkSubnets.sort((first, other) -> first.subnet().compareTo(other.subnet()));
+        List<Diagnostic> diagnostics = new ArrayList<>();
+        Optional<NetworkSubnet> widest = Optional.empty();
+        for (NetworkSubnet each : networkSubnets) {
+            Optional<NetworkSubnet> overlapping = widest.filter(other ->
                     other.subnet().overlaps(each.subnet()) && !other.network().equals(each.network()));
-            before.ifPresent(other -> said.add(overlap(planned, other, each)));
+            overlapping.ifPresent(other -> diagnostics.add(overlapError(plan, other, each)));
             if (widest.filter(other -> other.subnet().contains(each.subnet())).isEmpty()) {
                 widest = Optional.of(each);
             }
         }
-        said.addAll(inPools(planned, used));
-        return said;
+        diagnostics.addAll(checkDefaultPools(plan, networkSubnets));
+        return diagnostics;
     }
 
-    private static Diagnostic overlap(PlanContext planned, Used one, Used other) {
+    private static Diagnostic overlapError(PlanContext plan, NetworkSubnet first, NetworkSubnet other) {
         return Diagnostic.error(
                         "Subnets overlap",
-                        planned.told(one.network()) + " and " + planned.told(other.network()) + " have overlapping subnets: " + one.subnet() + " and " + other.subnet() + ".")
+                        plan.describe(first.network()) + " and " + plan.describe(other.network()) + " have overlapping subnets: " + first.subnet() + " and " + other.subnet() + ".")
                 .withHint("Change the subnet of one of the networks, or omit it so that the swarm allocates a free one.");
     }
 
@@ -61,23 +61,23 @@ public final class DistinctSubnets implements OrderRule {
      * Warns about explicit subnets inside the swarm's default address pool. The swarm may allocate the same subnet to
      * another network that is created first.
      */
-    private static List<Diagnostic> inPools(PlanContext planned, List<Used> used) {
+    private static List<Diagnostic> checkDefaultPools(PlanContext plan, List<NetworkSubnet> networkSubnets) {
         List<Cidr> pools =
-                Values.textsOf(planned.spec(Cluster.ADDRESS).orElse(Entries.NONE), "default_addr_pool").stream()
+                Values.textsOf(plan.spec(Cluster.ADDRESS).orElse(Entries.NONE), "default_addr_pool").stream()
                         .flatMap(text -> Cidr.parse(text).stream())
                         .toList();
-        List<Diagnostic> said = new ArrayList<>();
-        for (Used each : used) {
+        List<Diagnostic> diagnostics = new ArrayList<>();
+        for (NetworkSubnet each : networkSubnets) {
             for (Cidr pool : pools) {
-                if (each.chosen() && pool.overlaps(each.subnet())) {
-                    said.add(Diagnostic.error(
+                if (each.explicit() && pool.overlaps(each.subnet())) {
+                    diagnostics.add(Diagnostic.error(
                                     "Subnet overlaps the default address pool",
-                                    planned.told(each.network()) + " has the subnet " + each.subnet() + ", which overlaps the swarm's default_addr_pool " + pool + ". The swarm may allocate it to a network without a subnet first.")
+                                    plan.describe(each.network()) + " has the subnet " + each.subnet() + ", which overlaps the swarm's default_addr_pool " + pool + ". The swarm may allocate it to a network without a subnet first.")
                             .asWarning()
                             .withHint("Use a subnet outside the pool, or omit the subnet."));
                 }
             }
         }
-        return said;
+        return diagnostics;
     }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public final class EncryptedOverlayCompatibility implements OrderRule {
 
-    private static final int BORDER = 29;
+    private static final int INCOMPATIBLE_MAJOR_VERSION = 29;
 
     @Override
     public String name() {
@@ -28,35 +28,35 @@ public final class EncryptedOverlayCompatibility implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        List<String> encrypted = planned.wanted("network").stream()
-                .filter(network -> planned.spec(network)
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<String> encryptedNetworks = context.desiredAddresses("network").stream()
+                .filter(network -> context.spec(network)
                         .flatMap(spec -> Values.boolOf(spec, "encrypted"))
                         .orElse(false))
                 .map(Address::toString)
                 .toList();
-        Optional<String> crossing = planned.wanted("node").stream()
-                .filter(node -> planned.change(node.as("engine"))
+        Optional<String> crossingNode = context.desiredAddresses("node").stream()
+                .filter(node -> context.change(node.as("engine"))
                                 instanceof Change.Update(var _, Entries before, Entries after, var _)
-                        && major(before) > 0
-                        && major(after) > 0
-                        && (major(before) < BORDER) != (major(after) < BORDER))
+                        && majorVersion(before) > 0
+                        && majorVersion(after) > 0
+                        && (majorVersion(before) < INCOMPATIBLE_MAJOR_VERSION) != (majorVersion(after) < INCOMPATIBLE_MAJOR_VERSION))
                 .map(Address::label)
                 .findFirst();
-        if (encrypted.isEmpty() || crossing.isEmpty()) {
+        if (encryptedNetworks.isEmpty() || crossingNode.isEmpty()) {
             return List.of();
         }
         return List.of(new Diagnostic(
                 Severity.WARNING,
                 "Encrypted networks are partitioned while engine versions differ",
-                String.join(", ", encrypted) + " cannot carry traffic between nodes with Docker Engine " + BORDER + " and nodes with older versions. This plan moves " + crossing.get() + " across that version boundary" + " (reported 2025-12-30, https://github.com/moby/moby/issues/51798).",
+                String.join(", ", encryptedNetworks) + " cannot carry traffic between nodes with Docker Engine " + INCOMPATIBLE_MAJOR_VERSION + " and nodes with older versions. This plan moves " + crossingNode.get() + " across that version boundary" + " (reported 2025-12-30, https://github.com/moby/moby/issues/51798).",
                 null,
                 List.of(),
                 "Upgrade all nodes at once in a maintenance window with upgrade { batch = ... }," + " or disable encryption until the upgrade is complete."));
     }
 
     /** Returns the major version, such as 28 for {@code 28.5.2}, or 0 if no version is specified. */
-    private static int major(Entries engine) {
+    private static int majorVersion(Entries engine) {
         String version = Values.textOf(engine, "version").orElse("");
         String digits = version.substring(version.indexOf(':') + 1).replaceFirst("\\D.*", "");
         return digits.isEmpty() || digits.length() > 4 ? 0 : Integer.parseInt(digits);

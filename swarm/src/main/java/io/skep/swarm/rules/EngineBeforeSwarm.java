@@ -22,19 +22,19 @@ public final class EngineBeforeSwarm implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         for (StepGraph.Node node : graph.steps()) {
             if (node.step() instanceof InitSwarm init) {
-                afterEngine(graph, init.host(), node);
+                orderAfterEngine(graph, init.host(), node);
                 graph.steps().stream()
                         .filter(step -> step.step() instanceof UnlockNode)
-                        .forEach(unlock -> afterEngine(graph, unlock.step().address(), unlock));
+                        .forEach(unlock -> orderAfterEngine(graph, unlock.step().address(), unlock));
             }
         }
         return List.of();
     }
 
-    private static void afterEngine(StepGraph graph, Address host, StepGraph.Node later) {
+    private static void orderAfterEngine(StepGraph graph, Address host, StepGraph.Node later) {
         for (String kind : List.of("host", "engine")) {
             graph.steps(host.as(kind)).forEach(earlier -> Ordering.order(graph, earlier, later));
         }

@@ -27,9 +27,9 @@ public final class ForbidSwarmReplacement implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        if (!(planned.change(Cluster.ADDRESS) instanceof Change.Replace replace)) {
-            return loneManager(planned).map(ForbidSwarmReplacement::cannotJoinAgain).stream()
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        if (!(context.change(Cluster.ADDRESS) instanceof Change.Replace replace)) {
+            return findRejoiningOnlyManager(context).map(ForbidSwarmReplacement::cannotRejoinError).stream()
                     .toList();
         }
         if (replace.cause() == Change.Cause.NEEDS) {
@@ -40,15 +40,15 @@ public final class ForbidSwarmReplacement implements OrderRule {
                             .withHint(
                                     "Add another manager, in this plan or an earlier one, so that the swarm keeps running."));
         }
-        String fixed = replace.differences().stream()
-                .filter(Difference::replaces)
+        String immutableFields = replace.differences().stream()
+                .filter(Difference::forcesReplacement)
                 .map(Difference::path)
                 .sorted()
                 .collect(Collectors.joining(", "));
         return List.of(
                 Diagnostic.error(
                                 "Swarm setting cannot be changed",
-                                "These settings are fixed when the swarm is initialized: " + fixed + ". Replacing the swarm would stop everything that runs in it.")
+                                "These settings are fixed when the swarm is initialized: " + immutableFields + ". Replacing the swarm would stop everything that runs in it.")
                         .withHint(
                                 "Restore the previous value. To initialize a new swarm with the new value, remove the swarm and its workloads" + " from the topology, apply, and add them back. All workloads stop in between, but the hosts are kept."));
     }
@@ -56,27 +56,27 @@ public final class ForbidSwarmReplacement implements OrderRule {
     /**
      * Returns the description of the only manager if the topology or the command line would make it leave and rejoin.
      */
-    private static Optional<String> loneManager(PlanContext planned) {
-        List<Address> managers = planned.wanted("node").stream()
-                .filter(node -> planned.spec(node).filter(ForbidSwarmReplacement::manages).isPresent()
-                        || (planned.seen(node) instanceof Observed.Present seen && manages(seen.values())))
+    private static Optional<String> findRejoiningOnlyManager(PlanContext context) {
+        List<Address> managers = context.desiredAddresses("node").stream()
+                .filter(node -> context.spec(node).filter(ForbidSwarmReplacement::isManager).isPresent()
+                        || (context.observed(node) instanceof Observed.Present observed && isManager(observed.values())))
                 .toList();
         return managers.size() == 1
-                        && planned.change(managers.getFirst()) instanceof Change.Replace replace
-                        && manages(replace.before())
+                        && context.change(managers.getFirst()) instanceof Change.Replace replace
+                        && isManager(replace.before())
                         && (replace.cause() == Change.Cause.REQUESTED
                                 || replace.cause() == Change.Cause.TRIGGERED
                                 || replace.differences().stream()
-                                        .anyMatch(each -> each.path().endsWith("_addr")))
-                ? Optional.of(planned.told(replace.address()))
+                                        .anyMatch(difference -> difference.path().endsWith("_addr")))
+                ? Optional.of(context.describe(replace.address()))
                 : Optional.empty();
     }
 
-    private static boolean manages(Entries node) {
+    private static boolean isManager(Entries node) {
         return Values.textOf(node, "role").filter("manager"::equals).isPresent();
     }
 
-    private static Diagnostic cannotJoinAgain(String node) {
+    private static Diagnostic cannotRejoinError(String node) {
         return Diagnostic.error(
                         "The only manager cannot rejoin the swarm",
                         node + " would have to leave and rejoin the swarm, but the topology has no other manager to keep the swarm running.")

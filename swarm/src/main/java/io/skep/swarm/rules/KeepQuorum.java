@@ -9,7 +9,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.UnlockNode;
-import io.skep.swarm.rules.Ordering.Stretch;
+import io.skep.swarm.rules.Ordering.StepRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,25 +27,25 @@ public final class KeepQuorum implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        Set<Address> coming = Ordering.coming(graph);
-        Set<Address> going = Ordering.having(graph, DemoteNode.class);
-        Set<Address> there = PlannedQuorum.seen(graph, planned).answering();
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        Set<Address> addedManagers = Ordering.addedManagers(graph);
+        Set<Address> demotedManagers = Ordering.addressesWith(graph, DemoteNode.class);
+        Set<Address> reachableManagers = PlannedQuorum.observed(graph, context).reachable();
         // A node that is already a manager but not in the state goes last, because its engine may have to wait for the
         // others.
-        List<Stretch> additions = Ordering.additions(graph, coming::contains).stream()
-                .sorted((one, other) -> Boolean.compare(
-                        there.contains(one.first().step().address()),
-                        there.contains(other.first().step().address())))
+        List<StepRange> additions = Ordering.additions(graph, addedManagers::contains).stream()
+                .sorted((left, right) -> Boolean.compare(
+                        reachableManagers.contains(left.first().step().address()),
+                        reachableManagers.contains(right.first().step().address())))
                 // For such a node, removals need to wait only for the step that adds it to the state.
-                .map(come ->
-                        there.contains(come.first().step().address()) ? new Stretch(come.first(), come.first()) : come)
+                .map(addition ->
+                        reachableManagers.contains(addition.first().step().address()) ? new StepRange(addition.first(), addition.first()) : addition)
                 .toList();
         // Unreachable managers are removed first because they count against the quorum. The sort is stable.
-        List<Stretch> removals = Ordering.removals(graph, going::contains).stream()
-                .sorted((one, other) -> Boolean.compare(
-                        PlannedQuorum.answers(planned, one.first().step().address()),
-                        PlannedQuorum.answers(planned, other.first().step().address())))
+        List<StepRange> removals = Ordering.removals(graph, demotedManagers::contains).stream()
+                .sorted((left, right) -> Boolean.compare(
+                        PlannedQuorum.isReachable(context, left.first().step().address()),
+                        PlannedQuorum.isReachable(context, right.first().step().address())))
                 .toList();
         Ordering.chain(graph, removals);
         Ordering.chain(graph, additions);
@@ -53,26 +53,26 @@ public final class KeepQuorum implements OrderRule {
         // A locked manager counts toward the quorum again once it is unlocked.
         Ordering.order(
                 graph,
-                Ordering.stretches(graph, "node", step -> step instanceof UnlockNode && !there.contains(step.address())),
+                Ordering.ranges(graph, "node", step -> step instanceof UnlockNode && !reachableManagers.contains(step.address())),
                 removals);
-        return judged(planned);
+        return checkManagerCount(context);
     }
 
-    private static List<Diagnostic> judged(PlanContext planned) {
-        List<Diagnostic> found = new ArrayList<>();
-        long managers = managers(planned);
-        boolean needed = !planned.wanted("node").isEmpty()
-                || !planned.wanted("service").isEmpty()
-                || !planned.wanted("network").isEmpty()
-                || !planned.wanted("swarm").isEmpty();
-        if (needed && managers == 0) {
-            found.add(Diagnostic.error(
+    private static List<Diagnostic> checkManagerCount(PlanContext context) {
+        List<Diagnostic> diagnostics = new ArrayList<>();
+        long managers = countManagers(context);
+        boolean needsSwarm = !context.desiredAddresses("node").isEmpty()
+                || !context.desiredAddresses("service").isEmpty()
+                || !context.desiredAddresses("network").isEmpty()
+                || !context.desiredAddresses("swarm").isEmpty();
+        if (needsSwarm && managers == 0) {
+            diagnostics.add(Diagnostic.error(
                             "The swarm has no manager",
                             "Nodes, networks and services need a swarm with at least one manager.")
                     .withHint("Add swarm { role = \"manager\" } to a host block."));
         }
         if (managers > 0 && managers % 2 == 0) {
-            found.add(new Diagnostic(
+            diagnostics.add(new Diagnostic(
                     Severity.WARNING,
                     "Even number of managers",
                     "With " + managers + " managers the swarm tolerates the loss of " + (managers / 2 - 1) + ", the same as with " + (managers - 1) + ".",
@@ -80,12 +80,12 @@ public final class KeepQuorum implements OrderRule {
                     List.of(),
                     "Use " + (managers - 1) + " or " + (managers + 1) + " managers."));
         }
-        return found;
+        return diagnostics;
     }
 
-    private static long managers(PlanContext planned) {
-        return planned.wanted("node").stream()
-                .filter(node -> planned.spec(node)
+    private static long countManagers(PlanContext context) {
+        return context.desiredAddresses("node").stream()
+                .filter(node -> context.spec(node)
                         .flatMap(spec -> Values.textOf(spec, "role"))
                         .filter("manager"::equals)
                         .isPresent())

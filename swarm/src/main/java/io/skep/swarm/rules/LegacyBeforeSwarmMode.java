@@ -37,9 +37,9 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        List<Node> managers = removals(graph, LegacyRole.MANAGER);
-        List<Node> agents = removals(graph, LegacyRole.AGENT);
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Node> managers = removalSteps(graph, LegacyRole.MANAGER);
+        List<Node> agents = removalSteps(graph, LegacyRole.AGENT);
         managers.forEach(manager -> agents.forEach(agent -> Ordering.order(graph, manager, agent)));
         List<Node> removals = new ArrayList<>(managers);
         removals.addAll(agents);
@@ -47,91 +47,91 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
             Address host = removal.step().address().as("host");
             graph.steps(host.as("engine")).forEach(later -> Ordering.order(graph, removal, later));
             for (Node later : graph.steps()) {
-                boolean begins =
+                boolean entersSwarmMode =
                         (later.step() instanceof InitSwarm init && init.host().equals(host))
                                 || (later.step() instanceof JoinNode join
                                         && join.address().as("host").equals(host));
-                if (begins) {
+                if (entersSwarmMode) {
                     Ordering.order(graph, removal, later);
                 }
             }
         }
-        List<Diagnostic> found = new ArrayList<>(stores(planned));
-        found.addAll(unheard(planned));
-        return found;
+        List<Diagnostic> diagnostics = new ArrayList<>(checkClusterStores(context));
+        diagnostics.addAll(checkRemoteAccess(context));
+        return diagnostics;
     }
 
     /** Warns about hosts that join a legacy swarm although their engines are not configured for remote access. */
-    private static List<Diagnostic> unheard(PlanContext planned) {
-        List<Diagnostic> found = new ArrayList<>();
-        for (Address legacy : planned.wanted(LegacyType.KIND)) {
-            boolean tls = planned.spec(legacy)
+    private static List<Diagnostic> checkRemoteAccess(PlanContext context) {
+        List<Diagnostic> diagnostics = new ArrayList<>();
+        for (Address legacy : context.desiredAddresses(LegacyType.KIND)) {
+            boolean tls = context.spec(legacy)
                     .flatMap(spec -> Values.boolOf(spec, "tls"))
                     .orElse(true);
-            boolean reached = planned.spec(legacy.as("engine"))
+            boolean engineHasTls = context.spec(legacy.as("engine"))
                     .filter(spec -> spec.get("tls") instanceof Entries)
                     .isPresent();
-            if (tls && !reached && planned.change(legacy) instanceof Change.Create) {
-                found.add(Diagnostic.error(
+            if (tls && !engineHasTls && context.change(legacy) instanceof Change.Create) {
+                diagnostics.add(Diagnostic.error(
                                 "Engine is not configured for remote access",
-                                legacy + planned.place(legacy).map(at -> " (" + at + ")").orElse("") + " joins a legacy swarm, but " + legacy.as("engine") + " has no `tls` block. skep will not issue certificates for the engine or make it listen on a port.")
+                                legacy + context.location(legacy).map(location -> " (" + location + ")").orElse("") + " joins a legacy swarm, but " + legacy.as("engine") + " has no `tls` block. skep will not issue certificates for the engine or make it listen on a port.")
                         .withHint(
                                 "Add engine { tls { listen = \"0.0.0.0:2376\" } }, unless TLS is configured outside skep.")
                         .asWarning());
             }
         }
-        return found;
+        return diagnostics;
     }
 
-    private static List<Node> removals(StepGraph graph, LegacyRole part) {
+    private static List<Node> removalSteps(StepGraph graph, LegacyRole role) {
         return graph.steps().stream()
-                .filter(node -> node.step() instanceof RemoveLegacyContainer removal && removal.kind() == part)
+                .filter(node -> node.step() instanceof RemoveLegacyContainer removal && removal.role() == role)
                 .toList();
     }
 
-    private static List<Diagnostic> stores(PlanContext planned) {
-        List<Diagnostic> found = new ArrayList<>();
-        for (Address node : planned.wanted("node")) {
+    private static List<Diagnostic> checkClusterStores(PlanContext context) {
+        List<Diagnostic> diagnostics = new ArrayList<>();
+        for (Address node : context.desiredAddresses("node")) {
             Address engine = node.as("engine");
-            Entries options = planned.spec(engine)
+            Entries options = context.spec(engine)
                     .map(spec -> Values.entriesOf(spec, "options"))
                     .orElse(Entries.NONE);
-            List<String> written = STORE_OPTIONS.stream()
+            List<String> configuredOptions = STORE_OPTIONS.stream()
                     .filter(name -> options.entries().containsKey(name))
                     .toList();
-            if (!written.isEmpty()) {
-                found.add(written(node, engine, written, planned.place(engine)));
-            } else if (!goes(planned, engine)) {
-                store(planned, node).ifPresent(store -> found.add(there(node, store)));
+            if (!configuredOptions.isEmpty()) {
+                diagnostics.add(configuredStoreError(node, engine, configuredOptions, context.location(engine)));
+            } else if (!removesClusterStore(context, engine)) {
+                observedClusterStore(context, node).ifPresent(store -> diagnostics.add(activeStoreError(node, store)));
             }
         }
-        return found;
+        return diagnostics;
     }
 
     /** Returns whether the plan removes the cluster store from the engine's settings. */
-    private static boolean goes(PlanContext planned, Address engine) {
-        return switch (planned.change(engine)) {
+    private static boolean removesClusterStore(PlanContext context, Address engine) {
+        return switch (context.change(engine)) {
             case Change.Update update ->
-                update.differences().stream().anyMatch(each -> each.path().contains("cluster-store"));
+                update.differences().stream().anyMatch(difference -> difference.path().contains("cluster-store"));
             case Change.Create _, Change.Replace _ -> true;
             case Change.NoOp _, Change.Delete _, Change.Forget _ -> false;
         };
     }
 
-    private static Optional<String> store(PlanContext planned, Address node) {
-        return planned.seen(node.as(LegacyType.KIND)) instanceof Observed.Present(Entries _, Entries outputs)
+    private static Optional<String> observedClusterStore(PlanContext context, Address node) {
+        return context.observed(node.as(LegacyType.KIND)) instanceof Observed.Present(Entries _, Entries outputs)
                 ? Values.textOf(outputs, "cluster_store").filter(store -> !store.isEmpty())
                 : Optional.empty();
     }
 
-    private static Diagnostic written(Address node, Address engine, List<String> options, Optional<String> place) {
+    private static Diagnostic configuredStoreError(Address node, Address engine, List<String> options, Optional<String> engineLocation) {
         return Diagnostic.error(
                         "Engine is incompatible with swarm mode",
-                        node + " is configured as a swarm node, but the options of " + engine + place.map(at -> " (" + at + ")").orElse("") + " include " + String.join(", ", options) + ". Swarm mode rejects these options, and Docker Engine 23.0 and later does not start with them.")
+                        node + " is configured as a swarm node, but the options of " + engine + engineLocation.map(location -> " (" + location + ")").orElse("") + " include " + String.join(", ", options) + ". Swarm mode rejects these options, and Docker Engine 23.0 and later does not start with them.")
                 .withHint("Remove these options. Swarm networks do not need an external key-value store.");
     }
 
-    private static Diagnostic there(Address node, String store) {
+    private static Diagnostic activeStoreError(Address node, String store) {
         return Diagnostic.error(
                         "Engine is incompatible with swarm mode",
                         node + " is configured as a swarm node, but its engine runs with --cluster-store=" + store + ". Swarm mode rejects this option, and Docker Engine 23.0 and later does not start with it.")

@@ -24,21 +24,21 @@ public final class ManualDrainWarning implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        List<Diagnostic> told = new ArrayList<>();
-        for (Address node : planned.wanted("node")) {
-            boolean undone = planned.change(node) instanceof Change.Update update
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Diagnostic> warnings = new ArrayList<>();
+        for (Address node : context.desiredAddresses("node")) {
+            boolean changesAvailability = context.change(node) instanceof Change.Update update
                     && update.differences().stream()
-                            .anyMatch(each -> each.path().equals("availability"));
-            Optional<String> since = undone && planned.seen(node) instanceof Observed.Present seen
-                    ? ManualDrain.since(seen.outputs())
+                            .anyMatch(difference -> difference.path().equals("availability"));
+            Optional<String> drainedAt = changesAvailability && context.observed(node) instanceof Observed.Present observed
+                    ? ManualDrain.drainedAt(observed.outputs())
                     : Optional.empty();
-            since.ifPresent(moment -> told.add(Diagnostic.error(
+            drainedAt.ifPresent(timestamp -> warnings.add(Diagnostic.error(
                             "Manual drain will be reverted",
-                            planned.told(node) + " was drained by `skep drain` at " + moment + ". This plan makes it accept tasks again.")
+                            context.describe(node) + " was drained by `skep drain` at " + timestamp + ". This plan makes it accept tasks again.")
                     .withHint("To keep the node drained, set availability = \"drain\" in its `swarm` block.")
                     .asWarning()));
         }
-        return told;
+        return warnings;
     }
 }

@@ -26,25 +26,25 @@ public final class NetworkNameWarning implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        SortedSet<Address> ours = planned.wanted("network");
-        List<String> names = ours.stream().map(ObjectNames::docker).toList();
-        List<Diagnostic> told = new ArrayList<>();
-        for (Address service : planned.wanted("service")) {
-            List<Address> joined = planned.seen(service) instanceof Observed.Present there
-                    ? ServiceType.networks(there.values())
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        SortedSet<Address> managedNetworks = context.desiredAddresses("network");
+        List<String> managedNames = managedNetworks.stream().map(ObjectNames::dockerName).toList();
+        List<Diagnostic> warnings = new ArrayList<>();
+        for (Address service : context.desiredAddresses("service")) {
+            List<Address> attached = context.observed(service) instanceof Observed.Present present
+                    ? ServiceType.networks(present.values())
                     : List.of();
-            for (Address network : ServiceType.networks(planned.spec(service).orElse(Entries.NONE))) {
-                String name = ObjectNames.docker(network);
-                if (!ours.contains(network) && !joined.contains(network) && !names.contains(name)) {
-                    NameSuggester.hint(name, names)
-                            .ifPresent(hint -> told.add(Diagnostic.warning(
+            for (Address network : ServiceType.networks(context.spec(service).orElse(Entries.NONE))) {
+                String name = ObjectNames.dockerName(network);
+                if (!managedNetworks.contains(network) && !attached.contains(network) && !managedNames.contains(name)) {
+                    NameSuggester.hint(name, managedNames)
+                            .ifPresent(hint -> warnings.add(Diagnostic.warning(
                                             "Network is not defined in the topology",
-                                            planned.told(service) + " is attached to \"" + name + "\", which must already exist in the swarm.")
+                                            context.describe(service) + " is attached to \"" + name + "\", which must already exist in the swarm.")
                                     .withHint(hint)));
                 }
             }
         }
-        return told;
+        return warnings;
     }
 }

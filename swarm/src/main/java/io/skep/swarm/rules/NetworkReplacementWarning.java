@@ -26,28 +26,28 @@ public final class NetworkReplacementWarning implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        List<Diagnostic> told = new ArrayList<>();
-        for (Address network : planned.wanted("network")) {
-            if (planned.change(network) instanceof Change.Replace replace && !replace.createFirst()) {
-                told(planned, replace).ifPresent(told::add);
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Diagnostic> warnings = new ArrayList<>();
+        for (Address network : context.desiredAddresses("network")) {
+            if (context.change(network) instanceof Change.Replace replace && !replace.createBeforeDestroy()) {
+                warning(context, replace).ifPresent(warnings::add);
             }
         }
-        return told;
+        return warnings;
     }
 
-    private static Optional<Diagnostic> told(PlanContext planned, Change.Replace replace) {
-        String stopped = planned.wanted("service").stream()
-                .filter(service -> planned.change(service) instanceof Change.Replace)
-                .filter(service -> planned.spec(service).stream()
+    private static Optional<Diagnostic> warning(PlanContext context, Change.Replace replace) {
+        String stoppedServices = context.desiredAddresses("service").stream()
+                .filter(service -> context.change(service) instanceof Change.Replace)
+                .filter(service -> context.spec(service).stream()
                         .anyMatch(spec -> ServiceType.networks(spec).contains(replace.address())))
                 .map(Address::toString)
                 .collect(Collectors.joining(", "));
-        Optional<String> why = new NetworkType().alone(replace.address(), replace.before(), replace.after());
-        if (stopped.isEmpty() || why.isEmpty()) {
+        Optional<String> reason = new NetworkType().coexistenceConflict(replace.address(), replace.before(), replace.after());
+        if (stoppedServices.isEmpty() || reason.isEmpty()) {
             return Optional.empty();
         }
-        String detail = replace.address() + " is replaced, and the old network must be destroyed first: " + why.get() + ". These services stop in the meantime: " + stopped + ".";
+        String detail = replace.address() + " is replaced, and the old network must be destroyed first: " + reason.get() + ". These services stop in the meantime: " + stoppedServices + ".";
         return Optional.of(new Diagnostic(
                 Severity.WARNING,
                 "Network replacement stops services",

@@ -15,7 +15,7 @@ import io.skep.swarm.node.drain.SnapshotServices;
 import io.skep.swarm.node.membership.CheckUnlockKey;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.UnlockNode;
-import io.skep.swarm.rules.Ordering.Stretch;
+import io.skep.swarm.rules.Ordering.StepRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,81 +39,81 @@ public final class OneManagerEngineAtATime implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        List<Stretch> engines = graph.steps().stream()
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<StepRange> engines = graph.steps().stream()
                 .map(step -> step.step().address().as("node"))
                 .distinct()
-                .filter(node -> isManager(planned, node))
+                .filter(node -> isManager(context, node))
                 .sorted()
-                .map(node -> changes(graph, planned, node))
+                .map(node -> disruptiveSteps(graph, context, node))
                 .filter(steps -> !steps.isEmpty())
-                .map(steps -> whole(graph, steps))
-                .sorted((one, other) -> Boolean.compare(beganSwarm(planned, one), beganSwarm(planned, other)))
+                .map(steps -> outageRange(graph, steps))
+                .sorted((left, right) -> Boolean.compare(isInitialManager(context, left), isInitialManager(context, right)))
                 .toList();
-        Set<Address> going = Ordering.having(graph, DemoteNode.class);
-        PlannedQuorum now = PlannedQuorum.seen(graph, planned);
-        unlockFirst(graph, now, engines);
+        Set<Address> demotedManagers = Ordering.addressesWith(graph, DemoteNode.class);
+        PlannedQuorum currentQuorum = PlannedQuorum.observed(graph, context);
+        unlockFirst(graph, currentQuorum, engines);
         // A node that an earlier run promoted but failed to save in the state counts toward the quorum like any other
         // manager.
-        Set<Address> coming = new TreeSet<>(Ordering.coming(graph));
-        coming.removeAll(now.answering());
+        Set<Address> newManagers = new TreeSet<>(Ordering.addedManagers(graph));
+        newManagers.removeAll(currentQuorum.reachable());
         // A manager that leaves and rejoins counts as an addition.
-        Set<Address> again = Ordering.coming(graph);
-        List<Stretch> removals = Ordering.removals(graph, node -> going.contains(node) && !again.contains(node));
+        Set<Address> addedOrRejoining = Ordering.addedManagers(graph);
+        List<StepRange> removals = Ordering.removals(graph, node -> demotedManagers.contains(node) && !addedOrRejoining.contains(node));
         // If the swarm is not in the state, no node can join it before the engines of its managers are ready.
-        boolean wait = !coming.isEmpty()
-                && !(planned.change(Cluster.ADDRESS) instanceof Change.Create)
+        boolean addManagersFirst = !newManagers.isEmpty()
+                && !(context.change(Cluster.ADDRESS) instanceof Change.Create)
                 && !engines.stream()
-                        .allMatch(engine -> during(graph, now, removals, engine).spares(node(engine)));
+                        .allMatch(engine -> quorumDuring(graph, currentQuorum, removals, engine).hasQuorumWithout(nodeOf(engine)));
         // The engine of a future manager changes before its promotion, when a restart does not affect the quorum.
-        List<Stretch> first = engines.stream()
-                .filter(engine -> wait && coming.contains(node(engine)))
+        List<StepRange> beforeAdditions = engines.stream()
+                .filter(engine -> addManagersFirst && newManagers.contains(nodeOf(engine)))
                 .toList();
-        List<Stretch> later =
-                engines.stream().filter(engine -> !first.contains(engine)).toList();
-        Ordering.chain(graph, later);
-        if (wait) {
-            Ordering.order(graph, first, Ordering.additions(graph, coming::contains));
-            Ordering.order(graph, Ordering.additions(graph, coming::contains), later);
+        List<StepRange> managerRestarts =
+                engines.stream().filter(engine -> !beforeAdditions.contains(engine)).toList();
+        Ordering.chain(graph, managerRestarts);
+        if (addManagersFirst) {
+            Ordering.order(graph, beforeAdditions, Ordering.additions(graph, newManagers::contains));
+            Ordering.order(graph, Ordering.additions(graph, newManagers::contains), managerRestarts);
         }
-        PlannedQuorum then = wait ? now.with(coming) : now;
-        boolean afterwards =
-                later.stream().anyMatch(engine -> missed(during(graph, then, removals, engine), node(engine)));
-        if (afterwards) {
-            Ordering.order(graph, removals, later);
+        PlannedQuorum quorumAtRestart = addManagersFirst ? currentQuorum.with(newManagers) : currentQuorum;
+        boolean removeManagersFirst =
+                managerRestarts.stream().anyMatch(engine -> isNeededForQuorum(quorumDuring(graph, quorumAtRestart, removals, engine), nodeOf(engine)));
+        if (removeManagersFirst) {
+            Ordering.order(graph, removals, managerRestarts);
         }
-        Ordering.order(graph, later, Ordering.additions(graph, node -> !wait || !coming.contains(node)));
-        Ordering.order(graph, later, Ordering.removals(graph, going::contains));
-        List<Diagnostic> said = new ArrayList<>(unwatched(graph, planned, engines));
-        later.forEach(engine -> judged(planned, during(graph, then, removals, engine), node(engine))
-                .ifPresent(said::add));
-        if (planned.change(Cluster.ADDRESS) instanceof Change.Create) {
-            unrecorded(now, engines).ifPresent(said::add);
+        Ordering.order(graph, managerRestarts, Ordering.additions(graph, node -> !addManagersFirst || !newManagers.contains(node)));
+        Ordering.order(graph, managerRestarts, Ordering.removals(graph, demotedManagers::contains));
+        List<Diagnostic> diagnostics = new ArrayList<>(checkUnmonitoredReboots(graph, context, engines));
+        managerRestarts.forEach(engine -> checkQuorum(context, quorumDuring(graph, quorumAtRestart, removals, engine), nodeOf(engine))
+                .ifPresent(diagnostics::add));
+        if (context.change(Cluster.ADDRESS) instanceof Change.Create) {
+            checkSwarmNotInState(currentQuorum, engines).ifPresent(diagnostics::add);
         }
-        return said;
+        return diagnostics;
     }
 
     /**
      * Returns an error if several managers restart while the swarm is not in the state. The steps that wait for a node
      * to return run only after the swarm is added to the state, which follows the changes to its managers' engines.
      */
-    private static Optional<Diagnostic> unrecorded(PlannedQuorum now, List<Stretch> engines) {
-        long missed = engines.stream()
-                .filter(engine -> now.managers().contains(node(engine)))
+    private static Optional<Diagnostic> checkSwarmNotInState(PlannedQuorum currentQuorum, List<StepRange> engines) {
+        long restartingManagers = engines.stream()
+                .filter(engine -> currentQuorum.managers().contains(nodeOf(engine)))
                 .count();
         return Optional.of(Diagnostic.error(
                                 "Several managers would be down at once",
                                 "The swarm is not in the state yet, so skep cannot wait for each manager to return before it restarts the next.")
                         .withHint("Apply without the engine changes first, then apply again with them."))
-                .filter(_ -> missed > 1);
+                .filter(_ -> restartingManagers > 1);
     }
 
     /** Returns the host and engine steps that may take this manager offline. */
-    private static List<Node> changes(StepGraph graph, PlanContext planned, Address node) {
+    private static List<Node> disruptiveSteps(StepGraph graph, PlanContext context, Address node) {
         return Stream.of("host", "engine")
                 .map(node::as)
-                .filter(changed -> managersChange(graph, planned, changed))
-                .flatMap(changed -> graph.steps(changed).stream())
+                .filter(resource -> mayDisruptManager(graph, context, resource))
+                .flatMap(resource -> graph.steps(resource).stream())
                 .toList();
     }
 
@@ -121,13 +121,13 @@ public final class OneManagerEngineAtATime implements OrderRule {
      * Returns an error if manager hosts reboot without the node steps that wait for them. A rebooted host is reachable
      * long before its engine is a manager again, and only the node's steps wait for that.
      */
-    private static List<Diagnostic> unwatched(StepGraph graph, PlanContext planned, List<Stretch> engines) {
+    private static List<Diagnostic> checkUnmonitoredReboots(StepGraph graph, PlanContext context, List<StepRange> engines) {
         List<Address> nodes =
-                engines.stream().map(OneManagerEngineAtATime::node).toList();
+                engines.stream().map(OneManagerEngineAtATime::nodeOf).toList();
         String hosts = nodes.stream()
-                .filter(node -> Ordering.goesUnwatched(graph, planned, node))
+                .filter(node -> Ordering.hasUnmonitoredOutage(graph, context, node))
                 .map(node -> node.as("host"))
-                .filter(host -> Ordering.startsAgain(graph, planned, host))
+                .filter(host -> Ordering.reboots(graph, context, host))
                 .map(Address::toString)
                 .collect(Collectors.joining(", "));
         if (hosts.isEmpty() || nodes.size() == 1) {
@@ -143,95 +143,95 @@ public final class OneManagerEngineAtATime implements OrderRule {
     /**
      * Unlocks managers that an earlier run left locked before any engine changes, so that they count toward the quorum.
      */
-    private static void unlockFirst(StepGraph graph, PlannedQuorum now, List<Stretch> engines) {
-        List<Stretch> locked = Ordering.stretches(
+    private static void unlockFirst(StepGraph graph, PlannedQuorum currentQuorum, List<StepRange> engines) {
+        List<StepRange> locked = Ordering.ranges(
                 graph,
                 "node",
                 step -> step instanceof UnlockNode
-                        && now.managers().contains(step.address())
-                        && !now.answering().contains(step.address()));
+                        && currentQuorum.managers().contains(step.address())
+                        && !currentQuorum.reachable().contains(step.address()));
         Ordering.order(graph, locked, engines);
     }
 
     /** Returns the managers at the time of an engine change, after the removals and unlocks that precede it. */
-    private static PlannedQuorum during(StepGraph graph, PlannedQuorum majority, List<Stretch> removals, Stretch engine) {
-        TreeSet<Address> gone = new TreeSet<>();
+    private static PlannedQuorum quorumDuring(StepGraph graph, PlannedQuorum quorum, List<StepRange> removals, StepRange engine) {
+        TreeSet<Address> removed = new TreeSet<>();
         removals.stream()
                 .filter(removal -> graph.comesAfter(engine.first(), removal.last()))
-                .forEach(removal -> gone.add(removal.first().step().address()));
-        return majority.at(graph, engine.first()).without(gone);
+                .forEach(removal -> removed.add(removal.first().step().address()));
+        return quorum.atStartOf(graph, engine.first()).without(removed);
     }
 
     /**
      * Extends an engine's steps to the whole outage, from the snapshot before the drain to the check after the upgrade.
      * In an autolocked swarm, the outage lasts until the manager is unlocked.
      */
-    private static Stretch whole(StepGraph graph, List<Node> engine) {
-        List<Node> node = graph.steps(engine.getFirst().step().address().as("node"));
-        Node first = node.stream()
+    private static StepRange outageRange(StepGraph graph, List<Node> engineSteps) {
+        List<Node> nodeSteps = graph.steps(engineSteps.getFirst().step().address().as("node"));
+        Node first = nodeSteps.stream()
                 .filter(step -> step.step() instanceof SnapshotServices || step.step() instanceof CheckUnlockKey)
                 .findFirst()
-                .orElse(engine.getFirst());
-        Node last = engine.getLast();
-        for (Node step : node) {
+                .orElse(engineSteps.getFirst());
+        Node last = engineSteps.getLast();
+        for (Node step : nodeSteps) {
             last = step.step() instanceof UnlockNode || step.step() instanceof CheckUpgraded ? step : last;
         }
-        return new Stretch(first, last);
+        return new StepRange(first, last);
     }
 
     /**
      * Returns whether the swarm was initialized on this manager. That manager is usually the leader, so it restarts
      * last and the others elect a leader only once.
      */
-    private static boolean beganSwarm(PlanContext planned, Stretch engine) {
-        return Cluster.begunOn(planned).equals(Optional.of(node(engine).as("host")));
+    private static boolean isInitialManager(PlanContext context, StepRange engine) {
+        return Cluster.initializedOn(context).equals(Optional.of(nodeOf(engine).as("host")));
     }
 
-    private static Address node(Stretch engine) {
+    private static Address nodeOf(StepRange engine) {
         return engine.first().step().address().as("node");
     }
 
-    private static boolean missed(PlannedQuorum majority, Address node) {
-        return majority.managers().contains(node) && !majority.spares(node);
+    private static boolean isNeededForQuorum(PlannedQuorum quorum, Address node) {
+        return quorum.managers().contains(node) && !quorum.hasQuorumWithout(node);
     }
 
     /** Returns a diagnostic if the swarm loses its quorum while the engine of the given manager restarts. */
-    private static Optional<Diagnostic> judged(PlanContext planned, PlannedQuorum majority, Address node) {
-        if (!missed(majority, node)) {
+    private static Optional<Diagnostic> checkQuorum(PlanContext context, PlannedQuorum quorum, Address node) {
+        if (!isNeededForQuorum(quorum, node)) {
             return Optional.empty();
         }
         return Optional.of(
-                majority.managers().size() == 1
-                        ? alone(planned, node)
+                quorum.managers().size() == 1
+                        ? onlyManagerWarning(context, node)
                         : Diagnostic.error(
                                         "The swarm would lose its quorum",
-                                        "This plan changes the engine on " + node.label() + ", and only " + majority.others(node) + " of " + majority.managers().size() + " managers would remain reachable.")
+                                        "This plan changes the engine on " + node.label() + ", and only " + quorum.countReachableExcept(node) + " of " + quorum.managers().size() + " managers would remain reachable.")
                                 .withHint("Bring the other managers back online or add a manager first."));
     }
 
-    private static Diagnostic alone(PlanContext planned, Address node) {
+    private static Diagnostic onlyManagerWarning(PlanContext context, Address node) {
         return Diagnostic.warning(
                         "The only manager's engine may restart",
                         "The swarm has no manager while the engine on " + node.label() + " restarts.")
                 .withHint(
-                        Autolock.isOn(planned)
-                                ? "The manager will be locked after the restart. skep does not change its engine unless " + Autolock.VARIABLE + " is set to the output of `docker swarm unlock-key -q` on that host."
+                        Autolock.isEnabled(context)
+                                ? "The manager will be locked after the restart. skep does not change its engine unless " + Autolock.KEY_VARIABLE + " is set to the output of `docker swarm unlock-key -q` on that host."
                                 : "Use three managers to keep the swarm available during a restart.");
     }
 
-    private static boolean isManager(PlanContext planned, Address node) {
-        return planned.spec(node)
+    private static boolean isManager(PlanContext context, Address node) {
+        return context.spec(node)
                 .flatMap(spec -> Values.textOf(spec, "role"))
                 .filter("manager"::equals)
                 .isPresent();
     }
 
-    private static boolean managersChange(StepGraph graph, PlanContext planned, Address changed) {
+    private static boolean mayDisruptManager(StepGraph graph, PlanContext context, Address resource) {
         // A manager whose node is replaced has already been demoted when its engine changes.
-        return !(planned.change(changed.as("node")) instanceof Change.Replace)
-                && (changed.kind().equals("host")
-                        ? Ordering.startsAgain(graph, planned, changed)
-                        : mayRestart(planned.change(changed)));
+        return !(context.change(resource.as("node")) instanceof Change.Replace)
+                && (resource.kind().equals("host")
+                        ? Ordering.reboots(graph, context, resource)
+                        : mayRestart(context.change(resource)));
     }
 
     private static boolean mayRestart(Change engine) {

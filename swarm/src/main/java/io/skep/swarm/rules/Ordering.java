@@ -33,12 +33,12 @@ final class Ordering {
     private Ordering() {}
 
     /** A range of related steps of one resource, from the first to the last. */
-    record Stretch(Node first, Node last) {}
+    record StepRange(Node first, Node last) {}
 
     /** Makes {@code later} depend on {@code earlier}, unless the graph already orders them the other way. */
     static void order(StepGraph graph, Node earlier, Node later) {
         if (!earlier.equals(later) && !graph.comesAfter(/* later= */ earlier, /* earlier= */ later)) {
-            graph.after(later, earlier);
+            graph.orderAfter(later, earlier);
         }
     }
 
@@ -46,10 +46,10 @@ final class Ordering {
      * Makes each range start after all preceding ranges have ended. Every pair is ordered, not only neighbors, because
      * a range that must run ahead of its position, such as a canary, does not link its neighbors.
      */
-    static void chain(StepGraph graph, List<Stretch> stretches) {
-        for (int index = 1; index < stretches.size(); index++) {
-            Node first = stretches.get(index).first();
-            for (Stretch earlier : stretches.subList(0, index).reversed()) {
+    static void chain(StepGraph graph, List<StepRange> ranges) {
+        for (int index = 1; index < ranges.size(); index++) {
+            Node first = ranges.get(index).first();
+            for (StepRange earlier : ranges.subList(0, index).reversed()) {
                 if (!graph.comesAfter(first, earlier.last())) {
                     order(graph, earlier.last(), first);
                 }
@@ -58,9 +58,9 @@ final class Ordering {
     }
 
     /** Makes every later range start after all earlier ranges have ended. */
-    static void order(StepGraph graph, List<Stretch> earlier, List<Stretch> later) {
-        for (Stretch before : earlier) {
-            for (Stretch after : later) {
+    static void order(StepGraph graph, List<StepRange> earlier, List<StepRange> later) {
+        for (StepRange before : earlier) {
+            for (StepRange after : later) {
                 order(graph, before.last(), after.first());
             }
         }
@@ -70,39 +70,39 @@ final class Ordering {
      * Returns, for each matching node, the range of steps that join, promote and configure it, including those that
      * follow a join.
      */
-    static List<Stretch> additions(StepGraph graph, Predicate<Address> which) {
-        return stretches(graph, which, Ordering::adds);
+    static List<StepRange> additions(StepGraph graph, Predicate<Address> nodeFilter) {
+        return ranges(graph, nodeFilter, Ordering::isAdditionStep);
     }
 
     /** Returns, for each matching node, the range of steps that remove or demote it. */
-    static List<Stretch> removals(StepGraph graph, Predicate<Address> which) {
-        return stretches(graph, which, Ordering::takes);
+    static List<StepRange> removals(StepGraph graph, Predicate<Address> nodeFilter) {
+        return ranges(graph, nodeFilter, Ordering::isRemovalStep);
     }
 
     /** Returns, for each resource of the given kind, the range of its steps that match the filter. */
-    static List<Stretch> stretches(StepGraph graph, String kind, Predicate<Step> sort) {
-        SortedMap<Address, Stretch> stretches = new TreeMap<>();
+    static List<StepRange> ranges(StepGraph graph, String kind, Predicate<Step> stepFilter) {
+        SortedMap<Address, StepRange> ranges = new TreeMap<>();
         for (Node node : graph.steps()) {
             Address address = node.step().address();
-            if (address.kind().equals(kind) && sort.test(node.step())) {
-                stretches.merge(address, new Stretch(node, node), (begun, _) -> new Stretch(begun.first(), node));
+            if (address.kind().equals(kind) && stepFilter.test(node.step())) {
+                ranges.merge(address, new StepRange(node, node), (existing, _) -> new StepRange(existing.first(), node));
             }
         }
-        return List.copyOf(stretches.values());
+        return List.copyOf(ranges.values());
     }
 
     /** Returns the addresses of the resources that have a step of the given type. */
-    static SortedSet<Address> having(StepGraph graph, Class<? extends Step> act) {
+    static SortedSet<Address> addressesWith(StepGraph graph, Class<? extends Step> stepType) {
         TreeSet<Address> addresses = new TreeSet<>();
         graph.steps().stream()
-                .filter(node -> act.isInstance(node.step()))
+                .filter(node -> stepType.isInstance(node.step()))
                 .forEach(node -> addresses.add(node.step().address()));
         return addresses;
     }
 
     /** Returns the nodes that are promoted to manager or join as managers. */
-    static Set<Address> coming(StepGraph graph) {
-        TreeSet<Address> coming = new TreeSet<>();
+    static Set<Address> addedManagers(StepGraph graph) {
+        TreeSet<Address> managers = new TreeSet<>();
         for (Node node : graph.steps()) {
             Step step = node.step();
             boolean manager = step instanceof PromoteNode
@@ -111,20 +111,20 @@ final class Ordering {
                                     .filter("manager"::equals)
                                     .isPresent());
             if (manager) {
-                coming.add(step.address());
+                managers.add(step.address());
             }
         }
-        return coming;
+        return managers;
     }
 
     /**
      * Returns the nodes that are removed from the swarm, including those whose failed join is cleaned up without a new
      * join.
      */
-    static SortedSet<Address> leaving(StepGraph graph) {
-        SortedSet<Address> leaving = having(graph, RemoveBrokenJoin.class);
-        leaving.removeAll(having(graph, JoinNode.class));
-        leaving.addAll(having(graph, RemoveNode.class));
+    static SortedSet<Address> leavingNodes(StepGraph graph) {
+        SortedSet<Address> leaving = addressesWith(graph, RemoveBrokenJoin.class);
+        leaving.removeAll(addressesWith(graph, JoinNode.class));
+        leaving.addAll(addressesWith(graph, RemoveNode.class));
         return leaving;
     }
 
@@ -133,9 +133,9 @@ final class Ordering {
      * it has in saved plans. A host that was not ready has that step too, but does not count because it was not in
      * service.
      */
-    static boolean startsAgain(StepGraph graph, PlanContext planned, Address host) {
-        return planned.change(host) instanceof Change.Update update
-                && update.differences().stream().noneMatch(each -> each.path().equals("ready"))
+    static boolean reboots(StepGraph graph, PlanContext context, Address host) {
+        return context.change(host) instanceof Change.Update update
+                && update.differences().stream().noneMatch(difference -> difference.path().equals("ready"))
                 && graph.steps(host).stream().anyMatch(step -> step.id().endsWith("ReachHost"));
     }
 
@@ -143,17 +143,17 @@ final class Ordering {
      * Returns whether a node's engine goes down without being drained and checked. This happens if the plan excludes
      * the node or was created without a refresh.
      */
-    static boolean goesUnwatched(StepGraph graph, PlanContext planned, Address node) {
-        boolean goes = EngineOutage.comes(planned, node) || startsAgain(graph, planned, node.as("host"));
-        boolean stays = planned.change(node) instanceof Change.NoOp || planned.change(node) instanceof Change.Update;
-        return goes && stays && graph.steps(node).stream().noneMatch(step -> step.step() instanceof CheckUpgraded);
+    static boolean hasUnmonitoredOutage(StepGraph graph, PlanContext context, Address node) {
+        boolean hasOutage = EngineOutage.isPlanned(context, node) || reboots(graph, context, node.as("host"));
+        boolean remainsInSwarm = context.change(node) instanceof Change.NoOp || context.change(node) instanceof Change.Update;
+        return hasOutage && remainsInSwarm && graph.steps(node).stream().noneMatch(step -> step.step() instanceof CheckUpgraded);
     }
 
-    private static List<Stretch> stretches(StepGraph graph, Predicate<Address> which, Predicate<Step> sort) {
-        return stretches(graph, "node", step -> which.test(step.address()) && sort.test(step));
+    private static List<StepRange> ranges(StepGraph graph, Predicate<Address> nodeFilter, Predicate<Step> stepFilter) {
+        return ranges(graph, "node", step -> nodeFilter.test(step.address()) && stepFilter.test(step));
     }
 
-    private static boolean takes(Step step) {
+    private static boolean isRemovalStep(Step step) {
         return step instanceof DemoteNode
                 || step instanceof DrainNode
                 || step instanceof LeaveSwarm
@@ -161,7 +161,7 @@ final class Ordering {
                 || step instanceof RemoveNode;
     }
 
-    private static boolean adds(Step step) {
+    private static boolean isAdditionStep(Step step) {
         return step instanceof JoinNode
                 || step instanceof IdentifyNode
                 || step instanceof ApplyNodeSettings

@@ -16,9 +16,9 @@ final class PlannedNodes {
     private PlannedNodes() {}
 
     /** Returns those of the given nodes that may satisfy the constraints. */
-    static List<Address> allowed(PlanContext planned, Placement placing, Collection<Address> nodes) {
+    static List<Address> eligible(PlanContext context, Placement placement, Collection<Address> nodes) {
         return nodes.stream()
-                .filter(node -> placing.mayAllow(document(planned, node)))
+                .filter(node -> placement.mayAllow(toApiJson(context, node)))
                 .toList();
     }
 
@@ -26,9 +26,9 @@ final class PlannedNodes {
      * Returns what the plan knows about a node, in the format of the Engine API. Observed values take precedence over
      * those in the topology.
      */
-    private static ObjectNode document(PlanContext planned, Address node) {
-        Entries settings = settings(planned, node);
-        Entries outputs = planned.seen(node) instanceof Observed.Present present ? present.outputs() : Entries.NONE;
+    private static ObjectNode toApiJson(PlanContext context, Address node) {
+        Entries settings = settings(context, node);
+        Entries outputs = context.observed(node) instanceof Observed.Present present ? present.outputs() : Entries.NONE;
         ObjectNode document =
                 EngineJson.object().put("ID", Values.textOf(outputs, "node_id").orElse(""));
         document.putObject("Status")
@@ -38,14 +38,14 @@ final class PlannedNodes {
         Values.textMapOf(settings, "labels").forEach(spec.putObject("Labels")::put);
         ObjectNode description = document.putObject("Description")
                 .put("Hostname", Values.textOf(outputs, "hostname").orElse(node.label()));
-        Values.textMapOf(settings(planned, node.as("engine")), "labels")
+        Values.textMapOf(settings(context, node.as("engine")), "labels")
                 .forEach(description.putObject("Engine").putObject("Labels")::put);
         return document;
     }
 
-    private static Entries settings(PlanContext planned, Address address) {
-        return planned.seen(address) instanceof Observed.Present present
+    private static Entries settings(PlanContext context, Address address) {
+        return context.observed(address) instanceof Observed.Present present
                 ? present.values()
-                : planned.spec(address).orElse(Entries.NONE);
+                : context.spec(address).orElse(Entries.NONE);
     }
 }

@@ -16,51 +16,51 @@ import java.util.TreeSet;
  * The managers of the swarm at some point in a plan.
  *
  * @param managers all managers
- * @param answering the managers that are reachable
+ * @param reachable the managers that are reachable
  */
-record PlannedQuorum(Set<Address> managers, Set<Address> answering) {
+record PlannedQuorum(Set<Address> managers, Set<Address> reachable) {
 
     /** Returns the observed managers, both those in the topology and those that the plan removes. */
-    static PlannedQuorum seen(StepGraph graph, PlanContext planned) {
-        TreeSet<Address> managers = new TreeSet<>(planned.wanted("node"));
-        managers.addAll(Ordering.having(graph, DemoteNode.class));
-        managers.removeIf(node -> !(planned.seen(node) instanceof Observed.Present seen
-                && Values.textOf(seen.values(), "role")
+    static PlannedQuorum observed(StepGraph graph, PlanContext context) {
+        TreeSet<Address> managers = new TreeSet<>(context.desiredAddresses("node"));
+        managers.addAll(Ordering.addressesWith(graph, DemoteNode.class));
+        managers.removeIf(node -> !(context.observed(node) instanceof Observed.Present observed
+                && Values.textOf(observed.values(), "role")
                         .filter("manager"::equals)
                         .isPresent()));
-        TreeSet<Address> answering = new TreeSet<>(managers);
-        answering.removeIf(node -> !answers(planned, node));
-        return new PlannedQuorum(managers, answering);
+        TreeSet<Address> reachable = new TreeSet<>(managers);
+        reachable.removeIf(node -> !isReachable(context, node));
+        return new PlannedQuorum(managers, reachable);
     }
 
     /** Returns whether a node was observed to be reachable, unlocked and still the member that the swarm knows. */
-    static boolean answers(PlanContext planned, Address node) {
-        return planned.seen(node.as("host")) instanceof Observed.Present
-                && planned.seen(node) instanceof Observed.Present seen
-                && !Values.boolOf(seen.values(), "joined").equals(Optional.of(false))
-                && !Values.boolOf(seen.values(), "locked").equals(Optional.of(true));
+    static boolean isReachable(PlanContext context, Address node) {
+        return context.observed(node.as("host")) instanceof Observed.Present
+                && context.observed(node) instanceof Observed.Present observed
+                && !Values.boolOf(observed.values(), "joined").equals(Optional.of(false))
+                && !Values.boolOf(observed.values(), "locked").equals(Optional.of(true));
     }
 
     /** Returns the quorum after the given managers are added. */
-    PlannedQuorum with(Set<Address> coming) {
-        TreeSet<Address> all = new TreeSet<>(managers);
-        all.addAll(coming);
-        TreeSet<Address> more = new TreeSet<>(answering);
-        more.addAll(coming);
-        return new PlannedQuorum(all, more);
+    PlannedQuorum with(Set<Address> added) {
+        TreeSet<Address> newManagers = new TreeSet<>(managers);
+        newManagers.addAll(added);
+        TreeSet<Address> newReachable = new TreeSet<>(reachable);
+        newReachable.addAll(added);
+        return new PlannedQuorum(newManagers, newReachable);
     }
 
     /** Returns the quorum after the given managers are removed. */
-    PlannedQuorum without(Set<Address> gone) {
-        TreeSet<Address> fewer = new TreeSet<>(managers);
-        fewer.removeAll(gone);
-        TreeSet<Address> less = new TreeSet<>(answering);
-        less.removeAll(gone);
-        return new PlannedQuorum(fewer, less);
+    PlannedQuorum without(Set<Address> removed) {
+        TreeSet<Address> newManagers = new TreeSet<>(managers);
+        newManagers.removeAll(removed);
+        TreeSet<Address> newReachable = new TreeSet<>(reachable);
+        newReachable.removeAll(removed);
+        return new PlannedQuorum(newManagers, newReachable);
     }
 
     /** Returns the quorum at the start of a step. Managers that are unlocked before that step count as reachable. */
-    PlannedQuorum at(StepGraph graph, Node step) {
+    PlannedQuorum atStartOf(StepGraph graph, Node step) {
         TreeSet<Address> unlocked = new TreeSet<>(managers);
         unlocked.removeIf(manager -> graph.steps(manager).stream()
                 .noneMatch(each -> each.step() instanceof UnlockNode && graph.comesAfter(step, each)));
@@ -68,12 +68,12 @@ record PlannedQuorum(Set<Address> managers, Set<Address> answering) {
     }
 
     /** Returns the number of reachable managers other than the given one. */
-    long others(Address node) {
-        return answering.stream().filter(each -> !each.equals(node)).count();
+    long countReachableExcept(Address node) {
+        return reachable.stream().filter(each -> !each.equals(node)).count();
     }
 
     /** Returns whether the swarm keeps its quorum while the given manager is down. */
-    boolean spares(Address node) {
-        return others(node) > managers.size() / 2;
+    boolean hasQuorumWithout(Address node) {
+        return countReachableExcept(node) > managers.size() / 2;
     }
 }

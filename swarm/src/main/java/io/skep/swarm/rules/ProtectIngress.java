@@ -30,35 +30,35 @@ public final class ProtectIngress implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        List<Node> changing = graph.steps().stream()
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Node> ingressSteps = graph.steps().stream()
                 .filter(node -> node.step().address().kind().equals("network"))
-                .filter(node -> mesh(planned.change(node.step().address())))
+                .filter(node -> createsOrDestroysIngress(context.change(node.step().address())))
                 .toList();
-        if (changing.isEmpty()) {
+        if (ingressSteps.isEmpty()) {
             return List.of();
         }
-        List<Diagnostic> refused = new ArrayList<>();
+        List<Diagnostic> errors = new ArrayList<>();
         TreeSet<Address> networks = new TreeSet<>();
-        changing.forEach(node -> networks.add(node.step().address()));
-        for (Address service : planned.wanted("service")) {
-            boolean stays =
-                    planned.change(service) instanceof Change.NoOp || planned.change(service) instanceof Change.Update;
-            if (stays
-                    && planned.seen(service) instanceof Observed.Present(Entries values, Entries _)
-                    && publishes(values)) {
-                refused.add(refusal(networks.first(), service));
+        ingressSteps.forEach(node -> networks.add(node.step().address()));
+        for (Address service : context.desiredAddresses("service")) {
+            boolean isKept =
+                    context.change(service) instanceof Change.NoOp || context.change(service) instanceof Change.Update;
+            if (isKept
+                    && context.observed(service) instanceof Observed.Present(Entries values, Entries _)
+                    && publishesThroughIngress(values)) {
+                errors.add(ingressInUseError(networks.first(), service));
             }
         }
-        order(graph, changing);
-        return refused;
+        apply(graph, ingressSteps);
+        return errors;
     }
 
-    private static void order(StepGraph graph, List<Node> changing) {
+    private static void apply(StepGraph graph, List<Node> ingressSteps) {
         for (Node node : graph.steps()) {
-            for (Node change : changing) {
+            for (Node change : ingressSteps) {
                 if (node.step() instanceof CreateService create
-                        && publishes(create.spec())
+                        && publishesThroughIngress(create.spec())
                         && change.step() instanceof CreateNetwork) {
                     Ordering.order(graph, change, node);
                 } else if (node.step() instanceof RemoveService) {
@@ -68,20 +68,20 @@ public final class ProtectIngress implements OrderRule {
         }
     }
 
-    private static boolean mesh(Change change) {
+    private static boolean createsOrDestroysIngress(Change change) {
         return switch (change) {
-            case Change.Create create -> ingress(create.after());
-            case Change.Replace replace -> ingress(replace.after()) || ingress(replace.before());
-            case Change.Delete delete -> ingress(delete.before());
+            case Change.Create create -> isIngress(create.after());
+            case Change.Replace replace -> isIngress(replace.after()) || isIngress(replace.before());
+            case Change.Delete delete -> isIngress(delete.before());
             case Change.Update _, Change.NoOp _, Change.Forget _ -> false;
         };
     }
 
-    static boolean ingress(Entries network) {
+    static boolean isIngress(Entries network) {
         return Values.boolOf(network, "ingress").orElse(false);
     }
 
-    static boolean publishes(Entries service) {
+    static boolean publishesThroughIngress(Entries service) {
         for (Value port : Values.itemsOf(service, "port")) {
             if (port instanceof Entries entries
                     && Values.textOf(entries, "mode").orElse("ingress").equals("ingress")) {
@@ -91,7 +91,7 @@ public final class ProtectIngress implements OrderRule {
         return false;
     }
 
-    private static Diagnostic refusal(Address network, Address service) {
+    private static Diagnostic ingressInUseError(Address network, Address service) {
         return Diagnostic.error(
                         "The routing mesh is in use",
                         network + " is the ingress network and cannot be changed while " + service + " publishes ports through it.")

@@ -17,7 +17,7 @@ import io.skep.swarm.network.RemoveNetwork;
 import io.skep.swarm.network.RestoreIngress;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.node.membership.DemoteNode;
-import io.skep.swarm.rules.Ordering.Stretch;
+import io.skep.swarm.rules.Ordering.StepRange;
 import io.skep.swarm.secret.RemoveContent;
 import io.skep.swarm.secret.RemoveDeposedContent;
 import io.skep.swarm.service.RemoveService;
@@ -38,17 +38,17 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        Set<Address> leaving = Ordering.leaving(graph);
-        List<Stretch> nodes = Ordering.removals(graph, leaving::contains);
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        Set<Address> leaving = Ordering.leavingNodes(graph);
+        List<StepRange> nodes = Ordering.removals(graph, leaving::contains);
         for (Node node : graph.steps()) {
             if (removesFromSwarm(node.step())) {
                 nodes.forEach(removal -> Ordering.order(graph, node, removal.first()));
             }
         }
-        endSwarm(graph, planned, nodes);
-        if (!NodeType.anyManagerWanted(planned)) {
-            Set<Address> managers = Ordering.having(graph, DemoteNode.class);
+        orderDissolution(graph, context, nodes);
+        if (!NodeType.hasDesiredManager(context)) {
+            Set<Address> managers = Ordering.addressesWith(graph, DemoteNode.class);
             Ordering.order(
                     graph,
                     Ordering.removals(graph, node -> leaving.contains(node) && !managers.contains(node)),
@@ -58,36 +58,36 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
     }
 
     private static boolean removesFromSwarm(Step step) {
-        Step act = step instanceof DeposedStep former ? former.step() : step;
-        return act instanceof RemoveService
-                || act instanceof RemoveNetwork
-                || act instanceof LeaveDeposedNetwork
-                || act instanceof RemoveDeposedNetwork
-                || act instanceof RestoreIngress
-                || act instanceof RemoveVolume
-                || act instanceof RemoveContent
-                || act instanceof RemoveDeposedContent;
+        Step unwrapped = step instanceof DeposedStep deposed ? deposed.step() : step;
+        return unwrapped instanceof RemoveService
+                || unwrapped instanceof RemoveNetwork
+                || unwrapped instanceof LeaveDeposedNetwork
+                || unwrapped instanceof RemoveDeposedNetwork
+                || unwrapped instanceof RestoreIngress
+                || unwrapped instanceof RemoveVolume
+                || unwrapped instanceof RemoveContent
+                || unwrapped instanceof RemoveDeposedContent;
     }
 
     /** Dissolves the swarm after everything in it is removed, but before the hosts and their engines are destroyed. */
-    private static void endSwarm(StepGraph graph, PlanContext planned, List<Stretch> nodes) {
-        for (Node end : graph.steps(Cluster.ADDRESS)) {
-            if (!(end.step() instanceof DissolveSwarm)) {
+    private static void orderDissolution(StepGraph graph, PlanContext context, List<StepRange> nodes) {
+        for (Node dissolve : graph.steps(Cluster.ADDRESS)) {
+            if (!(dissolve.step() instanceof DissolveSwarm)) {
                 continue;
             }
-            nodes.forEach(removal -> Ordering.order(graph, removal.last(), end));
-            List<Node> gone = new ArrayList<>();
+            nodes.forEach(removal -> Ordering.order(graph, removal.last(), dissolve));
+            List<Node> hostDeletions = new ArrayList<>();
             for (Node other : graph.steps()) {
                 Step step = other.step();
-                boolean host = step.address().kind().equals("host")
+                boolean isHostOrEngine = step.address().kind().equals("host")
                         || step.address().kind().equals("engine");
                 if (removesFromSwarm(step)) {
-                    Ordering.order(graph, other, end);
-                } else if (host && planned.change(step.address()) instanceof Change.Delete) {
-                    gone.add(other);
+                    Ordering.order(graph, other, dissolve);
+                } else if (isHostOrEngine && context.change(step.address()) instanceof Change.Delete) {
+                    hostDeletions.add(other);
                 }
             }
-            graph.allAfter(gone, end);
+            graph.orderAllAfter(hostDeletions, dissolve);
         }
     }
 }

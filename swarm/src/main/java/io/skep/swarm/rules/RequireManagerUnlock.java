@@ -30,17 +30,17 @@ public final class RequireManagerUnlock implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        boolean named = planned.spec(Cluster.ADDRESS)
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        boolean autolockConfigured = context.spec(Cluster.ADDRESS)
                 .flatMap(swarm -> Values.boolOf(swarm, Autolock.SETTING))
                 .isPresent();
-        if (!Autolock.isOn(planned) && !(named && Autolock.mayBeOn(planned))) {
+        if (!Autolock.isEnabled(context) && !(autolockConfigured && Autolock.mayBeEnabled(context))) {
             return List.of();
         }
-        Set<Address> seenTo = Ordering.having(graph, UnlockNode.class);
-        seenTo.addAll(Ordering.having(graph, DemoteNode.class));
-        return planned.wanted("node").stream()
-                .filter(node -> !seenTo.contains(node) && restarts(graph, planned, node) && mayManage(planned, node))
+        Set<Address> unlockedOrDemoted = Ordering.addressesWith(graph, UnlockNode.class);
+        unlockedOrDemoted.addAll(Ordering.addressesWith(graph, DemoteNode.class));
+        return context.desiredAddresses("node").stream()
+                .filter(node -> !unlockedOrDemoted.contains(node) && restarts(graph, context, node) && mayBeManager(context, node))
                 .map(node -> Diagnostic.error(
                                 "A manager would stay locked",
                                 "This plan restarts the engine on " + node.label() + " with autolock enabled. It cannot unlock the manager" + " afterward, because the node is excluded from the plan or could not be refreshed.")
@@ -48,22 +48,22 @@ public final class RequireManagerUnlock implements OrderRule {
                 .toList();
     }
 
-    private static boolean restarts(StepGraph graph, PlanContext planned, Address node) {
-        return (EngineOutage.runs(planned.change(node.as("engine"))) && EngineOutage.comes(planned, node))
-                || Ordering.startsAgain(graph, planned, node.as("host"));
+    private static boolean restarts(StepGraph graph, PlanContext context, Address node) {
+        return (EngineOutage.updatesRunningEngine(context.change(node.as("engine"))) && EngineOutage.isPlanned(context, node))
+                || Ordering.reboots(graph, context, node.as("host"));
     }
 
-    private static boolean mayManage(PlanContext planned, Address node) {
-        return switch (planned.seen(node)) {
-            case Observed.Present(Entries values, Entries _) -> manager(values);
+    private static boolean mayBeManager(PlanContext context, Address node) {
+        return switch (context.observed(node)) {
+            case Observed.Present(Entries values, Entries _) -> isManager(values);
             case Observed.Unreachable _ ->
-                planned.spec(node).filter(RequireManagerUnlock::manager).isPresent()
-                        || Cluster.begunOn(planned).equals(Optional.of(node.as("host")));
+                context.spec(node).filter(RequireManagerUnlock::isManager).isPresent()
+                        || Cluster.initializedOn(context).equals(Optional.of(node.as("host")));
             case Observed.Absent _, Observed.Foreign _ -> false;
         };
     }
 
-    private static boolean manager(Entries node) {
+    private static boolean isManager(Entries node) {
         return Values.textOf(node, "role").equals(Optional.of("manager"));
     }
 }

@@ -26,29 +26,29 @@ public final class RequireQuorum implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        if (!(planned.seen(Cluster.ADDRESS) instanceof Observed.Unreachable)
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        if (!(context.observed(Cluster.ADDRESS) instanceof Observed.Unreachable)
                 || graph.steps().isEmpty()) {
             return List.of();
         }
-        List<Address> managers = planned.wanted("node").stream()
-                .filter(node -> planned.seen(node) instanceof Observed.Unreachable)
-                .filter(node -> planned.spec(node)
+        List<Address> managers = context.desiredAddresses("node").stream()
+                .filter(node -> context.observed(node) instanceof Observed.Unreachable)
+                .filter(node -> context.spec(node)
                         .flatMap(spec -> Values.textOf(spec, "role"))
                         .filter("manager"::equals)
                         .isPresent())
                 .toList();
-        List<Address> gone = managers.stream()
-                .filter(node -> planned.seen(node.as("host")) instanceof Observed.Absent
-                        || planned.change(node.as("host")) instanceof Change.Replace)
+        List<Address> lost = managers.stream()
+                .filter(node -> context.observed(node.as("host")) instanceof Observed.Absent
+                        || context.change(node.as("host")) instanceof Change.Replace)
                 .toList();
-        int left = managers.size() - gone.size();
-        if (left == 0 || left > managers.size() / 2) {
+        int remaining = managers.size() - lost.size();
+        if (remaining == 0 || remaining > managers.size() / 2) {
             return List.of();
         }
         return List.of(Diagnostic.error(
                         "The swarm has lost its quorum",
-                        "The hosts of " + gone.size() + " of " + managers.size() + " managers are missing or being replaced (" + gone.stream().map(ObjectNames::shown).collect(Collectors.joining(", ")) + "). The remaining managers cannot change the swarm.")
+                        "The hosts of " + lost.size() + " of " + managers.size() + " managers are missing or being replaced (" + lost.stream().map(ObjectNames::displayName).collect(Collectors.joining(", ")) + "). The remaining managers cannot change the swarm.")
                 .withHint("Run `skep swarm recover` to recover the swarm from a remaining manager."));
     }
 }

@@ -10,7 +10,7 @@ import io.skep.swarm.cluster.UpdateSwarm;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.drain.CheckUpgraded;
 import io.skep.swarm.node.membership.UnlockNode;
-import io.skep.swarm.rules.Ordering.Stretch;
+import io.skep.swarm.rules.Ordering.StepRange;
 import java.util.List;
 import java.util.Set;
 
@@ -29,29 +29,29 @@ public final class SettingsAfterNodes implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         graph.steps(Cluster.ADDRESS).stream()
                 .filter(step -> step.step() instanceof UpdateSwarm)
-                .forEach(update -> place(graph, planned, update));
+                .forEach(update -> orderUpdate(graph, context, update));
         return List.of();
     }
 
-    private static void place(StepGraph graph, PlanContext planned, Node update) {
-        Set<Address> returning = Ordering.having(graph, CheckUpgraded.class);
-        returning.addAll(Ordering.having(graph, UnlockNode.class));
+    private static void orderUpdate(StepGraph graph, PlanContext context, Node update) {
+        Set<Address> returning = Ordering.addressesWith(graph, CheckUpgraded.class);
+        returning.addAll(Ordering.addressesWith(graph, UnlockNode.class));
         returning.forEach(node -> Ordering.order(graph, graph.steps(node).getLast(), update));
         // This also applies if the plan excludes the node: a manager must not go down while autolock is being enabled.
-        planned.wanted("node").stream()
-                .filter(node -> !returning.contains(node) && Ordering.startsAgain(graph, planned, node.as("host")))
+        context.desiredAddresses("node").stream()
+                .filter(node -> !returning.contains(node) && Ordering.reboots(graph, context, node.as("host")))
                 .forEach(
                         node -> Ordering.order(graph, graph.steps(node.as("host")).getLast(), update));
-        Set<Address> managers = Ordering.coming(graph);
+        Set<Address> managers = Ordering.addedManagers(graph);
         Ordering.additions(graph, managers::contains).stream()
-                .filter(early -> graph.comesAfter(update, early.first()))
-                .forEach(early -> Ordering.order(graph, early.last(), update));
-        graph.allAfter(
+                .filter(addition -> graph.comesAfter(update, addition.first()))
+                .forEach(addition -> Ordering.order(graph, addition.last(), update));
+        graph.orderAllAfter(
                 Ordering.additions(graph, node -> !returning.contains(node)).stream()
-                        .map(Stretch::first)
+                        .map(StepRange::first)
                         .toList(),
                 update);
     }

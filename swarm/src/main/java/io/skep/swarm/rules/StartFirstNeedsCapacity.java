@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public final class StartFirstNeedsCapacity implements OrderRule {
     /** The fields that can change without replacing any task. */
-    private static final List<String> WITHOUT_NEW_TASKS = List.of("replicas", "labels", "update", "rollback", "wait");
+    private static final List<String> IN_PLACE_FIELDS = List.of("replicas", "labels", "update", "rollback", "wait");
 
     @Override
     public String name() {
@@ -27,49 +27,49 @@ public final class StartFirstNeedsCapacity implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
-        for (Address service : planned.wanted("service")) {
-            if (planned.change(service) instanceof Change.Update update && startsFirst(update)) {
-                warning(planned, update).ifPresent(warnings::add);
+        for (Address service : context.desiredAddresses("service")) {
+            if (context.change(service) instanceof Change.Update update && replacesTasksStartFirst(update)) {
+                warning(context, update).ifPresent(warnings::add);
             }
         }
         return warnings;
     }
 
-    private static boolean startsFirst(Change.Update update) {
+    private static boolean replacesTasksStartFirst(Change.Update update) {
         return Values.textOf(Values.entriesOf(update.after(), "update"), "order")
                         .filter("start-first"::equals)
                         .isPresent()
                 && update.differences().stream()
-                        .anyMatch(difference -> WITHOUT_NEW_TASKS.stream().noneMatch(difference.path()::startsWith));
+                        .anyMatch(difference -> IN_PLACE_FIELDS.stream().noneMatch(difference.path()::startsWith));
     }
 
-    private static Optional<Diagnostic> warning(PlanContext planned, Change.Update update) {
+    private static Optional<Diagnostic> warning(PlanContext context, Change.Update update) {
         Entries spec = update.after();
-        boolean hostPort = hostPorts(spec).stream().anyMatch(hostPorts(update.before())::contains);
-        long perNode = hostPort ? 1 : Values.longOf(spec, "max_per_node").orElse(0L);
-        if (perNode == 0) {
+        boolean reusesHostPort = hostPorts(spec).stream().anyMatch(hostPorts(update.before())::contains);
+        long maxPerNode = reusesHostPort ? 1 : Values.longOf(spec, "max_per_node").orElse(0L);
+        if (maxPerNode == 0) {
             return Optional.empty();
         }
-        List<Address> active = planned.wanted("node").stream()
-                .filter(node -> planned.spec(node)
+        List<Address> activeNodes = context.desiredAddresses("node").stream()
+                .filter(node -> context.spec(node)
                         .flatMap(settings -> Values.textOf(settings, "availability"))
                         .orElse("active")
                         .equals("active"))
                 .toList();
-        long nodes = PlannedNodes.allowed(
-                        planned, new Placement(Values.textsOf(spec, "constraints"), List.of(), 0), active)
+        long eligibleNodes = PlannedNodes.eligible(
+                        context, new Placement(Values.textsOf(spec, "constraints"), List.of(), 0), activeNodes)
                 .size();
         boolean global = Values.textOf(spec, "mode").filter("global"::equals).isPresent();
-        long tasks = global ? nodes : Values.longOf(spec, "replicas").orElse(1L);
-        if (tasks == 0 || tasks < nodes * perNode) {
+        long tasks = global ? eligibleNodes : Values.longOf(spec, "replicas").orElse(1L);
+        if (tasks == 0 || tasks < eligibleNodes * maxPerNode) {
             return Optional.empty();
         }
-        String limit = hostPort ? "its host-mode port allows only one task per node" : "max_per_node is " + perNode;
+        String limit = reusesHostPort ? "its host-mode port allows only one task per node" : "max_per_node is " + maxPerNode;
         return Optional.of(Diagnostic.warning(
                         "A start-first update has no capacity for a new task",
-                        planned.told(update.address()) + " needs " + tasks + " tasks on " + nodes
+                        context.describe(update.address()) + " needs " + tasks + " tasks on " + eligibleNodes
                                 + " eligible nodes, and " + limit + ". No new task can start before an old one stops.")
                 .withHint("Set update { order = \"stop-first\" }" + (global ? "." : ", or add a node.")));
     }

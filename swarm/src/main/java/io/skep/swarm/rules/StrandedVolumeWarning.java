@@ -32,53 +32,53 @@ public final class StrandedVolumeWarning implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        SortedSet<Address> drained = Ordering.having(graph, DrainForUpgrade.class);
-        drained.addAll(Ordering.having(graph, DrainNode.class));
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        SortedSet<Address> drained = Ordering.addressesWith(graph, DrainForUpgrade.class);
+        drained.addAll(Ordering.addressesWith(graph, DrainNode.class));
         List<Diagnostic> warnings = new ArrayList<>();
-        for (Address service : drained.isEmpty() ? List.<Address>of() : planned.wanted("service")) {
-            if (planned.seen(service) instanceof Observed.Present running) {
-                warning(planned, service, running.values(), drained).ifPresent(warnings::add);
+        for (Address service : drained.isEmpty() ? List.<Address>of() : context.desiredAddresses("service")) {
+            if (context.observed(service) instanceof Observed.Present running) {
+                warning(context, service, running.values(), drained).ifPresent(warnings::add);
             }
         }
         return warnings;
     }
 
     private static Optional<Diagnostic> warning(
-            PlanContext planned, Address service, Entries running, SortedSet<Address> drained) {
+            PlanContext context, Address service, Entries running, SortedSet<Address> drained) {
         LocalVolumes volumes = LocalVolumes.of(running);
         if (volumes.isEmpty()) {
             return Optional.empty();
         }
-        Placement placing = new Placement(Values.textsOf(running, "constraints"), List.of(), 0);
-        List<Address> affected = PlannedNodes.allowed(planned, placing, drained);
+        Placement placement = new Placement(Values.textsOf(running, "constraints"), List.of(), 0);
+        List<Address> affected = PlannedNodes.eligible(context, placement, drained);
         List<Address> removed = affected.stream()
-                .filter(node -> losesItsHost(planned.change(node.as("host"))))
+                .filter(node -> destroysHost(context.change(node.as("host"))))
                 .toList();
         if (!removed.isEmpty()) {
             return Optional.of(Diagnostic.warning(
                             "A volume's data may be lost",
-                            "This plan removes or replaces " + names(removed) + ". " + planned.told(service) + " uses "
+                            "This plan removes or replaces " + formatNames(removed) + ". " + context.describe(service) + " uses "
                                     + volumes + ", and loses whatever it has stored there.")
                     .withHint("Back up that data before you apply."));
         }
-        SortedSet<Address> nodes = new TreeSet<>(planned.wanted("node"));
+        SortedSet<Address> nodes = new TreeSet<>(context.desiredAddresses("node"));
         nodes.addAll(drained);
-        boolean moves = Values.textOf(running, "mode").orElse("replicated").equals("replicated")
+        boolean mayMove = Values.textOf(running, "mode").orElse("replicated").equals("replicated")
                 && !affected.isEmpty()
-                && PlannedNodes.allowed(planned, placing, nodes).size() > 1;
-        return moves
-                ? Optional.of(volumes.leftBehind(planned.told(service), "This plan drains " + names(affected) + "."))
+                && PlannedNodes.eligible(context, placement, nodes).size() > 1;
+        return mayMove
+                ? Optional.of(volumes.leftBehindWarning(context.describe(service), "This plan drains " + formatNames(affected) + "."))
                 : Optional.empty();
     }
 
-    private static boolean losesItsHost(Change host) {
+    private static boolean destroysHost(Change host) {
         return host instanceof Change.Delete || host instanceof Change.Replace;
     }
 
-    private static String names(List<Address> nodes) {
-        int shown = 5;
-        String first = nodes.stream().limit(shown).map(Address::label).collect(Collectors.joining(", "));
-        return nodes.size() <= shown ? first : first + " and " + (nodes.size() - shown) + " more";
+    private static String formatNames(List<Address> nodes) {
+        int maxShown = 5;
+        String listed = nodes.stream().limit(maxShown).map(Address::label).collect(Collectors.joining(", "));
+        return nodes.size() <= maxShown ? listed : listed + " and " + (nodes.size() - maxShown) + " more";
     }
 }

@@ -23,8 +23,8 @@ import java.util.TreeMap;
  */
 public final class SubnetCapacity implements OrderRule {
 
-    private static final long USUAL_SIZE = 24;
-    private static final int SMALLEST = 30;
+    private static final long DEFAULT_PREFIX_LENGTH = 24;
+    private static final int MAX_PREFIX_LENGTH = 30;
 
     @Override
     public String name() {
@@ -32,85 +32,85 @@ public final class SubnetCapacity implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        long nodes = planned.wanted("node").size();
-        Map<Address, AddressDemand> taken = new TreeMap<>();
-        List<AddressDemand> published = new ArrayList<>();
-        for (Address service : planned.wanted("service")) {
-            Entries spec = planned.spec(service).orElse(Entries.NONE);
-            AddressDemand own = AddressDemand.of(spec, nodes);
-            ServiceType.networks(spec).forEach(network -> taken.merge(network, own, AddressDemand::plus));
-            if (ProtectIngress.publishes(spec)) {
-                published.add(own);
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        long nodes = context.desiredAddresses("node").size();
+        Map<Address, AddressDemand> demandByNetwork = new TreeMap<>();
+        List<AddressDemand> ingressDemands = new ArrayList<>();
+        for (Address service : context.desiredAddresses("service")) {
+            Entries spec = context.spec(service).orElse(Entries.NONE);
+            AddressDemand serviceDemand = AddressDemand.of(spec, nodes);
+            ServiceType.networks(spec).forEach(network -> demandByNetwork.merge(network, serviceDemand, AddressDemand::plus));
+            if (ProtectIngress.publishesThroughIngress(spec)) {
+                ingressDemands.add(serviceDemand);
             }
         }
-        List<Diagnostic> said = new ArrayList<>();
-        taken.forEach((network, addresses) -> PlannedSubnets.of(planned, network)
+        List<Diagnostic> diagnostics = new ArrayList<>();
+        demandByNetwork.forEach((network, addresses) -> PlannedSubnets.of(context, network)
                 .flatMap(subnets ->
-                        said(planned, planned.told(network), subnets, addresses, Math.min(nodes, addresses.tasks())))
-                .ifPresent(said::add));
-        published.stream()
+                        checkCapacity(context, context.describe(network), subnets, addresses, Math.min(nodes, addresses.tasks())))
+                .ifPresent(diagnostics::add));
+        ingressDemands.stream()
                 .reduce(AddressDemand::plus)
-                .flatMap(addresses -> ofMesh(planned, addresses, nodes))
-                .ifPresent(said::add);
-        return said;
+                .flatMap(addresses -> checkIngress(context, addresses, nodes))
+                .ifPresent(diagnostics::add);
+        return diagnostics;
     }
 
     /**
      * Checks the ingress network, in which every node has an address. If the topology does not define that network, its
      * size is only an assumption, so the result is at most a warning.
      */
-    private static Optional<Diagnostic> ofMesh(PlanContext planned, AddressDemand taken, long nodes) {
-        Optional<Address> own = planned.wanted("network").stream()
+    private static Optional<Diagnostic> checkIngress(PlanContext context, AddressDemand demand, long nodes) {
+        Optional<Address> ingressNetwork = context.desiredAddresses("network").stream()
                 .filter(network ->
-                        planned.spec(network).filter(ProtectIngress::ingress).isPresent())
+                        context.spec(network).filter(ProtectIngress::isIngress).isPresent())
                 .findFirst();
-        if (own.isPresent()) {
-            return PlannedSubnets.of(planned, own.get())
-                    .flatMap(subnets -> said(planned, planned.told(own.get()), subnets, taken, nodes));
+        if (ingressNetwork.isPresent()) {
+            return PlannedSubnets.of(context, ingressNetwork.get())
+                    .flatMap(subnets -> checkCapacity(context, context.describe(ingressNetwork.get()), subnets, demand, nodes));
         }
-        return said(planned, "The routing mesh", new PlannedSubnets(false, List.of(), 0), taken, nodes)
+        return checkCapacity(context, "The routing mesh", new PlannedSubnets(false, List.of(), 0), demand, nodes)
                 .map(problem -> problem.withHint(
                                 "Define a network with ingress = true and a larger subnet, or publish ports with mode = \"host\".")
                         .asWarning());
     }
 
-    private static Optional<Diagnostic> said(
-            PlanContext planned, String network, PlannedSubnets subnets, AddressDemand taken, long balancers) {
-        long size = Values.longOf(planned.spec(Cluster.ADDRESS).orElse(Entries.NONE), "subnet_size")
-                .orElse(USUAL_SIZE);
-        boolean known = subnets.usable() > 0;
-        if (!known && !subnets.all().isEmpty()) {
+    private static Optional<Diagnostic> checkCapacity(
+            PlanContext context, String network, PlannedSubnets subnets, AddressDemand demand, long loadBalancers) {
+        long prefixLength = Values.longOf(context.spec(Cluster.ADDRESS).orElse(Entries.NONE), "subnet_size")
+                .orElse(DEFAULT_PREFIX_LENGTH);
+        boolean subnetKnown = subnets.countUsable() > 0;
+        if (!subnetKnown && !subnets.subnets().isEmpty()) {
             return Optional.empty(); // An IPv6 subnet is always large enough.
         }
-        long holds = known ? subnets.usable() : usable(size);
-        long needed = taken.tasks() + taken.surge() + taken.virtual() + balancers + 1;
-        if (needed * 4 < holds * 3) {
+        long capacity = subnetKnown ? subnets.countUsable() : usableAddresses(prefixLength);
+        long needed = demand.tasks() + demand.surge() + demand.virtualIps() + loadBalancers + 1;
+        if (needed * 4 < capacity * 3) {
             return Optional.empty();
         }
-        String sum =
+        String breakdown =
                 "%d tasks, %d extra tasks during start-first updates, %d virtual IPs, %d load balancers (one per node), 1 gateway"
-                        .formatted(taken.tasks(), taken.surge(), taken.virtual(), balancers);
-        String what = known ? "its subnet " + subnets.shown() : "the /" + size + " subnet that the swarm allocates";
+                        .formatted(demand.tasks(), demand.surge(), demand.virtualIps(), loadBalancers);
+        String subnetDescription = subnetKnown ? "its subnet " + subnets.format() : "the /" + prefixLength + " subnet that the swarm allocates";
         String detail =
-                "%s needs %d addresses, and %s has %d usable addresses. Required: %s.".formatted(network, needed, what, holds, sum);
-        Diagnostic problem = Diagnostic.error(needed >= holds ? "Subnet too small" : "Subnet nearly full", detail)
+                "%s needs %d addresses, and %s has %d usable addresses. Required: %s.".formatted(network, needed, subnetDescription, capacity, breakdown);
+        Diagnostic problem = Diagnostic.error(needed >= capacity ? "Subnet too small" : "Subnet nearly full", detail)
                 .withHint(hint(subnets, needed));
-        return Optional.of(needed >= holds ? problem : problem.asWarning());
+        return Optional.of(needed >= capacity ? problem : problem.asWarning());
     }
 
     private static String hint(PlannedSubnets subnets, long needed) {
-        int prefix = SMALLEST;
-        while (prefix > 1 && usable(prefix) * 3 <= needed * 4) {
+        int prefix = MAX_PREFIX_LENGTH;
+        while (prefix > 1 && usableAddresses(prefix) * 3 <= needed * 4) {
             prefix--;
         }
-        String write = subnets.chosen()
+        String advice = subnets.explicit()
                 ? "Use a subnet of /" + prefix + " or larger"
                 : "Set an explicit subnet of /" + prefix + " or larger";
-        return write + ", or set endpoint_mode = \"dnsrr\" on services that need no virtual IP.";
+        return advice + ", or set endpoint_mode = \"dnsrr\" on services that need no virtual IP.";
     }
 
-    private static long usable(long prefix) {
+    private static long usableAddresses(long prefix) {
         return (1L << (Integer.SIZE - prefix)) - 2;
     }
 }

@@ -18,7 +18,7 @@ public final class TokensAfterJoins implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         for (Node rotation : graph.steps()) {
             if (rotation.step() instanceof RotateJoinTokens) {
                 for (Node join : graph.steps()) {

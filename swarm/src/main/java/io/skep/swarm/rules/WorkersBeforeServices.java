@@ -6,7 +6,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.swarm.network.CreateNetwork;
-import io.skep.swarm.rules.Ordering.Stretch;
+import io.skep.swarm.rules.Ordering.StepRange;
 import io.skep.swarm.secret.CreateContent;
 import io.skep.swarm.service.CreateService;
 import io.skep.swarm.service.UpdateService;
@@ -24,15 +24,15 @@ public final class WorkersBeforeServices implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        List<Stretch> nodes = Ordering.additions(graph, _ -> true);
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<StepRange> additions = Ordering.additions(graph, _ -> true);
         for (Node node : graph.steps()) {
-            boolean places = node.step() instanceof CreateService
+            boolean needsNodes = node.step() instanceof CreateService
                     || node.step() instanceof UpdateService
                     || node.step() instanceof CreateNetwork
                     || node.step() instanceof CreateContent;
-            if (places) {
-                nodes.forEach(joined -> Ordering.order(graph, joined.last(), node));
+            if (needsNodes) {
+                additions.forEach(addition -> Ordering.order(graph, addition.last(), node));
             }
         }
         return List.of();

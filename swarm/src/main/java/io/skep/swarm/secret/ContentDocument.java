@@ -24,60 +24,60 @@ final class ContentDocument {
      * Returns the spec that describes the object. The engine never returns a secret's data, so a secret is marked
      * {@code unknown}.
      */
-    static Entries written(JsonNode object) {
+    static Entries toSpec(JsonNode object) {
         JsonNode spec = object.path("Spec");
-        ObservedValues seeing = new ObservedValues()
+        ObservedValues values = new ObservedValues()
                 .text("template", spec.path("Templating").path("Name"))
-                .put("labels", OwnerLabels.seen(spec.path("Labels")));
+                .put("labels", OwnerLabels.userLabels(spec.path("Labels")));
         JsonNode driver = spec.path("Driver");
         String data = spec.path("Data").asString("");
         if (driver.has("Name")) {
-            seeing.block(
+            values.block(
                     "driver", new ObservedValues().text("name", driver.path("Name")).map("options", driver.path("Options")));
         } else if (data.isEmpty()) {
-            seeing.put(ContentSchema.UNKNOWN, Values.bool(true));
+            values.put(ContentSchema.UNKNOWN, Values.bool(true));
         } else {
-            return held(data, seeing.entries());
+            return withContent(data, values.entries());
         }
-        return seeing.entries();
+        return values.entries();
     }
 
     /**
      * Returns the observed values with the object's actual content, if the engine returns content and it differs from
      * the configured one.
      */
-    static Entries held(JsonNode object, Entries seen) {
+    static Entries withContent(JsonNode object, Entries observed) {
         String data = object.path("Spec").path("Data").asString("");
-        Entries real = held(data, Entries.NONE);
+        Entries actual = withContent(data, Entries.NONE);
         boolean same = data.isEmpty()
-                || Values.textOf(seen, "value")
-                        .map(text -> encoded(text).equals(data))
-                        .orElse(Values.textOf(seen, "base64")
+                || Values.textOf(observed, "value")
+                        .map(text -> encodeBase64(text).equals(data))
+                        .orElse(Values.textOf(observed, "base64")
                                 .filter(text -> text.strip().equals(data))
                                 .isPresent());
-        return same ? seen : seen.with("value", real.get("value")).with("base64", real.get("base64"));
+        return same ? observed : observed.with("value", actual.get("value")).with("base64", actual.get("base64"));
     }
 
-    private static Entries held(String data, Entries entries) {
+    private static Entries withContent(String data, Entries entries) {
         byte[] bytes = Base64.getDecoder().decode(data);
         try {
             String text = StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
-            boolean plain = text.chars().allMatch(letter -> letter >= ' ' || letter == '\n' || letter == '\t')
+            boolean isPlainText = text.chars().allMatch(character -> character >= ' ' || character == '\n' || character == '\t')
                     && Normalizer.isNormalized(text, Normalizer.Form.NFC);
-            return plain ? entries.with("value", Values.text(text)) : binary(data, entries);
-        } catch (CharacterCodingException noText) {
-            return binary(data, entries);
+            return isPlainText ? entries.with("value", Values.text(text)) : withBase64(data, entries);
+        } catch (CharacterCodingException e) {
+            return withBase64(data, entries);
         }
     }
 
-    private static Entries binary(String data, Entries entries) {
+    private static Entries withBase64(String data, Entries entries) {
         return entries.with("base64", Values.text(data)).with("value", Value.NOTHING);
     }
 
-    private static String encoded(String text) {
+    private static String encodeBase64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 }

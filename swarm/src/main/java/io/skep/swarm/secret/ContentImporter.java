@@ -16,20 +16,20 @@ public final class ContentImporter {
     private ContentImporter() {}
 
     /** Lists all secrets or all configs, managed or not. */
-    public static List<ObjectNode> in(EngineReader manager, ContentKind kind)
+    public static List<ObjectNode> list(EngineReader manager, ContentKind kind)
             throws RemoteException, InterruptedException {
-        return manager.list(kind.all());
+        return manager.list(kind.listPath());
     }
 
     /**
      * Converts one secret or config to a block.
      *
-     * @param called the block's name, which may differ from the object's because names in a swarm may contain dots
+     * @param blockName the block's name, which may differ from the object's because names in a swarm may contain dots
      */
-    public static AdoptedResource of(ObjectNode object, ContentKind kind, String called) {
-        Entries body = new NonDefaultValues(Map.of()).of(ContentSchema.of(kind), ContentDocument.written(object));
+    public static AdoptedResource toResource(ObjectNode object, ContentKind kind, String blockName) {
+        Entries body = new NonDefaultValues(Map.of()).filter(ContentSchema.of(kind), ContentDocument.toSpec(object));
         return new AdoptedResource(
-                Address.of(kind.word(), called), ContentSchema.of(kind), body, Contents.name(object), List.of());
+                Address.of(kind.keyword(), blockName), ContentSchema.of(kind), body, Contents.name(object), List.of());
     }
 
     /** Returns the outputs by which services refer to the object. */

@@ -15,45 +15,45 @@ public enum ContentKind {
     /** The output that holds the engine's ID of a secret or config. */
     public static final String ID = "content_id";
 
-    private final String word;
+    private final String keyword;
     private final String path;
-    private final int limit;
+    private final int maxBytes;
 
-    ContentKind(String word, String path, int limit) {
-        this.word = word;
+    ContentKind(String keyword, String path, int maxBytes) {
+        this.keyword = keyword;
         this.path = path;
-        this.limit = limit;
+        this.maxBytes = maxBytes;
     }
 
     /** Returns the kind of a secret's or config's address. */
     static ContentKind of(Address address) {
-        return address.kind().equals(SECRET.word) ? SECRET : CONFIG;
+        return address.kind().equals(SECRET.keyword) ? SECRET : CONFIG;
     }
 
     /** Returns the resource kind in addresses, which is also the block's keyword. */
-    public String word() {
-        return word;
+    public String keyword() {
+        return keyword;
     }
 
     /** Returns the API path that lists all objects of this kind. */
-    ApiPath all() {
+    ApiPath listPath() {
         return ApiPath.to(path);
     }
 
-    ApiPath creation() {
+    ApiPath createPath() {
         return ApiPath.to(path + "/create");
     }
 
-    ApiPath one(String id) {
+    ApiPath objectPath(String id) {
         return ApiPath.to(path, id);
     }
 
-    ApiPath update(String id) {
+    ApiPath updatePath(String id) {
         return ApiPath.to(path, id, "update");
     }
 
     /** Returns the maximum size of the content in bytes. */
-    int limit() {
-        return limit;
+    int maxBytes() {
+        return maxBytes;
     }
 }

@@ -16,28 +16,28 @@ import java.util.stream.Stream;
  * the state also stores.
  */
 final class ContentName {
-    private static final int DIGITS = 12;
+    private static final int DIGEST_LENGTH = 12;
     /** Leaves room for a hyphen and the digest within the swarm's limit of 64 characters. */
-    private static final int LONGEST = 63 - DIGITS;
+    private static final int MAX_PREFIX_LENGTH = 63 - DIGEST_LENGTH;
 
     private ContentName() {}
 
     static String of(Address address, Entries spec, String lineage) {
-        String name = ObjectNames.docker(address);
-        return name.substring(0, Math.min(LONGEST, name.length())) + "-"
-                + digest(spec, lineage).substring(0, DIGITS);
+        String name = ObjectNames.dockerName(address);
+        return name.substring(0, Math.min(MAX_PREFIX_LENGTH, name.length())) + "-"
+                + digest(spec, lineage).substring(0, DIGEST_LENGTH);
     }
 
     /**
      * Returns whether two specs have the same content, whether given as plain text, as a sensitive value or as its
      * digest.
      */
-    static boolean same(Entries one, Entries other, String lineage) {
-        return digest(one, lineage).equals(digest(other, lineage));
+    static boolean hasSameContent(Entries first, Entries second, String lineage) {
+        return digest(first, lineage).equals(digest(second, lineage));
     }
 
     /** Returns whether the spec's content is known, that is, no value is known only after apply. */
-    static boolean known(Entries spec) {
+    static boolean isKnown(Entries spec) {
         return spec.entries().values().stream().noneMatch(Value.Later.class::isInstance);
     }
 

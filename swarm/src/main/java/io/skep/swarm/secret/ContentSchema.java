@@ -38,8 +38,8 @@ final class ContentSchema {
     private ContentSchema() {}
 
     /** Returns the schema for a kind. Only secrets have drivers. */
-    static Schema of(ContentKind sort) {
-        return switch (sort) {
+    static Schema of(ContentKind kind) {
+        return switch (kind) {
             case SECRET -> SECRET;
             case CONFIG -> CONFIG;
         };

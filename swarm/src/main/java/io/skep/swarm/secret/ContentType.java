@@ -30,55 +30,55 @@ import tools.jackson.databind.node.ObjectNode;
  * The {@code secret} and {@code config} resource types. Their content is immutable in a swarm, so a change creates a
  * new object under a new name, updates the services that use it, and then removes the old object.
  */
-public record ContentType(ContentKind sort) implements ResourceType {
+public record ContentType(ContentKind contentKind) implements ResourceType {
 
     /** Returns the block type for {@code secret "name" { ... }} or {@code config "name" { ... }}. */
-    public static BlockType block(ContentKind sort) {
+    public static BlockType block(ContentKind contentKind) {
         return new ClusterBlock(
-                new ContentType(sort), _ -> List.of(), new ContentValidator(sort), UnaryOperator.identity());
+                new ContentType(contentKind), _ -> List.of(), new ContentValidator(contentKind), UnaryOperator.identity());
     }
 
     @Override
     public String kind() {
-        return sort.word();
+        return contentKind.keyword();
     }
 
     @Override
     public Schema schema() {
-        return ContentSchema.of(sort);
+        return ContentSchema.of(contentKind);
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return List.of(ContentKind.ID, "name");
     }
 
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
-        return Managers.look(window, manager -> look(manager, window, target));
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        return Managers.read(context, manager -> read(manager, context, target));
     }
 
     /**
      * Finds the object by the name in the state, whose content may differ from the desired one. Without a stored name,
      * uses the name that the desired content would have.
      */
-    private Observed look(EngineReader manager, ReadContext window, RefreshTarget target) throws RemoteException, InterruptedException {
+    private Observed read(EngineReader manager, ReadContext context, RefreshTarget target) throws RemoteException, InterruptedException {
         Address address = target.address();
-        String lineage = window.ownership().lineage();
-        Optional<String> recorded = Values.textOf(target.outputs(), "name");
-        Optional<String> name = recorded.isPresent() || !ContentName.known(target.spec())
-                ? recorded
+        String lineage = context.ownership().lineage();
+        Optional<String> storedName = Values.textOf(target.outputs(), "name");
+        Optional<String> name = storedName.isPresent() || !ContentName.isKnown(target.spec())
+                ? storedName
                 : Optional.of(ContentName.of(address, target.spec(), lineage));
-        Optional<ObjectNode> there = name.isEmpty() ? Optional.empty() : Contents.named(manager, sort, name.get());
-        if (there.isEmpty()) {
+        Optional<ObjectNode> existing = name.isEmpty() ? Optional.empty() : Contents.findByName(manager, contentKind, name.get());
+        if (existing.isEmpty()) {
             return new Observed.Absent();
         }
-        Optional<String> foreign = Contents.foreign(there.get(), window, target.outputs());
-        return foreign.isPresent()
-                ? new Observed.Foreign(kind() + " " + name.get() + " already exists: " + foreign.get())
+        Optional<String> foreignReason = Contents.foreignReason(existing.get(), context, target.outputs());
+        return foreignReason.isPresent()
+                ? new Observed.Foreign(kind() + " " + name.get() + " already exists: " + foreignReason.get())
                 : new Observed.Present(
-                        seen(target, there.get(), lineage),
-                        OwnerLabels.kept(target.outputs(), Contents.outputs(there.get())));
+                        observedValues(target, existing.get(), lineage),
+                        OwnerLabels.keepImportedFlag(target.outputs(), Contents.outputs(existing.get())));
     }
 
     /**
@@ -86,24 +86,24 @@ public record ContentType(ContentKind sort) implements ResourceType {
      * while a secret's is assumed to match the configuration.
      */
     @Override
-    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
-        return Optional.of(Managers.look(window, manager -> {
-            Optional<ObjectNode> there = Contents.called(manager, sort, id);
-            if (there.isEmpty()) {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+        return Optional.of(Managers.read(context, manager -> {
+            Optional<ObjectNode> existing = Contents.findByNameOrId(manager, contentKind, id);
+            if (existing.isEmpty()) {
                 return new Observed.Absent();
             }
-            Optional<String> foreign = OwnerLabels.foreign(Contents.labels(there.get()), window.ownership());
-            Entries outputs = Contents.outputs(there.get()).with(OwnerLabels.TAKEN_UP, Values.bool(true));
-            RefreshTarget recorded = new RefreshTarget(target.address(), target.wanted(), Optional.empty(), outputs);
-            return foreign.filter(_ -> !OwnerLabels.unmarked(Contents.labels(there.get())))
+            Optional<String> foreignReason = OwnerLabels.unmanagedReason(Contents.labels(existing.get()), context.ownership());
+            Entries outputs = Contents.outputs(existing.get()).with(OwnerLabels.IMPORTED, Values.bool(true));
+            RefreshTarget adoptedTarget = new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs);
+            return foreignReason.filter(_ -> !OwnerLabels.hasNoOwner(Contents.labels(existing.get())))
                     .<Observed>map(Observed.Foreign::new)
                     .orElseGet(() -> new Observed.Present(
-                            ContentDocument.held(
-                                    there.get(),
-                                    seen(
-                                            recorded,
-                                            there.get(),
-                                            window.ownership().lineage())),
+                            ContentDocument.withContent(
+                                    existing.get(),
+                                    observedValues(
+                                            adoptedTarget,
+                                            existing.get(),
+                                            context.ownership().lineage())),
                             outputs));
         }));
     }
@@ -112,47 +112,47 @@ public record ContentType(ContentKind sort) implements ResourceType {
      * Returns the observed values. The content is taken from the spec, because it is immutable and the engine does not
      * return a secret's data.
      */
-    private static Entries seen(RefreshTarget target, ObjectNode object, String lineage) {
-        Entries holds = target.wanted()
-                .filter(wanted -> ContentName.known(wanted) && ContentName.same(wanted, target.spec(), lineage))
+    private static Entries observedValues(RefreshTarget target, ObjectNode object, String lineage) {
+        Entries content = target.desired()
+                .filter(desired -> ContentName.isKnown(desired) && ContentName.hasSameContent(desired, target.spec(), lineage))
                 .orElse(target.spec());
-        return holds.with("labels", OwnerLabels.seen(Contents.labels(object)));
+        return content.with("labels", OwnerLabels.userLabels(Contents.labels(object)));
     }
 
     @Override
-    public boolean madeFirst() {
+    public boolean createsBeforeDestroy() {
         return true;
     }
 
     @Override
-    public Optional<String> alone(Address address, Entries before, Entries after) {
+    public Optional<String> coexistenceConflict(Address address, Entries before, Entries after) {
         return Optional.empty();
     }
 
     @Override
-    public Optional<String> bound(Address from, Address to, Entries spec) {
-        return AdoptionCheck.bound(from, to);
+    public Optional<String> moveRestriction(Address from, Address to, Entries spec) {
+        return AdoptionCheck.moveRefusal(from, to);
     }
 
     @Override
-    public List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
-        return OwnedObjects.in(
-                window,
-                sort.all(),
+    public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
+        return OwnedObjects.list(
+                context,
+                contentKind.listPath(),
                 object ->
-                        OwnerLabels.owned(Contents.labels(object), window.ownership(), kind(), Contents.outputs(object)));
+                        OwnerLabels.toOwnedResource(Contents.labels(object), context.ownership(), kind(), Contents.outputs(object)));
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext planContext) {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) -> List.of(new CreateContent(address, after));
             case Change.Update(Address address, Entries _, Entries after, var differences) ->
-                List.of(new LabelContent(address, after, OwnerLabels.dropped(differences)));
+                List.of(new LabelContent(address, after, OwnerLabels.removedLabels(differences)));
             case Change.Delete(Address address, Entries _, String _) ->
                 List.of(
-                        planned.change(address) instanceof Change.Delete
-                                        || planned.spec(address).isEmpty()
+                        planContext.change(address) instanceof Change.Delete
+                                        || planContext.spec(address).isEmpty()
                                 ? new RemoveContent(address)
                                 : new RemoveDeposedContent(address));
             // The planner requests the delete and the create of a replacement separately.
@@ -161,7 +161,7 @@ public record ContentType(ContentKind sort) implements ResourceType {
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
+    public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
                 "CreateContent", CreateContent.class,
                 "LabelContent", LabelContent.class,

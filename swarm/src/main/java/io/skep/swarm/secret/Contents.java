@@ -21,18 +21,18 @@ public final class Contents {
     private Contents() {}
 
     /** Finds the object with exactly this name. */
-    static Optional<ObjectNode> named(EngineReader manager, ContentKind kind, String name)
+    static Optional<ObjectNode> findByName(EngineReader manager, ContentKind kind, String name)
             throws RemoteException, InterruptedException {
-        return manager.list(kind.all()).stream()
+        return manager.list(kind.listPath()).stream()
                 .filter(each -> name(each).equals(name))
                 .findFirst();
     }
 
     /** Finds the object with exactly this name or ID. */
-    static Optional<ObjectNode> called(EngineReader manager, ContentKind kind, String called)
+    static Optional<ObjectNode> findByNameOrId(EngineReader manager, ContentKind kind, String nameOrId)
             throws RemoteException, InterruptedException {
-        return manager.list(kind.all()).stream()
-                .filter(each -> name(each).equals(called) || id(each).equals(called))
+        return manager.list(kind.listPath()).stream()
+                .filter(each -> name(each).equals(nameOrId) || id(each).equals(nameOrId))
                 .findFirst();
     }
 
@@ -40,35 +40,35 @@ public final class Contents {
      * Returns the objects that this topology labeled with the address or adopted for it. There is more than one during
      * a replacement.
      */
-    static List<ObjectNode> ours(EngineReader manager, Address address, ReadContext window)
+    static List<ObjectNode> listOwned(EngineReader manager, Address address, ReadContext context)
             throws RemoteException, InterruptedException {
-        List<ObjectNode> ours = new ArrayList<>();
-        for (ObjectNode each : manager.list(ContentKind.of(address).all())) {
-            JsonNode labels = labels(each);
-            boolean marked = OwnerLabels.address(labels).equals(address.toString())
-                    && OwnerLabels.foreign(labels, window.ownership()).isEmpty();
-            if (marked || takenUp(window, address, each)) {
-                ours.add(each);
+        List<ObjectNode> owned = new ArrayList<>();
+        for (ObjectNode object : manager.list(ContentKind.of(address).listPath())) {
+            JsonNode labels = labels(object);
+            boolean hasOwnerLabels = OwnerLabels.address(labels).equals(address.toString())
+                    && OwnerLabels.unmanagedReason(labels, context.ownership()).isEmpty();
+            if (hasOwnerLabels || isAdopted(context, address, object)) {
+                owned.add(object);
             }
         }
-        return ours;
+        return owned;
     }
 
     /**
      * Returns whether the object was adopted for the address. An adopted object has no owner labels until it is
      * changed.
      */
-    private static boolean takenUp(ReadContext window, Address address, ObjectNode object) {
+    private static boolean isAdopted(ReadContext context, Address address, ObjectNode object) {
         return OwnerLabels.address(labels(object)).isEmpty()
-                && window.outputs(address.kind()).entrySet().stream()
+                && context.outputs(address.kind()).entrySet().stream()
                         .filter(each -> each.getKey().current().equals(address))
                         .anyMatch(
-                                each -> foreign(object, window, each.getValue()).isEmpty());
+                                each -> foreignReason(object, context, each.getValue()).isEmpty());
     }
 
     /** Returns why this topology does not own the object, or empty if it does. */
-    static Optional<String> foreign(ObjectNode object, ReadContext window, Entries recorded) {
-        return OwnerLabels.foreign(labels(object), window.ownership(), recorded, ContentKind.ID, id(object));
+    static Optional<String> foreignReason(ObjectNode object, ReadContext context, Entries storedOutputs) {
+        return OwnerLabels.unmanagedReason(labels(object), context.ownership(), storedOutputs, ContentKind.ID, id(object));
     }
 
     static String id(JsonNode object) {
@@ -96,31 +96,31 @@ public final class Contents {
      *
      * @param reference the reference as a spec stores it: {@code db} or {@code module.shop.secret.db}
      */
-    public static Entries referred(EngineReader manager, ReadContext window, ContentKind kind, String reference)
+    public static Entries resolveReference(EngineReader manager, ReadContext context, ContentKind kind, String reference)
             throws RemoteException, InterruptedException {
-        Address address = ObjectNames.referred(kind.word(), reference);
-        Entries outputs = window.outputs(address);
+        Address address = ObjectNames.resolveReference(kind.keyword(), reference);
+        Entries outputs = context.outputs(address);
         if (Values.textOf(outputs, ContentKind.ID).isPresent()) {
             return outputs;
         }
-        return named(manager, kind, ObjectNames.docker(address))
+        return findByName(manager, kind, ObjectNames.dockerName(address))
                 .map(Contents::outputs)
-                .orElseThrow(() -> new RemoteException("The swarm has no " + kind.word() + " for " + address, false));
+                .orElseThrow(() -> new RemoteException("The swarm has no " + kind.keyword() + " for " + address, false));
     }
 
     /**
      * Returns the IDs that an up-to-date service may use for a reference: that of the current object or, until a
      * replacement has been created, those of the deposed objects.
      */
-    public static List<String> ids(ReadContext window, ContentKind kind, String reference) {
-        Address address = ObjectNames.referred(kind.word(), reference);
-        Optional<String> present = Values.textOf(window.outputs(address), ContentKind.ID);
-        if (present.isPresent()) {
-            return List.of(present.get());
+    public static List<String> acceptableIds(ReadContext context, ContentKind kind, String reference) {
+        Address address = ObjectNames.resolveReference(kind.keyword(), reference);
+        Optional<String> currentId = Values.textOf(context.outputs(address), ContentKind.ID);
+        if (currentId.isPresent()) {
+            return List.of(currentId.get());
         }
         List<String> ids = new ArrayList<>();
-        window.outputs(kind.word()).forEach((each, outputs) -> {
-            if (each.isFormer() && each.current().equals(address)) {
+        context.outputs(kind.keyword()).forEach((instance, outputs) -> {
+            if (instance.isFormer() && instance.current().equals(address)) {
                 Values.textOf(outputs, ContentKind.ID).ifPresent(ids::add);
             }
         });

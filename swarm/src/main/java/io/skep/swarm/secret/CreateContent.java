@@ -28,64 +28,64 @@ public record CreateContent(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Create " + address.kind() + " " + ObjectNames.docker(address);
+        return "Create " + address.kind() + " " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Entries wanted = world.resolve(spec);
-        if (Values.boolOf(wanted, ContentSchema.UNKNOWN).orElse(false)) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Entries desired = context.resolve(spec);
+        if (Values.boolOf(desired, ContentSchema.UNKNOWN).orElse(false)) {
             throw new UserError(
                     address + " has unknown = true and does not exist in the swarm, so skep has no content to create it" + " from. Set its value instead, or adopt an existing object with an import block");
         }
-        return Managers.act(world, manager -> create(manager, world, wanted));
+        return Managers.execute(context, manager -> create(manager, context, desired));
     }
 
-    private Entries create(EngineApi manager, ApplyContext world, Entries wanted)
+    private Entries create(EngineApi manager, ApplyContext context, Entries desired)
             throws RemoteException, InterruptedException {
-        ContentKind sort = ContentKind.of(address);
-        String name = ContentName.of(address, wanted, world.ownership().lineage());
-        Optional<ObjectNode> there = Contents.named(manager, sort, name);
-        if (there.isEmpty()) {
-            manager.post(sort.creation(), document(name, wanted, world));
-            there = Contents.named(manager, sort, name);
+        ContentKind kind = ContentKind.of(address);
+        String name = ContentName.of(address, desired, context.ownership().lineage());
+        Optional<ObjectNode> existing = Contents.findByName(manager, kind, name);
+        if (existing.isEmpty()) {
+            manager.post(kind.createPath(), requestBody(name, desired, context));
+            existing = Contents.findByName(manager, kind, name);
         }
-        ObjectNode object = there.orElseThrow(() -> new RemoteException(
+        ObjectNode object = existing.orElseThrow(() -> new RemoteException(
                 manager.host() + ": " + address.kind() + " " + name + " was not found after it was created", true));
-        Optional<String> foreign = OwnerLabels.foreign(Contents.labels(object), world.ownership());
-        if (foreign.isPresent()) {
+        Optional<String> foreignReason = OwnerLabels.unmanagedReason(Contents.labels(object), context.ownership());
+        if (foreignReason.isPresent()) {
             throw new RemoteException(
-                    "A " + address.kind() + " named " + name + " already exists in the swarm: " + foreign.get() + ". Choose another name, or run `docker " + address.kind() + " rm " + name + "` to remove it",
+                    "A " + address.kind() + " named " + name + " already exists in the swarm: " + foreignReason.get() + ". Choose another name, or run `docker " + address.kind() + " rm " + name + "` to remove it",
                     false);
         }
         return Contents.outputs(object);
     }
 
-    private ObjectNode document(String name, Entries wanted, ApplyContext world) {
+    private ObjectNode requestBody(String name, Entries desired, ApplyContext context) {
         ObjectNode document = EngineJson.object();
         document.put("Name", name);
-        OwnerLabels.write(DocumentWriter.inner(document, "Labels"), world.ownership(), address, wanted);
-        Entries driver = Values.entriesOf(wanted, "driver");
+        OwnerLabels.write(DocumentWriter.getOrCreateObject(document, "Labels"), context.ownership(), address, desired);
+        Entries driver = Values.entriesOf(desired, "driver");
         if (driver.entries().isEmpty()) {
-            document.put("Data", data(wanted));
+            document.put("Data", encodeData(desired));
         } else {
-            new DocumentWriter(driver, DocumentWriter.inner(document, "Driver"))
+            new DocumentWriter(driver, DocumentWriter.getOrCreateObject(document, "Driver"))
                     .text("name", "Name")
                     .map("options", "Options");
         }
-        Values.textOf(wanted, "template")
-                .ifPresent(engine -> DocumentWriter.inner(document, "Templating").put("Name", engine));
+        Values.textOf(desired, "template")
+                .ifPresent(templateDriver -> DocumentWriter.getOrCreateObject(document, "Templating").put("Name", templateDriver));
         return document;
     }
 
-    private String data(Entries wanted) {
-        byte[] bytes = Values.textOf(wanted, "base64")
+    private String encodeData(Entries desired) {
+        byte[] bytes = Values.textOf(desired, "base64")
                 .map(text -> Base64.getDecoder().decode(text.strip()))
-                .orElseGet(() -> Values.textOf(wanted, "value").orElse("").getBytes(StandardCharsets.UTF_8));
-        ContentKind sort = ContentKind.of(address);
-        if (bytes.length == 0 || bytes.length > sort.limit()) {
+                .orElseGet(() -> Values.textOf(desired, "value").orElse("").getBytes(StandardCharsets.UTF_8));
+        ContentKind kind = ContentKind.of(address);
+        if (bytes.length == 0 || bytes.length > kind.maxBytes()) {
             throw new UserError("%s contains %,d bytes, but a %s must contain 1 to %,d bytes"
-                    .formatted(address, bytes.length, sort.word(), sort.limit()));
+                    .formatted(address, bytes.length, kind.keyword(), kind.maxBytes()));
         }
         return Base64.getEncoder().encodeToString(bytes);
     }

@@ -1,5 +1,6 @@
 package io.skep.swarm.secret;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -16,9 +17,9 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Updates the labels of a secret or config, which are its only mutable part.
  *
- * @param dropped the labels to remove
+ * @param removedLabels the labels to remove
  */
-public record LabelContent(Address address, Entries spec, Entries dropped) implements Step {
+public record LabelContent(Address address, Entries spec, @JsonProperty("dropped") Entries removedLabels) implements Step {
 
     @Override
     public Address target() {
@@ -27,21 +28,21 @@ public record LabelContent(Address address, Entries spec, Entries dropped) imple
 
     @Override
     public String title() {
-        return "Update the labels of " + address.kind() + " " + ObjectNames.docker(address);
+        return "Update the labels of " + address.kind() + " " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        ContentKind sort = ContentKind.of(address);
-        Optional<String> name = Values.textOf(world.outputs(address), "name");
-        return Managers.act(world, manager -> {
-            ObjectNode object = Contents.named(manager, sort, name.orElse(""))
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        ContentKind kind = ContentKind.of(address);
+        Optional<String> name = Values.textOf(context.outputs(address), "name");
+        return Managers.execute(context, manager -> {
+            ObjectNode object = Contents.findByName(manager, kind, name.orElse(""))
                     .orElseThrow(() -> new RemoteException(address + " no longer exists in the swarm", false));
             String id = Contents.id(object);
-            manager.revise(sort.one(id), sort.update(id), document -> {
-                ObjectNode labels = DocumentWriter.inner(document, "Labels");
-                OwnerLabels.drop(labels, dropped);
-                OwnerLabels.write(labels, world.ownership(), address, spec);
+            manager.updateSpec(kind.objectPath(id), kind.updatePath(id), document -> {
+                ObjectNode labels = DocumentWriter.getOrCreateObject(document, "Labels");
+                OwnerLabels.remove(labels, removedLabels);
+                OwnerLabels.write(labels, context.ownership(), address, spec);
                 return document;
             });
             return Contents.outputs(object);

@@ -21,7 +21,7 @@ public record RemoveContent(Address address) implements Step {
      * Allows time for a service that was just updated to the new version, because its failure action may still roll it
      * back.
      */
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public Address target() {
@@ -30,36 +30,36 @@ public record RemoveContent(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Remove " + address.kind() + " " + ObjectNames.docker(address);
+        return "Remove " + address.kind() + " " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        return removed(world, address, Optional.empty());
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        return removeVersions(context, address, Optional.empty());
     }
 
     /** Removes every version of a secret or config except the one with the ID to keep. */
-    static Entries removed(ApplyContext world, Address address, Optional<String> kept)
+    static Entries removeVersions(ApplyContext context, Address address, Optional<String> keepId)
             throws RemoteException, InterruptedException {
-        if (Managers.find(world) instanceof Managers.Found.Gone) {
+        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        return world.poll(
-                LIMIT,
-                "The " + address.kind() + " " + ObjectNames.docker(address) + " is still in use",
-                () -> Managers.once(world, manager -> remove(manager, world, address, kept)));
+        return context.poll(
+                TIMEOUT,
+                "The " + address.kind() + " " + ObjectNames.dockerName(address) + " is still in use",
+                () -> Managers.executeOnce(context, manager -> tryRemove(manager, context, address, keepId)));
     }
 
-    private static Optional<Entries> remove(EngineApi manager, ApplyContext world, Address address, Optional<String> kept)
+    private static Optional<Entries> tryRemove(EngineApi manager, ApplyContext context, Address address, Optional<String> keepId)
             throws RemoteException, InterruptedException {
-        ContentKind sort = ContentKind.of(address);
-        for (ObjectNode each : Contents.ours(manager, address, world)) {
-            String id = Contents.id(each);
-            if (kept.filter(id::equals).isEmpty()) {
+        ContentKind kind = ContentKind.of(address);
+        for (ObjectNode version : Contents.listOwned(manager, address, context)) {
+            String id = Contents.id(version);
+            if (keepId.filter(id::equals).isEmpty()) {
                 try {
-                    manager.delete(sort.one(id));
+                    manager.delete(kind.objectPath(id));
                 } catch (EngineError error) {
-                    throw error.words().contains("in use") ? new RemoteException(ErrorText.of(error), true, error) : error;
+                    throw error.engineMessage().contains("in use") ? new RemoteException(ErrorText.of(error), true, error) : error;
                 }
             }
         }

@@ -19,16 +19,16 @@ public record RemoveDeposedContent(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Remove " + address.kind() + " " + ObjectNames.docker(address);
+        return "Remove " + address.kind() + " " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Optional<String> kept = Values.textOf(world.outputs(address), ContentKind.ID);
-        if (kept.isEmpty()) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<String> currentId = Values.textOf(context.outputs(address), ContentKind.ID);
+        if (currentId.isEmpty()) {
             throw new RemoteException(
                     "Cannot determine which " + address.kind() + " of " + address + " to keep", false);
         }
-        return RemoveContent.removed(world, address, kept);
+        return RemoveContent.removeVersions(context, address, currentId);
     }
 }

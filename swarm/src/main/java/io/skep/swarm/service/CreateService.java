@@ -30,45 +30,45 @@ public record CreateService(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Create service " + ObjectNames.docker(address);
+        return "Create service " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Entries wanted = world.resolve(spec);
-        return Managers.act(world, manager -> create(manager, world, wanted));
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Entries desired = context.resolve(spec);
+        return Managers.execute(context, manager -> create(manager, context, desired));
     }
 
-    private Entries create(EngineApi manager, ApplyContext world, Entries wanted)
+    private Entries create(EngineApi manager, ApplyContext context, Entries desired)
             throws RemoteException, InterruptedException {
-        String name = ObjectNames.docker(address);
-        Optional<ObjectNode> there = Services.find(manager, name);
-        if (there.isPresent()) {
-            refuseForeign(there.get(), world, name);
-            return UpdateService.update(manager, world, address, wanted, Entries.NONE);
+        String name = ObjectNames.dockerName(address);
+        Optional<ObjectNode> existing = Services.find(manager, name);
+        if (existing.isPresent()) {
+            requireManaged(existing.get(), context, name);
+            return UpdateService.update(manager, context, address, desired, Entries.NONE);
         }
-        ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, wanted);
-        ServiceReferences references = ServiceReferences.of(manager, world, wanted);
-        ServiceRequestOptions sending = ServiceRequestOptions.of(manager, world, wanted, "");
+        ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, desired);
+        ServiceReferences references = ServiceReferences.resolve(manager, context, desired);
+        ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, desired, "");
         String id = manager.post(
                         ApiPath.to("/services/create"),
-                        ServiceDocument.patch(EngineJson.object(), address, sending.spec(), references, world.ownership()),
-                        sending.auth())
+                        ServiceDocument.patch(EngineJson.object(), address, options.spec(), references, context.ownership()),
+                        options.auth())
                 .path("ID")
                 .asString("");
-        return ServiceType.outputs(id, name);
+        return ServiceType.outputNames(id, name);
     }
 
-    private void refuseForeign(ObjectNode service, ApplyContext world, String name) throws RemoteException {
-        Optional<String> foreign = OwnerLabels.foreign(
+    private void requireManaged(ObjectNode service, ApplyContext context, String name) throws RemoteException {
+        Optional<String> unmanagedReason = OwnerLabels.unmanagedReason(
                 service.path("Spec").path("Labels"),
-                world.ownership(),
-                world.outputs(address),
+                context.ownership(),
+                context.outputs(address),
                 ServiceType.ID,
                 service.path("ID").asString(""));
-        if (foreign.isPresent()) {
+        if (unmanagedReason.isPresent()) {
             throw new RemoteException(
-                    "Service " + name + " already exists in the swarm, and " + foreign.get() + ". Rename your service, or run `docker service rm " + name + "` to remove the existing one",
+                    "Service " + name + " already exists in the swarm, and " + unmanagedReason.get() + ". Rename your service, or run `docker service rm " + name + "` to remove the existing one",
                     false);
         }
     }

@@ -29,59 +29,59 @@ import java.util.Optional;
  * Resolves a service's image to a digest during planning, so that the plan names the exact image. Also checks that the
  * eligible nodes can run the image. If no manager is available yet, the image is resolved during apply instead.
  */
-record ImagePinner(ReadContext window, Resource wanted, RefreshTarget target) {
+record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) {
 
-    PinnedSpec pinned(Observed seen) throws InterruptedException {
-        if (!(wanted.spec().get("image") instanceof Value.Text(String text))) {
-            return PinnedSpec.NOTHING;
+    PinnedSpec pin(Observed observed) throws InterruptedException {
+        if (!(desired.spec().get("image") instanceof Value.Text(String text))) {
+            return PinnedSpec.NONE;
         }
         ImageName image = new ImageName(text);
-        ImagePolicy policy = ImagePolicy.of(wanted.spec());
-        Optional<ImageName> before =
-                target.recorded().flatMap(spec -> Values.textOf(spec, "image")).map(ImageName::new);
-        boolean same = before.filter(
-                        known -> known.equals(image) || known.bare().equals(image))
+        ImagePolicy policy = ImagePolicy.of(desired.spec());
+        Optional<ImageName> priorImage =
+                target.stored().flatMap(spec -> Values.textOf(spec, "image")).map(ImageName::new);
+        boolean unchanged = priorImage.filter(
+                        prior -> prior.equals(image) || prior.withoutDigest().equals(image))
                 .isPresent();
-        boolean takenUp = before.isEmpty() && seen instanceof Observed.Present;
-        if (same && policy != ImagePolicy.ALWAYS) {
-            return before.filter(_ -> policy == ImagePolicy.CHANGED)
-                    .map(ImagePinner::exactly)
-                    .orElse(PinnedSpec.NOTHING);
+        boolean imported = priorImage.isEmpty() && observed instanceof Observed.Present;
+        if (unchanged && policy != ImagePolicy.ALWAYS) {
+            return priorImage.filter(_ -> policy == ImagePolicy.CHANGED)
+                    .map(ImagePinner::pinTo)
+                    .orElse(PinnedSpec.NONE);
         }
-        return policy == ImagePolicy.NEVER || takenUp ? PinnedSpec.NOTHING : asked(image, seen);
+        return policy == ImagePolicy.NEVER || imported ? PinnedSpec.NONE : resolve(image, observed);
     }
 
-    private static PinnedSpec exactly(ImageName image) {
+    private static PinnedSpec pinTo(ImageName image) {
         return new PinnedSpec(Entries.NONE.with("image", Values.text(image.text())), List.of());
     }
 
-    private PinnedSpec asked(ImageName image, Observed seen) throws InterruptedException {
-        if (!(Managers.find(window) instanceof Managers.Found.Reached reached)) {
-            return PinnedSpec.NOTHING;
+    private PinnedSpec resolve(ImageName image, Observed observed) throws InterruptedException {
+        if (!(Managers.find(context) instanceof Managers.SearchResult.Reached reached)) {
+            return PinnedSpec.NONE;
         }
-        List<Diagnostic> said = new ArrayList<>();
+        List<Diagnostic> diagnostics = new ArrayList<>();
         EngineReader manager = reached.engine();
-        return switch (Registry.ask(manager, image, auth(image, said))) {
-            case Registry.Answer.Unknown(String why) -> {
-                said.add(unknown(image, why));
-                yield new PinnedSpec(Entries.NONE, said);
+        return switch (Registry.lookUp(manager, image, auth(image, diagnostics))) {
+            case Registry.LookupResult.Unresolved(String reason) -> {
+                diagnostics.add(unresolvedWarning(image, reason));
+                yield new PinnedSpec(Entries.NONE, diagnostics);
             }
-            case Registry.Answer.Known known -> {
-                platforms(manager, known, image).ifPresent(said::add);
-                ImageName exact = image.exact() || known.digest().isEmpty() ? image : image.with(known.digest());
-                yield new PinnedSpec(Entries.NONE.with("image", shown(manager, exact, seen)), said);
+            case Registry.LookupResult.Resolved resolved -> {
+                checkPlatforms(manager, resolved, image).ifPresent(diagnostics::add);
+                ImageName pinnedImage = image.hasDigest() || resolved.digest().isEmpty() ? image : image.withDigest(resolved.digest());
+                yield new PinnedSpec(Entries.NONE.with("image", plannedImage(manager, pinnedImage, observed)), diagnostics);
             }
         };
     }
 
-    private RegistryAuth auth(ImageName image, List<Diagnostic> said) throws InterruptedException {
-        if (!Values.boolOf(wanted.spec(), "registry_auth").orElse(true)) {
+    private RegistryAuth auth(ImageName image, List<Diagnostic> diagnostics) throws InterruptedException {
+        if (!Values.boolOf(desired.spec(), "registry_auth").orElse(true)) {
             return RegistryAuth.NONE;
         }
         try {
-            return Registry.auth(window, image);
-        } catch (RemoteException unreadable) {
-            said.add(Diagnostic.error("Cannot read registry credentials", told() + ": " + ErrorText.of(unreadable) + ".")
+            return Registry.authFor(context, image);
+        } catch (RemoteException e) {
+            diagnostics.add(Diagnostic.error("Cannot read registry credentials", describeResource() + ": " + ErrorText.of(e) + ".")
                     .withHint("Run `docker login`, or set registry_auth = false.")
                     .asWarning());
             return RegistryAuth.NONE;
@@ -92,42 +92,42 @@ record ImagePinner(ReadContext window, Resource wanted, RefreshTarget target) {
      * Returns the image value to plan. If the service already runs this digest, returns the observed value, so that
      * pinning alone is not a change.
      */
-    private Value shown(EngineReader manager, ImageName exact, Observed seen) throws InterruptedException {
-        if (seen instanceof Observed.Present(Entries values, var _)) {
+    private Value plannedImage(EngineReader manager, ImageName pinnedImage, Observed observed) throws InterruptedException {
+        if (observed instanceof Observed.Present(Entries values, var _)) {
             try {
-                boolean runs = Services.find(manager, ObjectNames.docker(wanted.address()))
+                boolean alreadyRunning = Services.find(manager, ObjectNames.dockerName(desired.address()))
                         .map(service ->
                                 service.path("Spec").path("TaskTemplate").path("ContainerSpec"))
                         .filter(container ->
-                                container.path("Image").asString("").equals(exact.text()))
+                                container.path("Image").asString("").equals(pinnedImage.text()))
                         .isPresent();
-                return runs ? values.get("image") : Values.text(exact.text());
-            } catch (RemoteException unreached) {
-                return Values.text(exact.text());
+                return alreadyRunning ? values.get("image") : Values.text(pinnedImage.text());
+            } catch (RemoteException e) {
+                return Values.text(pinnedImage.text());
             }
         }
-        return Values.text(exact.text());
+        return Values.text(pinnedImage.text());
     }
 
-    private Optional<Diagnostic> platforms(EngineReader manager, Registry.Answer.Known known, ImageName image)
+    private Optional<Diagnostic> checkPlatforms(EngineReader manager, Registry.LookupResult.Resolved resolved, ImageName image)
             throws InterruptedException {
         try {
-            return PlatformEligibility.unfit(manager.list(ApiPath.to("/nodes")), wanted.spec(), known.platforms())
-                    .map(found -> found.diagnostic(told() + ": image " + image.text()));
-        } catch (RemoteException unreached) {
+            return PlatformEligibility.incompatibleNodes(manager.list(ApiPath.to("/nodes")), desired.spec(), resolved.platforms())
+                    .map(mismatch -> mismatch.diagnostic(describeResource() + ": image " + image.text()));
+        } catch (RemoteException e) {
             return Optional.empty();
         }
     }
 
-    private Diagnostic unknown(ImageName image, String why) {
+    private Diagnostic unresolvedWarning(ImageName image, String reason) {
         return Diagnostic.error(
                         "Cannot resolve image",
-                        told() + ": image " + image.text() + " could not be resolved to a digest: " + why + ". The name is sent to the swarm as written, and tasks run on nodes that already have the image.")
+                        describeResource() + ": image " + image.text() + " could not be resolved to a digest: " + reason + ". The name is sent to the swarm as written, and tasks run on nodes that already have the image.")
                 .withHint("If the nodes already have the image, set resolve_image = \"never\".")
                 .asWarning();
     }
 
-    private String told() {
-        return wanted.address() + (wanted.place().isEmpty() ? "" : " (" + wanted.place() + ")");
+    private String describeResource() {
+        return desired.address() + (desired.location().isEmpty() ? "" : " (" + desired.location() + ")");
     }
 }

@@ -19,8 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Removes a managed service and waits until all its tasks have stopped, so that the resources it used are released. */
 public record RemoveService(Address address) implements Step {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final Set<String> OVER = Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Set<String> TERMINAL_STATES = Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
 
     @Override
     public Address target() {
@@ -29,35 +29,35 @@ public record RemoveService(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Remove service " + ObjectNames.docker(address);
+        return "Remove service " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public boolean interruptible() {
+    public boolean isInterruptible() {
         return true;
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        if (Managers.find(world) instanceof Managers.Found.Gone) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        Optional<String> id = Managers.act(world, manager -> remove(manager, world));
+        Optional<String> id = Managers.execute(context, manager -> remove(manager, context));
         if (id.isPresent()) {
-            world.poll(
-                    LIMIT,
-                    "Tasks of the removed service " + ObjectNames.docker(address) + " did not stop",
-                    () -> Managers.once(world, manager -> stopped(manager, id.get())));
+            context.poll(
+                    TIMEOUT,
+                    "Tasks of the removed service " + ObjectNames.dockerName(address) + " did not stop",
+                    () -> Managers.executeOnce(context, manager -> checkTasksStopped(manager, id.get())));
         }
         return Entries.NONE;
     }
 
-    private Optional<String> remove(EngineApi manager, ApplyContext world) throws RemoteException, InterruptedException {
-        Optional<ObjectNode> service = Services.find(manager, ObjectNames.docker(address))
-                .filter(found -> OwnerLabels.foreign(
+    private Optional<String> remove(EngineApi manager, ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<ObjectNode> service = Services.find(manager, ObjectNames.dockerName(address))
+                .filter(found -> OwnerLabels.unmanagedReason(
                                 found.path("Spec").path("Labels"),
-                                world.ownership(),
-                                world.outputs(address),
+                                context.ownership(),
+                                context.outputs(address),
                                 ServiceType.ID,
                                 found.path("ID").asString(""))
                         .isEmpty());
@@ -69,10 +69,10 @@ public record RemoveService(Address address) implements Step {
         return Optional.of(id);
     }
 
-    private static Optional<Boolean> stopped(EngineApi manager, String id)
+    private static Optional<Boolean> checkTasksStopped(EngineApi manager, String id)
             throws RemoteException, InterruptedException {
-        boolean busy = Services.remembered(manager, id).stream()
-                .anyMatch(task -> !task.nodeId().isEmpty() && !OVER.contains(task.state()));
-        return busy ? Optional.empty() : Optional.of(true);
+        boolean hasActiveTasks = Services.allTasks(manager, id).stream()
+                .anyMatch(task -> !task.nodeId().isEmpty() && !TERMINAL_STATES.contains(task.state()));
+        return hasActiveTasks ? Optional.empty() : Optional.of(true);
     }
 }

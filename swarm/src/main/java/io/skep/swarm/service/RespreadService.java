@@ -26,10 +26,10 @@ import tools.jackson.databind.node.ObjectNode;
 public record RespreadService(Address address, Entries spec) implements Step {
 
     /** The name of the output that holds the fingerprint of an accepted uneven spread. */
-    static final String SETTLED = "respread";
+    static final String ACCEPTED_SPREAD = "respread";
 
-    private static final Set<String> UNDERWAY = Set.of("updating", "rollback_started");
-    private static final int ROUNDS = 3;
+    private static final Set<String> IN_PROGRESS_STATES = Set.of("updating", "rollback_started");
+    private static final int MAX_ROUNDS = 3;
 
     @Override
     public Address target() {
@@ -38,51 +38,51 @@ public record RespreadService(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Rebalance the tasks of service " + ObjectNames.docker(address);
+        return "Rebalance the tasks of service " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        String state = service(world).path("UpdateStatus").path("State").asString("");
-        if (UNDERWAY.contains(state)) {
-            new ConvergeService(address, spec).run(world);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String state = readService(context).path("UpdateStatus").path("State").asString("");
+        if (IN_PROGRESS_STATES.contains(state)) {
+            new ConvergeService(address, spec).run(context);
         }
-        TaskSpread now = spread(world);
-        for (int round = 1; !now.even() && round <= ROUNDS; round++) {
+        TaskSpread spread = readSpread(context);
+        for (int round = 1; !spread.even() && round <= MAX_ROUNDS; round++) {
             if (round > 1) {
-                world.say("service " + ObjectNames.docker(address) + " is still unevenly spread; retrying");
+                context.progress("service " + ObjectNames.dockerName(address) + " is still unevenly spread; retrying");
             }
-            force(world);
-            new ConvergeService(address, spec).run(world);
-            now = spread(world);
+            forceUpdate(context);
+            new ConvergeService(address, spec).run(context);
+            spread = readSpread(context);
         }
-        if (now.even()) {
-            return Entries.NONE.with(SETTLED, Values.text(""));
+        if (spread.even()) {
+            return Entries.NONE.with(ACCEPTED_SPREAD, Values.text(""));
         }
-        world.say("service " + ObjectNames.docker(address) + " remains unevenly spread; its reservations or published ports may rule out other nodes");
-        return Entries.NONE.with(SETTLED, Values.text(now.fingerprint()));
+        context.progress("service " + ObjectNames.dockerName(address) + " remains unevenly spread; its reservations or published ports may rule out other nodes");
+        return Entries.NONE.with(ACCEPTED_SPREAD, Values.text(spread.fingerprint()));
     }
 
-    private ObjectNode service(ApplyContext world) throws RemoteException, InterruptedException {
-        return Managers.act(
-                world,
-                manager -> Services.find(manager, ObjectNames.docker(address))
+    private ObjectNode readService(ApplyContext context) throws RemoteException, InterruptedException {
+        return Managers.execute(
+                context,
+                manager -> Services.find(manager, ObjectNames.dockerName(address))
                         .orElseThrow(() -> new RemoteException(
-                                "Service " + ObjectNames.docker(address) + " no longer exists", false)));
+                                "Service " + ObjectNames.dockerName(address) + " no longer exists", false)));
     }
 
-    private TaskSpread spread(ApplyContext world) throws RemoteException, InterruptedException {
-        ObjectNode service = service(world);
-        return Managers.act(
-                world,
+    private TaskSpread readSpread(ApplyContext context) throws RemoteException, InterruptedException {
+        ObjectNode service = readService(context);
+        return Managers.execute(
+                context,
                 manager -> TaskSpread.of(service, manager.list(ApiPath.to("/nodes")), manager.list(ApiPath.to("/tasks"))));
     }
 
-    private void force(ApplyContext world) throws RemoteException, InterruptedException {
-        String id = service(world).path("ID").asString("");
-        Managers.act(
-                world,
+    private void forceUpdate(ApplyContext context) throws RemoteException, InterruptedException {
+        String id = readService(context).path("ID").asString("");
+        Managers.execute(
+                context,
                 manager ->
-                        manager.revise(ApiPath.to("/services", id), ApiPath.to("/services", id, "update"), PausedUpdate::forced));
+                        manager.updateSpec(ApiPath.to("/services", id), ApiPath.to("/services", id, "update"), PausedUpdate::forceUpdate));
     }
 }

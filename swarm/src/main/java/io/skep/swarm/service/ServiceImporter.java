@@ -29,62 +29,62 @@ import tools.jackson.databind.node.ObjectNode;
  * Converts the services of an existing swarm to topology blocks. Makes no changes to the swarm.
  *
  * @param networks the topology's network names, by network ID
- * @param contents the outputs of secrets and configs, by kind and name in the topology
+ * @param secretsAndConfigs the outputs of secrets and configs, by kind and name in the topology
  */
-public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map<String, Entries>> contents) {
+public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map<String, Entries>> secretsAndConfigs) {
 
     /** Filters out the values that the swarm and the Docker CLI fill in for unset fields. */
-    private static final NonDefaultValues UNUSUAL = new NonDefaultValues(Map.of(
+    private static final NonDefaultValues NON_DEFAULTS = new NonDefaultValues(Map.of(
             "restart.delay", Values.text("5s"),
             "stop_grace_period", Values.text("10s"),
             "mount.bind.propagation", Values.text("rprivate"),
             "isolation", Values.text("default")));
 
-    private static final Set<String> THE_ENGINES_OWN = Set.of("/TaskTemplate/ForceUpdate", "/TaskTemplate/Runtime");
+    private static final Set<String> ENGINE_MANAGED_FIELDS = Set.of("/TaskTemplate/ForceUpdate", "/TaskTemplate/Runtime");
 
     /** Returns all services in the swarm, regardless of who created them. */
-    public static List<ObjectNode> in(EngineReader manager) throws RemoteException, InterruptedException {
+    public static List<ObjectNode> listServices(EngineReader manager) throws RemoteException, InterruptedException {
         return manager.list(ApiPath.to("/services"));
     }
 
     /** Converts one service. */
-    public AdoptedResource of(ObjectNode service) {
+    public AdoptedResource convert(ObjectNode service) {
         Address address =
                 Address.of("service", service.path("Spec").path("Name").asString(""));
-        Entries seen = image(service, seen(service, Entries.NONE));
-        Entries body = UNUSUAL.of(ServiceSchema.SCHEMA, seen).with("wait", Value.NOTHING);
-        Map<String, String> byName = new TreeMap<>();
-        NetworkMapper.ids(service).forEach(id -> byName.put(networks.getOrDefault(id, id), id));
-        List<String> unsaid = new ArrayList<>(UnsupportedFields.fields(
+        Entries observed = keepUntaggedDigest(service, observe(service, Entries.NONE));
+        Entries body = NON_DEFAULTS.filter(ServiceSchema.SCHEMA, observed).with("wait", Value.NOTHING);
+        Map<String, String> networkIds = new TreeMap<>();
+        NetworkMapper.ids(service).forEach(id -> networkIds.put(networks.getOrDefault(id, id), id));
+        List<String> unsupported = new ArrayList<>(UnsupportedFields.fields(
                 service.path("Spec"),
                 ServiceDocument.patch(
-                        EngineJson.object(), address, seen, new ServiceReferences(byName, contents), new Ownership("", "")),
-                THE_ENGINES_OWN));
-        Entries wanted = ServiceDocument.settled(NonDefaultValues.filled(ServiceSchema.SCHEMA, body));
-        unsaid.addAll(UnsupportedFields.differences(ServiceSchema.SCHEMA, wanted, seen(service, wanted)));
+                        EngineJson.object(), address, observed, new ServiceReferences(networkIds, secretsAndConfigs), new Ownership("", "")),
+                ENGINE_MANAGED_FIELDS));
+        Entries desired = ServiceDocument.normalize(NonDefaultValues.withDefaults(ServiceSchema.SCHEMA, body));
+        unsupported.addAll(UnsupportedFields.differences(ServiceSchema.SCHEMA, desired, observe(service, desired)));
         return new AdoptedResource(
-                address, ServiceSchema.SCHEMA, body, service.path("ID").asString(""), unsaid);
+                address, ServiceSchema.SCHEMA, body, service.path("ID").asString(""), unsupported);
     }
 
-    private Entries seen(ObjectNode service, Entries like) {
+    private Entries observe(ObjectNode service, Entries reference) {
         Map<String, String> names = new HashMap<>();
-        contents.values()
-                .forEach(known -> known.forEach((name, outputs) ->
+        secretsAndConfigs.values()
+                .forEach(outputsByName -> outputsByName.forEach((name, outputs) ->
                         Values.textOf(outputs, ContentKind.ID).ifPresent(id -> names.put(id, name))));
-        return ServiceDocument.seen(service, like, networks, names);
+        return ServiceDocument.read(service, reference, networks, names);
     }
 
     /**
      * Keeps the digest of an image that has no tag. A digest after a tag is dropped, because the engine added it and
      * the user did not.
      */
-    private static Entries image(ObjectNode service, Entries seen) {
-        String whole = service.path("Spec")
+    private static Entries keepUntaggedDigest(ObjectNode service, Entries observed) {
+        String image = service.path("Spec")
                 .path("TaskTemplate")
                 .path("ContainerSpec")
                 .path("Image")
                 .asString("");
-        String name = whole.substring(whole.lastIndexOf('/') + 1);
-        return name.matches("[^:@]*@.*") ? seen.with("image", Values.text(whole)) : seen;
+        String name = image.substring(image.lastIndexOf('/') + 1);
+        return name.matches("[^:@]*@.*") ? observed.with("image", Values.text(image)) : observed;
     }
 }

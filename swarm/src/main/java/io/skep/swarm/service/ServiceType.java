@@ -50,18 +50,18 @@ public final class ServiceType implements ResourceType {
     /** Returns the block type for {@code service "name" { ... }}. */
     public static BlockType block() {
         return new ClusterBlock(
-                new ServiceType(), ServiceType::references, ServiceValidator::check, ServiceDocument::settled);
+                new ServiceType(), ServiceType::references, ServiceValidator::validate, ServiceDocument::normalize);
     }
 
     /** Returns the networks that a spec refers to. */
     public static List<Address> networks(Entries spec) {
-        return NetworkMapper.needs(spec);
+        return NetworkMapper.dependencies(spec);
     }
 
     private static Collection<Address> references(Entries body) {
-        SortedSet<Address> needs = FileMapper.needs(body);
-        needs.addAll(NetworkMapper.needs(body));
-        return needs;
+        SortedSet<Address> dependencies = FileMapper.dependencies(body);
+        dependencies.addAll(NetworkMapper.dependencies(body));
+        return dependencies;
     }
 
     @Override
@@ -75,61 +75,61 @@ public final class ServiceType implements ResourceType {
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return List.of(ID, "name");
     }
 
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
-        return Managers.look(window, manager -> look(manager, window, target));
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        return Managers.read(context, manager -> read(manager, context, target));
     }
 
     /** Returns whether this state manages a service, either by its ownership labels or because it was imported. */
-    public static boolean ours(ReadContext window, ObjectNode service) {
-        return OwnerLabels.ours(
+    public static boolean listOwned(ReadContext context, ObjectNode service) {
+        return OwnerLabels.isManaged(
                 service.path("Spec").path("Labels"),
-                window,
+                context,
                 "service",
                 ID,
                 service.path("ID").asString(""));
     }
 
-    private static Observed look(EngineReader manager, ReadContext window, RefreshTarget target)
+    private static Observed read(EngineReader manager, ReadContext context, RefreshTarget target)
             throws RemoteException, InterruptedException {
-        String name = ObjectNames.docker(target.address());
+        String name = ObjectNames.dockerName(target.address());
         Optional<ObjectNode> service = Services.find(manager, name);
         if (service.isEmpty()) {
             return new Observed.Absent();
         }
-        Optional<String> foreign = OwnerLabels.foreign(
+        Optional<String> unmanagedReason = OwnerLabels.unmanagedReason(
                 service.get().path("Spec").path("Labels"),
-                window.ownership(),
+                context.ownership(),
                 target.outputs(),
                 ID,
                 service.get().path("ID").asString(""));
-        return foreign.isPresent()
-                ? new Observed.Foreign("service " + name + " already exists, and " + foreign.get())
+        return unmanagedReason.isPresent()
+                ? new Observed.Foreign("service " + name + " already exists, and " + unmanagedReason.get())
                 : new Observed.Present(
-                        ServiceDocument.seen(
+                        ServiceDocument.read(
                                 service.get(),
                                 target.spec(),
-                                Networks.called(
+                                Networks.referencesById(
                                         manager,
-                                        window,
+                                        context,
                                         NetworkMapper.references(target.spec()),
                                         NetworkMapper.ids(service.get())),
-                                ServiceReferences.byId(window, target.spec())),
-                        OwnerLabels.kept(
+                                ServiceReferences.byId(context, target.spec())),
+                        OwnerLabels.keepImportedFlag(
                                 target.outputs(),
-                                outputs(service.get().path("ID").asString(""), name)));
+                                outputNames(service.get().path("ID").asString(""), name)));
     }
 
     @Override
-    public PinnedSpec pinned(ReadContext window, Resource wanted, RefreshTarget target, Observed seen) throws InterruptedException {
-        return new ImagePinner(window, wanted, target).pinned(seen);
+    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) throws InterruptedException {
+        return new ImagePinner(context, desired, target).pin(observed);
     }
 
-    static Entries outputs(String id, String name) {
+    static Entries outputNames(String id, String name) {
         return Entries.NONE.with(ID, Values.text(id)).with("name", Values.text(name));
     }
 
@@ -138,25 +138,25 @@ public final class ServiceType implements ResourceType {
      * switch to the new object.
      */
     @Override
-    public List<Difference> following(Entries wanted, Change need) {
-        String kind = need.address().kind();
-        boolean network = kind.equals("network");
-        boolean another = need instanceof Change.Create
-                || (need instanceof Change.Replace replace && (replace.createFirst() || !network));
-        return another && references(wanted).contains(need.address())
+    public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
+        String kind = dependencyChange.address().kind();
+        boolean isNetwork = kind.equals("network");
+        boolean recreated = dependencyChange instanceof Change.Create
+                || (dependencyChange instanceof Change.Replace replace && (replace.createBeforeDestroy() || !isNetwork));
+        return recreated && references(desired).contains(dependencyChange.address())
                 ? List.of(new Difference(
-                        network ? "networks" : kind,
-                        Values.text(need.address().toString()),
-                        Values.text(need.address() + " (recreated)"),
+                        isNetwork ? "networks" : kind,
+                        Values.text(dependencyChange.address().toString()),
+                        Values.text(dependencyChange.address() + " (recreated)"),
                         false))
                 : List.of();
     }
 
     @Override
-    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
         return Optional.of(AdoptionCheck.of(
                 this,
-                window,
+                context,
                 target,
                 id,
                 ID,
@@ -165,26 +165,26 @@ public final class ServiceType implements ResourceType {
     }
 
     @Override
-    public Optional<String> bound(Address from, Address to, Entries spec) {
-        return AdoptionCheck.bound(from, to);
+    public Optional<String> moveRestriction(Address from, Address to, Entries spec) {
+        return AdoptionCheck.moveRefusal(from, to);
     }
 
     @Override
-    public List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
-        return OwnedObjects.in(
-                window,
+    public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
+        return OwnedObjects.list(
+                context,
                 ApiPath.to("/services"),
-                service -> OwnerLabels.owned(
+                service -> OwnerLabels.toOwnedResource(
                         service.path("Spec").path("Labels"),
-                        window.ownership(),
+                        context.ownership(),
                         kind(),
-                        outputs(
+                        outputNames(
                                 service.path("ID").asString(""),
                                 service.path("Spec").path("Name").asString(""))));
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext planContext) {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) ->
                 List.of(new CreateService(address, after), new ConvergeService(address, after));
@@ -203,7 +203,7 @@ public final class ServiceType implements ResourceType {
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
+    public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
                 "CreateService", CreateService.class,
                 "UpdateService", UpdateService.class,

@@ -14,30 +14,30 @@ final class ServiceValidator {
 
     private ServiceValidator() {}
 
-    static void check(EvaluatedBlock item) {
-        ModeMapper.check(item);
-        if (item.body().get("image") instanceof Value.Text(String image) && !new ImageName(image).wellFormed()) {
-            wrong(
-                    item,
+    static void validate(EvaluatedBlock block) {
+        ModeMapper.validate(block);
+        if (block.body().get("image") instanceof Value.Text(String image) && !new ImageName(image).isWellFormed()) {
+            reportInvalid(
+                    block,
                     "image",
                     "\"" + image + "\" is not a valid image name. Use a name such as " + "\"registry.example.org/shop/web:1.2\". Everything before the tag must be lowercase.");
         }
-        for (Value each : Values.itemsOf(item.body(), "constraints")) {
-            if (each instanceof Value.Text(String constraint)
+        for (Value value : Values.itemsOf(block.body(), "constraints")) {
+            if (value instanceof Value.Text(String constraint)
                     && Constraint.parse(constraint).isEmpty()) {
-                wrong(
-                        item,
+                reportInvalid(
+                        block,
                         "constraints",
                         "\"" + constraint + "\" must contain == or !=, as in \"node.role == worker\".");
             }
         }
     }
 
-    private static void wrong(EvaluatedBlock item, String attribute, String detail) {
-        item.problems()
+    private static void reportInvalid(EvaluatedBlock block, String attribute, String detail) {
+        block.diagnostics()
                 .error(
                         "Invalid " + attribute,
-                        item.address() + ": " + detail,
-                        item.written().getOrDefault(attribute, item.place()));
+                        block.address() + ": " + detail,
+                        block.sourceRanges().getOrDefault(attribute, block.range()));
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.swarm.service;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -25,9 +26,9 @@ import tools.jackson.databind.node.ObjectNode;
  * settings. If the last update was paused or rolled back, the spec is sent even when it is unchanged, because only a
  * new update clears that status.
  *
- * @param dropped the labels and attributes to remove
+ * @param removed the labels and attributes to remove
  */
-public record UpdateService(Address address, Entries spec, Entries dropped) implements Step {
+public record UpdateService(Address address, Entries spec, @JsonProperty("dropped") Entries removed) implements Step {
 
     @Override
     public Address target() {
@@ -36,50 +37,50 @@ public record UpdateService(Address address, Entries spec, Entries dropped) impl
 
     @Override
     public String title() {
-        return "Update service " + ObjectNames.docker(address);
+        return "Update service " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Entries wanted = world.resolve(spec);
-        return Managers.act(world, manager -> update(manager, world, address, wanted, dropped));
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Entries desired = context.resolve(spec);
+        return Managers.execute(context, manager -> update(manager, context, address, desired, removed));
     }
 
-    static Entries update(EngineApi manager, ApplyContext world, Address address, Entries wanted, Entries dropped)
+    static Entries update(EngineApi manager, ApplyContext context, Address address, Entries desired, Entries removed)
             throws RemoteException, InterruptedException {
-        String name = ObjectNames.docker(address);
+        String name = ObjectNames.dockerName(address);
         ObjectNode service = Services.find(manager, name)
                 .orElseThrow(() -> new RemoteException("Service " + name + " no longer exists", false));
-        ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, wanted);
-        ServiceReferences references = ServiceReferences.of(manager, world, wanted);
+        ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, desired);
+        ServiceReferences references = ServiceReferences.resolve(manager, context, desired);
         String id = service.path("ID").asString("");
-        ServiceRequestOptions sending = ServiceRequestOptions.of(
+        ServiceRequestOptions options = ServiceRequestOptions.of(
                 manager,
-                world,
-                wanted,
+                context,
+                desired,
                 service.path("Spec")
                         .path("TaskTemplate")
                         .path("ContainerSpec")
                         .path("Image")
                         .asString(""));
-        manager.revise(
+        manager.updateSpec(
                 ApiPath.to("/services", id),
                 ApiPath.to("/services", id, "update"),
                 (current, spec) -> {
-                    RemovedFields.from(spec, dropped);
-                    ServiceDocument.patch(spec, address, sending.spec(), references, world.ownership());
-                    return retried(current, spec);
+                    RemovedFields.removeFrom(spec, removed);
+                    ServiceDocument.patch(spec, address, options.spec(), references, context.ownership());
+                    return forceIfPaused(current, spec);
                 },
-                PausedUpdate::halted,
-                sending.auth());
-        return ServiceType.outputs(id, name);
+                PausedUpdate::isPausedOrRolledBack,
+                options.auth());
+        return ServiceType.outputNames(id, name);
     }
 
     /**
      * Forces an update if the last one was paused and the spec is unchanged. The swarm retries those tasks only when
      * their template changes.
      */
-    private static ObjectNode retried(ObjectNode service, ObjectNode spec) {
-        return PausedUpdate.halfway(service) && EngineJson.same(spec, service.path("Spec")) ? PausedUpdate.forced(spec) : spec;
+    private static ObjectNode forceIfPaused(ObjectNode service, ObjectNode spec) {
+        return PausedUpdate.isPaused(service) && EngineJson.isEquivalent(spec, service.path("Spec")) ? PausedUpdate.forceUpdate(spec) : spec;
     }
 }

@@ -1,6 +1,5 @@
 package io.skep.swarm.stack;
 
-import io.skep.swarm.stack.convert.ServiceKeys;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
@@ -24,6 +23,7 @@ import io.skep.swarm.compose.Profiles;
 import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.convert.PortsConverter;
+import io.skep.swarm.stack.convert.ServiceKeys;
 import io.skep.swarm.stack.convert.StackConverter;
 import io.skep.swarm.stack.convert.StackModel;
 import io.skep.swarm.stack.convert.UnsupportedKeys;
@@ -68,7 +68,7 @@ public final class StackBlock implements BlockType {
     }
 
     @Override
-    public boolean named() {
+    public boolean hasLabel() {
         return true;
     }
 
@@ -83,64 +83,64 @@ public final class StackBlock implements BlockType {
     }
 
     @Override
-    public List<Resource> resources(EvaluatedBlock item) {
-        Entries body = item.body();
-        SourceRange asked = item.written().getOrDefault("compose", item.place());
-        List<String> paths = paths(body.get("compose"));
+    public List<Resource> resources(EvaluatedBlock block) {
+        Entries body = block.body();
+        SourceRange composeLocation = block.sourceRanges().getOrDefault("compose", block.range());
+        List<String> paths = composePaths(body.get("compose"));
         if (paths.isEmpty()) {
-            item.problems()
-                    .error("Incorrect value type", "\"compose\" must be a file path or a list of file paths.", asked);
+            block.diagnostics()
+                    .error("Incorrect value type", "\"compose\" must be a file path or a list of file paths.", composeLocation);
             return List.of();
         }
         Entries environment = Values.entriesOf(body, "environment");
-        if (environment.entries().values().stream().anyMatch(OpaqueValues::hasLater)) {
-            item.problems()
+        if (environment.entries().values().stream().anyMatch(OpaqueValues::containsUnknown)) {
+            block.diagnostics()
                     .error(
                             "Value not known until apply",
-                            "A variable of " + item.address() + " is known only after apply, but skep must interpolate a stack's Compose files when it plans.",
-                            item.written().getOrDefault("environment", item.place()));
+                            "A variable of " + block.address() + " is known only after apply, but skep must interpolate a stack's Compose files when it plans.",
+                            block.sourceRanges().getOrDefault("environment", block.range()));
             return List.of();
         }
-        ComposeReader reading = new ComposeReader(item.beside(), item.problems(), new DeployDifferences(paths, item.problems()));
-        ComposeVariables variables = reading.withDotEnv(
-                new ComposeVariables(environment, item.beside().environment(), Map.of()),
-                FilePaths.folder(paths.getFirst()),
-                asked);
-        Mapping files = new ComposeValues(item.problems(), reading.differences())
-                .normalize(new ComposeFiles(reading).model(paths, variables, asked));
-        ComposeSchema.check(files, ServiceKeys.known(), item.problems());
-        if (!item.problems().hasErrors()
-                && Stream.of("services", "secrets", "configs").noneMatch(files.entries()::containsKey)) {
-            item.problems()
+        ComposeReader reader = new ComposeReader(block.files(), block.diagnostics(), new DeployDifferences(paths, block.diagnostics()));
+        ComposeVariables variables = reader.withDotEnv(
+                new ComposeVariables(environment, block.files().environment(), Map.of()),
+                FilePaths.directoryOf(paths.getFirst()),
+                composeLocation);
+        Mapping model = new ComposeValues(block.diagnostics(), reader.differences())
+                .normalize(new ComposeFiles(reader).load(paths, variables, composeLocation));
+        ComposeSchema.validate(model, ServiceKeys.all(), block.diagnostics());
+        if (!block.diagnostics().hasErrors()
+                && Stream.of("services", "secrets", "configs").noneMatch(model.entries()::containsKey)) {
+            block.diagnostics()
                     .error(
                             "Empty Compose file",
                             "The stack has no \"services\". Restore the file, or write \"services: {}\" to remove all services.",
-                            files.range());
+                            model.range());
         }
-        if (item.problems().hasErrors() || !PortsConverter.isWithinLimit(files, item.problems())) {
+        if (block.diagnostics().hasErrors() || !PortsConverter.isWithinLimit(model, block.diagnostics())) {
             return List.of();
         }
-        UnsupportedKeys leftOut = new UnsupportedKeys(Values.boolOf(body, "strict").orElse(false), item.problems());
+        UnsupportedKeys unsupportedKeys = new UnsupportedKeys(Values.boolOf(body, "strict").orElse(false), block.diagnostics());
         StackModel stack = new StackModel(
-                Profiles.of(files, Values.textsOf(body, "profiles")),
-                new StackNames(item.address()),
+                Profiles.filter(model, Values.textsOf(body, "profiles")),
+                new StackNames(block.address()),
                 variables,
-                reading,
-                leftOut);
-        return new StackConverter(stack, item).resources(wait(body));
+                reader,
+                unsupportedKeys);
+        return new StackConverter(stack, block).convert(waitTimeout(body));
     }
 
-    private static Optional<String> wait(Entries body) {
+    private static Optional<String> waitTimeout(Entries body) {
         return Values.textOf(body, "wait");
     }
 
-    private static List<String> paths(Value compose) {
-        List<Value> written = compose instanceof Items(var items) ? items : List.of(compose);
-        List<String> paths = written.stream()
+    private static List<String> composePaths(Value compose) {
+        List<Value> values = compose instanceof Items(var items) ? items : List.of(compose);
+        List<String> paths = values.stream()
                 .flatMap(path -> path instanceof Value.Text(String text)
-                        ? Optional.of(new FilePaths("").of(text)).stream()
+                        ? Optional.of(new FilePaths("").rebase(text)).stream()
                         : Optional.<String>empty().stream())
                 .toList();
-        return paths.size() == written.size() ? paths : List.of();
+        return paths.size() == values.size() ? paths : List.of();
     }
 }

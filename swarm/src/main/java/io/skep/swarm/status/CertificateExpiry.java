@@ -14,18 +14,18 @@ final class CertificateExpiry {
     private CertificateExpiry() {}
 
     /** Returns the expiry time of the first certificate in PEM data, or empty if there is no valid certificate. */
-    static Optional<Instant> end(byte[] pem) {
+    static Optional<Instant> parse(byte[] pem) {
         try {
             return CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem))
                             instanceof X509Certificate certificate
                     ? Optional.of(certificate.getNotAfter().toInstant())
                     : Optional.empty();
-        } catch (CertificateException none) {
+        } catch (CertificateException e) {
             return Optional.empty();
         }
     }
 
-    static Optional<Instant> end(String pem) {
-        return end(pem.getBytes(StandardCharsets.UTF_8));
+    static Optional<Instant> parse(String pem) {
+        return parse(pem.getBytes(StandardCharsets.UTF_8));
     }
 }

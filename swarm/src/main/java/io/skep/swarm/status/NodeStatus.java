@@ -12,9 +12,9 @@ import java.util.Optional;
  * @param reachable whether the node is reachable as a Raft member; always true for a worker
  * @param state one of {@code ready down unknown disconnected}
  * @param availability one of {@code active pause drain}
- * @param engine the engine version
- * @param trouble the error that the node's own engine reports while the node is not ready, or an empty string
- * @param certificateEnds the expiry time of the node's certificate, or empty if it could not be read from the host
+ * @param engineVersion the engine version
+ * @param error the error that the node's own engine reports while the node is not ready, or an empty string
+ * @param certificateExpiry the expiry time of the node's certificate, or empty if it could not be read from the host
  */
 public record NodeStatus(
         String id,
@@ -25,10 +25,10 @@ public record NodeStatus(
         boolean reachable,
         String state,
         String availability,
-        String engine,
+        String engineVersion,
         String address,
-        String trouble,
-        Optional<Instant> certificateEnds) {
+        String error,
+        Optional<Instant> certificateExpiry) {
 
     /** Returns the host's name in the topology, because hostnames need not be unique. Falls back to the hostname. */
     public String name() {

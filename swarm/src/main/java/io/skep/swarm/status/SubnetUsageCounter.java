@@ -18,8 +18,8 @@ final class SubnetUsageCounter {
 
     private SubnetUsageCounter() {}
 
-    static List<SubnetUsage> of(List<ObjectNode> networks, List<ObjectNode> services, List<ObjectNode> tasks) {
-        List<SubnetUsage> sights = new ArrayList<>();
+    static List<SubnetUsage> count(List<ObjectNode> networks, List<ObjectNode> services, List<ObjectNode> tasks) {
+        List<SubnetUsage> usages = new ArrayList<>();
         for (ObjectNode network : networks) {
             if (!network.path("Scope").asString("").equals("swarm")) {
                 continue;
@@ -27,37 +27,37 @@ final class SubnetUsageCounter {
             String id = network.path("Id").asString("");
             for (JsonNode pool : network.path("IPAM").path("Config")) {
                 String subnet = pool.path("Subnet").asString("");
-                Optional<Cidr> block = Cidr.parse(subnet).filter(each -> !each.isIpv6());
-                if (block.isPresent()) {
-                    sights.add(new SubnetUsage(
+                Optional<Cidr> cidr = Cidr.parse(subnet).filter(each -> !each.isIpv6());
+                if (cidr.isPresent()) {
+                    usages.add(new SubnetUsage(
                             network.path("Name").asString(""),
                             subnet,
-                            used(id, services, tasks),
-                            capacity(block.get())));
+                            countUsedAddresses(id, services, tasks),
+                            capacity(cidr.get())));
                 }
             }
         }
-        sights.sort(Comparator.comparing(SubnetUsage::network).thenComparing(SubnetUsage::subnet));
-        return sights;
+        usages.sort(Comparator.comparing(SubnetUsage::network).thenComparing(SubnetUsage::subnet));
+        return usages;
     }
 
     /** Counts the addresses of tasks and services, plus one load balancer endpoint for each node that runs a task. */
-    private static long used(String network, List<ObjectNode> services, List<ObjectNode> tasks) {
+    private static long countUsedAddresses(String networkId, List<ObjectNode> services, List<ObjectNode> tasks) {
         Set<String> addresses = new HashSet<>();
         Set<String> nodes = new HashSet<>();
         for (ObjectNode task : tasks) {
-            boolean runs = task.path("DesiredState").asString("").equals("running");
+            boolean running = task.path("DesiredState").asString("").equals("running");
             for (JsonNode attachment : task.path("NetworksAttachments")) {
-                if (runs && attachment.path("Network").path("ID").asString("").equals(network)) {
+                if (running && attachment.path("Network").path("ID").asString("").equals(networkId)) {
                     attachment.path("Addresses").forEach(address -> addresses.add(address.asString("")));
                     nodes.add(task.path("NodeID").asString(""));
                 }
             }
         }
         for (ObjectNode service : services) {
-            for (JsonNode virtual : service.path("Endpoint").path("VirtualIPs")) {
-                if (virtual.path("NetworkID").asString("").equals(network)) {
-                    addresses.add(virtual.path("Addr").asString(""));
+            for (JsonNode virtualIp : service.path("Endpoint").path("VirtualIPs")) {
+                if (virtualIp.path("NetworkID").asString("").equals(networkId)) {
+                    addresses.add(virtualIp.path("Addr").asString(""));
                 }
             }
         }

@@ -7,16 +7,16 @@ import java.util.Optional;
 /**
  * The status of a swarm at one moment, as reported by a manager.
  *
- * @param through the name of the manager host that was queried
- * @param authorityEnds the expiry time of the swarm's root CA certificate
+ * @param queriedHost the name of the manager host that was queried
+ * @param caExpiry the expiry time of the swarm's root CA certificate
  */
 public record SwarmStatus(
         String id,
-        String through,
+        String queriedHost,
         List<NodeStatus> nodes,
         List<ServiceStatus> services,
         List<SubnetUsage> subnets,
-        Optional<Instant> authorityEnds) {
+        Optional<Instant> caExpiry) {
     public SwarmStatus {
         nodes = List.copyOf(nodes);
         services = List.copyOf(services);
@@ -24,12 +24,12 @@ public record SwarmStatus(
     }
 
     /** Returns the number of managers. */
-    public long managers() {
+    public long managerCount() {
         return nodes.stream().filter(NodeStatus::manager).count();
     }
 
     /** Returns the number of reachable managers. */
-    public long reachable() {
+    public long reachableManagerCount() {
         return nodes.stream()
                 .filter(NodeStatus::manager)
                 .filter(NodeStatus::reachable)
@@ -39,7 +39,7 @@ public record SwarmStatus(
     /**
      * Returns how many more managers can fail without losing quorum. The result is negative if quorum is already lost.
      */
-    public long margin() {
-        return reachable() - (managers() / 2 + 1);
+    public long quorumMargin() {
+        return reachableManagerCount() - (managerCount() / 2 + 1);
     }
 }

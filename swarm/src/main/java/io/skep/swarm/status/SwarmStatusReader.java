@@ -25,15 +25,15 @@ public final class SwarmStatusReader {
     private SwarmStatusReader() {}
 
     /** Returns the status, or empty if there is no swarm. Fails if the swarm exists but no manager responds. */
-    public static Optional<SwarmStatus> of(ReadContext window) throws RemoteException, InterruptedException {
-        return switch (Managers.find(window)) {
-            case Managers.Found.Gone() -> Optional.empty();
-            case Managers.Found.Silent(String why, var _) -> throw new RemoteException(why, true);
-            case Managers.Found.Reached reached -> Optional.of(told(window, reached));
+    public static Optional<SwarmStatus> read(ReadContext context) throws RemoteException, InterruptedException {
+        return switch (Managers.find(context)) {
+            case Managers.SearchResult.NoSwarm() -> Optional.empty();
+            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Reached reached -> Optional.of(readFromManager(context, reached));
         };
     }
 
-    private static SwarmStatus told(ReadContext window, Managers.Found.Reached reached)
+    private static SwarmStatus readFromManager(ReadContext context, Managers.SearchResult.Reached reached)
             throws RemoteException, InterruptedException {
         EngineReader manager = reached.engine();
         List<ObjectNode> nodes = manager.list(ApiPath.to("/nodes"));
@@ -43,29 +43,29 @@ public final class SwarmStatusReader {
         return new SwarmStatus(
                 reached.membership().clusterId(),
                 manager.host(),
-                nodes(window, nodes),
-                services(window, services, tasks),
-                SubnetUsageCounter.of(networks, services, tasks),
-                CertificateExpiry.end(reached.membership()
+                nodeStatuses(context, nodes),
+                serviceStatuses(context, services, tasks),
+                SubnetUsageCounter.count(networks, services, tasks),
+                CertificateExpiry.parse(reached.membership()
                         .cluster()
                         .path("TLSInfo")
                         .path("TrustRoot")
                         .asString("")));
     }
 
-    private static List<NodeStatus> nodes(ReadContext window, List<ObjectNode> nodes) throws InterruptedException {
+    private static List<NodeStatus> nodeStatuses(ReadContext context, List<ObjectNode> nodes) throws InterruptedException {
         Map<String, Address> hosts = new TreeMap<>();
-        window.outputs("node")
+        context.outputs("node")
                 .forEach((address, outputs) ->
                         Values.textOf(outputs, "node_id").ifPresent(id -> hosts.put(id, address.as("host"))));
-        List<NodeStatus> sights = new ArrayList<>();
+        List<NodeStatus> statuses = new ArrayList<>();
         for (ObjectNode node : nodes) {
             String id = node.path("ID").asString("");
             Optional<Address> host = Optional.ofNullable(hosts.get(id));
             JsonNode manager = node.path("ManagerStatus");
             JsonNode description = node.path("Description");
             String state = node.path("Status").path("State").asString("unknown");
-            sights.add(new NodeStatus(
+            statuses.add(new NodeStatus(
                     id,
                     description.path("Hostname").asString("?"),
                     host,
@@ -77,20 +77,20 @@ public final class SwarmStatusReader {
                     node.path("Spec").path("Availability").asString(""),
                     description.path("Engine").path("EngineVersion").asString(""),
                     node.path("Status").path("Addr").asString(""),
-                    host.isPresent() && !state.equals("ready") ? trouble(window, host.get()) : "",
-                    host.isPresent() ? certificate(window, host.get()) : Optional.empty()));
+                    host.isPresent() && !state.equals("ready") ? readEngineError(context, host.get()) : "",
+                    host.isPresent() ? readCertificateExpiry(context, host.get()) : Optional.empty()));
         }
-        sights.sort(java.util.Comparator.comparing(NodeStatus::manager)
+        statuses.sort(java.util.Comparator.comparing(NodeStatus::manager)
                 .reversed()
                 .thenComparing(NodeStatus::hostname)
                 .thenComparing(NodeStatus::id));
-        return sights;
+        return statuses;
     }
 
-    private static String trouble(ReadContext window, Address host) throws InterruptedException {
+    private static String readEngineError(ReadContext context, Address host) throws InterruptedException {
         try {
-            return Membership.of(HostEngines.look(window, host)).trouble().strip();
-        } catch (RemoteException silent) {
+            return Membership.of(HostEngines.reader(context, host)).error().strip();
+        } catch (RemoteException e) {
             return "";
         }
     }
@@ -99,32 +99,32 @@ public final class SwarmStatusReader {
      * Returns the expiry time of a node's certificate. An unreachable host yields empty, because its node's state
      * already shows the problem.
      */
-    private static Optional<Instant> certificate(ReadContext window, Address host) throws InterruptedException {
+    private static Optional<Instant> readCertificateExpiry(ReadContext context, Address host) throws InterruptedException {
         try {
             String root =
-                    HostEngines.look(window, host).info().path("DockerRootDir").asString("/var/lib/docker");
-            return window.look(host)
+                    HostEngines.reader(context, host).info().path("DockerRootDir").asString("/var/lib/docker");
+            return context.connectReadOnly(host)
                     .download(root + "/swarm/certificates/swarm-node.crt")
-                    .flatMap(CertificateExpiry::end);
-        } catch (RemoteException silent) {
+                    .flatMap(CertificateExpiry::parse);
+        } catch (RemoteException e) {
             return Optional.empty();
         }
     }
 
-    private static List<ServiceStatus> services(ReadContext window, List<ObjectNode> services, List<ObjectNode> tasks) {
-        List<ServiceStatus> sights = new ArrayList<>();
+    private static List<ServiceStatus> serviceStatuses(ReadContext context, List<ObjectNode> services, List<ObjectNode> tasks) {
+        List<ServiceStatus> statuses = new ArrayList<>();
         for (ObjectNode service : services) {
             JsonNode spec = service.path("Spec");
             String id = service.path("ID").asString("");
-            List<ObjectNode> own = tasks.stream()
+            List<ObjectNode> serviceTasks = tasks.stream()
                     .filter(task -> task.path("ServiceID").asString("").equals(id))
                     .toList();
-            sights.add(new ServiceStatus(
+            statuses.add(new ServiceStatus(
                     spec.path("Name").asString(""),
-                    ServiceType.ours(window, service),
+                    ServiceType.listOwned(context, service),
                     TaskCounts.mode(spec.path("Mode")),
-                    TaskCounts.there(spec.path("Mode"), own),
-                    TaskCounts.wanted(spec.path("Mode"), own),
+                    TaskCounts.actualCount(spec.path("Mode"), serviceTasks),
+                    TaskCounts.desiredCount(spec.path("Mode"), serviceTasks),
                     service.path("UpdateStatus").path("State").asString(""),
                     spec.path("TaskTemplate")
                             .path("ContainerSpec")
@@ -132,9 +132,9 @@ public final class SwarmStatusReader {
                             .asString(""),
                     TaskCounts.mode(spec.path("Mode")).endsWith("job")
                             ? TaskFailures.NONE
-                            : TaskFailures.of(own, window.now())));
+                            : TaskFailures.of(serviceTasks, context.now())));
         }
-        sights.sort(java.util.Comparator.comparing(ServiceStatus::name));
-        return sights;
+        statuses.sort(java.util.Comparator.comparing(ServiceStatus::name));
+        return statuses;
     }
 }

@@ -19,10 +19,10 @@ final class TaskCounts {
         return mode.has("Global") ? "global" : "replicated";
     }
 
-    static long there(JsonNode mode, List<ObjectNode> tasks) {
+    static long actualCount(JsonNode mode, List<ObjectNode> tasks) {
         String state = mode(mode).endsWith("job") ? "complete" : "running";
         return tasks.stream()
-                .filter(task -> desired(task).equals(state) && state(task).equals(state))
+                .filter(task -> desiredState(task).equals(state) && state(task).equals(state))
                 .count();
     }
 
@@ -30,14 +30,14 @@ final class TaskCounts {
      * Returns the desired task count. For a global service, this is the number of tasks that the swarm itself wants to
      * run.
      */
-    static long wanted(JsonNode mode, List<ObjectNode> tasks) {
+    static long desiredCount(JsonNode mode, List<ObjectNode> tasks) {
         return switch (mode(mode)) {
             case "replicated" -> mode.path("Replicated").path("Replicas").asLong(1);
             case "replicated-job" ->
                 mode.path("ReplicatedJob").path("TotalCompletions").asLong(1);
             case "global" -> globalSlots(tasks);
             default ->
-                tasks.stream().filter(task -> desired(task).equals("complete")).count();
+                tasks.stream().filter(task -> desiredState(task).equals("complete")).count();
         };
     }
 
@@ -55,12 +55,12 @@ final class TaskCounts {
 
     private static List<String> nodesOf(List<ObjectNode> tasks, String desired) {
         return tasks.stream()
-                .filter(task -> desired(task).equals(desired))
+                .filter(task -> desiredState(task).equals(desired))
                 .map(task -> task.path("NodeID").asString(""))
                 .toList();
     }
 
-    private static String desired(ObjectNode task) {
+    private static String desiredState(ObjectNode task) {
         return task.path("DesiredState").asString("");
     }
 

@@ -22,7 +22,7 @@ public record TaskFailures(int count, String lastError) {
     public static final TaskFailures NONE = new TaskFailures(0, "");
 
     /** A slot has recovered once it has gone this long without a failure, and twice as long as its failed tasks lasted. */
-    private static final Duration QUIET = Duration.ofMinutes(10);
+    private static final Duration RECOVERY_PERIOD = Duration.ofMinutes(10);
 
     /**
      * Finds the unrecovered failures of a service.
@@ -31,11 +31,11 @@ public record TaskFailures(int count, String lastError) {
      */
     static TaskFailures of(List<ObjectNode> tasks, Instant now) {
         Map<String, List<ObjectNode>> slots = tasks.stream()
-                .sorted(Comparator.comparing((ObjectNode task) -> time(task.path("CreatedAt"))))
+                .sorted(Comparator.comparing((ObjectNode task) -> parseTime(task.path("CreatedAt"))))
                 .collect(Collectors.groupingBy(TaskFailures::slot, TreeMap::new, Collectors.toList()));
         List<ObjectNode> failed = slots.values().stream()
-                .flatMap(slot -> unrecovered(slot, now).stream())
-                .sorted(Comparator.comparing(TaskFailures::ended))
+                .flatMap(slot -> unrecoveredFailures(slot, now).stream())
+                .sorted(Comparator.comparing(TaskFailures::endTime))
                 .toList();
         if (failed.isEmpty()) {
             return NONE;
@@ -48,31 +48,31 @@ public record TaskFailures(int count, String lastError) {
      * Returns the consecutive failures at the end of a slot's history, unless the slot has since recovered. An update
      * starts a new history.
      */
-    private static List<ObjectNode> unrecovered(List<ObjectNode> slot, Instant now) {
+    private static List<ObjectNode> unrecoveredFailures(List<ObjectNode> slot, Instant now) {
         JsonNode spec = slot.getLast().path("Spec");
         List<ObjectNode> failed = slot.reversed().stream()
                 .takeWhile(
                         task -> task.path("Spec").equals(spec) && !state(task).equals("shutdown"))
-                .filter(TaskFailures::crashed)
+                .filter(TaskFailures::hasCrashed)
                 .toList();
-        Duration quiet = failed.stream()
+        Duration recoveryPeriod = failed.stream()
                 .limit(failed.size() > 1 ? failed.size() : 0)
-                .map(task -> Duration.between(time(task.path("CreatedAt")), ended(task))
+                .map(task -> Duration.between(parseTime(task.path("CreatedAt")), endTime(task))
                         .multipliedBy(2))
-                .reduce(QUIET, (one, other) -> one.compareTo(other) > 0 ? one : other);
-        return !failed.isEmpty() && now.isBefore(ended(failed.getFirst()).plus(quiet)) ? failed : List.of();
+                .reduce(RECOVERY_PERIOD, (first, second) -> first.compareTo(second) > 0 ? first : second);
+        return !failed.isEmpty() && now.isBefore(endTime(failed.getFirst()).plus(recoveryPeriod)) ? failed : List.of();
     }
 
     /** Returns whether a task crashed. An exit code of 0 counts only if the task is meant to run forever. */
-    private static boolean crashed(JsonNode task) {
-        boolean forever = !task.has("JobIteration")
+    private static boolean hasCrashed(JsonNode task) {
+        boolean longRunning = !task.has("JobIteration")
                 && Set.of("", "any")
                         .contains(task.path("Spec")
                                 .path("RestartPolicy")
                                 .path("Condition")
                                 .asString(""));
         return Set.of("failed", "rejected").contains(state(task))
-                || (forever && state(task).equals("complete"));
+                || (longRunning && state(task).equals("complete"));
     }
 
     private static String slot(JsonNode task) {
@@ -84,11 +84,11 @@ public record TaskFailures(int count, String lastError) {
         return task.path("Status").path("State").asString("");
     }
 
-    private static Instant ended(JsonNode task) {
-        return time(task.path("Status").path("Timestamp"));
+    private static Instant endTime(JsonNode task) {
+        return parseTime(task.path("Status").path("Timestamp"));
     }
 
-    private static Instant time(JsonNode text) {
+    private static Instant parseTime(JsonNode text) {
         return text.isString() ? Instant.parse(text.asString()) : Instant.EPOCH;
     }
 }

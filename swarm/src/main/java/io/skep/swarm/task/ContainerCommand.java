@@ -16,14 +16,14 @@ import tools.jackson.databind.node.ObjectNode;
  * Runs a command in a running container like {@code docker exec}, without a TTY or standard input. If skep or the
  * connection fails, the command keeps running in the container until it exits.
  *
- * @param words the command and its arguments, which are not interpreted by a shell
+ * @param args the command and its arguments, which are not interpreted by a shell
  */
-public record ContainerCommand(String container, List<String> words) {
+public record ContainerCommand(String container, List<String> args) {
 
-    private static final Duration LIMIT = Duration.ofDays(365);
+    private static final Duration TIMEOUT = Duration.ofDays(365);
 
     public ContainerCommand {
-        words = List.copyOf(words);
+        args = List.copyOf(args);
     }
 
     /**
@@ -32,23 +32,23 @@ public record ContainerCommand(String container, List<String> words) {
      */
     public int run(EngineApi engine, BiConsumer<MultiplexedStream.Channel, String> lines)
             throws RemoteException, InterruptedException {
-        ObjectNode asked = EngineJson.object().put("AttachStdout", true).put("AttachStderr", true);
-        ArrayNode command = asked.putArray("Cmd");
-        words.forEach(command::add);
-        String id = engine.post(ApiPath.to("/containers", container, "exec"), asked)
+        ObjectNode request = EngineJson.object().put("AttachStdout", true).put("AttachStderr", true);
+        ArrayNode command = request.putArray("Cmd");
+        args.forEach(command::add);
+        String id = engine.post(ApiPath.to("/containers", container, "exec"), request)
                 .path("Id")
                 .asString("");
-        LineAssembler printed = new LineAssembler(lines);
+        LineAssembler output = new LineAssembler(lines);
         try {
             ObjectNode start = EngineJson.object().put("Detach", false).put("Tty", false);
-            engine.post(ApiPath.to("/exec", id, "start"), start, LIMIT, printed);
+            engine.post(ApiPath.to("/exec", id, "start"), start, TIMEOUT, output);
         } finally {
-            printed.end();
+            output.finish();
         }
-        ObjectNode ended = engine.object(ApiPath.to("/exec", id, "json"));
-        if (ended.path("Running").asBoolean(false)) {
+        ObjectNode result = engine.getObject(ApiPath.to("/exec", id, "json"));
+        if (result.path("Running").asBoolean(false)) {
             throw RemoteException.stillOpen(engine.host() + ": the output stream ended, but the command is still running");
         }
-        return ended.path("ExitCode").asInt(0);
+        return result.path("ExitCode").asInt(0);
     }
 }

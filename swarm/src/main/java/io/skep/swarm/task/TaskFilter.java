@@ -24,37 +24,37 @@ public record TaskFilter(SortedSet<String> services, SortedSet<Address> hosts) {
      * Parses command-line arguments. Each is a name or an address, such as {@code web}, {@code service.web} or {@code
      * host.worker["delta"]}.
      */
-    public static TaskFilter of(TaskListing survey, ReadContext window, Collection<String> words) {
+    public static TaskFilter parse(TaskListing listing, ReadContext context, Collection<String> args) {
         SortedSet<String> services = new TreeSet<>();
         SortedSet<Address> hosts = new TreeSet<>();
-        Collection<Address> known = window.outputs("host").keySet();
-        for (String word : words) {
-            Optional<String> service = service(survey.services(), word);
+        Collection<Address> knownHosts = context.outputs("host").keySet();
+        for (String arg : args) {
+            Optional<String> service = findService(listing.services(), arg);
             if (service.isPresent()) {
                 services.add(service.get());
             } else {
-                hosts.add(HostLookup.among(known, word).orElseThrow(() -> neither(word, survey.services(), known)));
+                hosts.add(HostLookup.find(knownHosts, arg).orElseThrow(() -> notFound(arg, listing.services(), knownHosts)));
             }
         }
         return new TaskFilter(services, hosts);
     }
 
     /** Finds a service by its name in the swarm or, failing that, by its address. */
-    public static Optional<String> service(Collection<String> services, String word) {
-        if (services.contains(word)) {
-            return Optional.of(word);
+    public static Optional<String> findService(Collection<String> services, String arg) {
+        if (services.contains(arg)) {
+            return Optional.of(arg);
         }
-        return word.contains("service.")
-                ? Optional.of(ObjectNames.docker(Address.parse(word))).filter(services::contains)
+        return arg.contains("service.")
+                ? Optional.of(ObjectNames.dockerName(Address.parse(arg))).filter(services::contains)
                 : Optional.empty();
     }
 
-    private static UserError neither(String word, Collection<String> services, Collection<Address> hosts) {
-        return new UserError("No service or host is named " + word + ". Services: " + (services.isEmpty() ? "none" : String.join(", ", services)) + ". Hosts: " + hosts.stream().map(Address::toString).collect(Collectors.joining(", ")) + ".");
+    private static UserError notFound(String arg, Collection<String> services, Collection<Address> hosts) {
+        return new UserError("No service or host is named " + arg + ". Services: " + (services.isEmpty() ? "none" : String.join(", ", services)) + ". Hosts: " + hosts.stream().map(Address::toString).collect(Collectors.joining(", ")) + ".");
     }
 
     /** Returns the tasks that match this filter. */
-    public List<TaskInfo> among(List<TaskInfo> tasks) {
+    public List<TaskInfo> apply(List<TaskInfo> tasks) {
         return tasks.stream()
                 .filter(task -> services.isEmpty() || services.contains(task.service()))
                 .filter(task -> hosts.isEmpty()

@@ -13,10 +13,10 @@ import java.util.Set;
  * @param node the hostname of its node, or an empty string if it is not assigned yet
  * @param host the node's host, or empty if the node is not in the state
  * @param state the current state: {@code new pending ... running complete failed rejected shutdown}
- * @param desired the desired state
+ * @param desiredState the desired state
  * @param since the time it entered its current state, or empty if the swarm does not report it
  * @param error the engine's error message, or an empty string
- * @param container the container ID, or an empty string if there is no container
+ * @param containerId the container ID, or an empty string if there is no container
  */
 public record TaskInfo(
         String id,
@@ -25,41 +25,41 @@ public record TaskInfo(
         String node,
         Optional<Address> host,
         String state,
-        String desired,
+        String desiredState,
         Optional<Instant> since,
         String error,
         String image,
-        String container) {
+        String containerId) {
 
-    private static final Set<String> OVER = Set.of("shutdown", "remove");
-    private static final Set<String> BROKEN = Set.of("failed", "rejected", "orphaned");
+    private static final Set<String> TERMINAL_DESIRED_STATES = Set.of("shutdown", "remove");
+    private static final Set<String> FAILED_STATES = Set.of("failed", "rejected", "orphaned");
 
     /** Returns the task's name, such as {@code web.2}, or {@code web.delta} for a global service. */
     public String name() {
-        return service + "." + (slot > 0 ? Long.toString(slot) : where());
+        return service + "." + (slot > 0 ? Long.toString(slot) : hostName());
     }
 
     /** Returns the host's name, or the node's hostname if the host is unknown. */
-    public String where() {
+    public String hostName() {
         return host.map(Address::label).orElse(node);
     }
 
     /** Returns a key for the task's slot. Tasks with the same key replace one another. */
-    public String place() {
+    public String slotKey() {
         return service + "." + (slot > 0 ? Long.toString(slot) : node);
     }
 
-    public boolean running() {
+    public boolean isRunning() {
         return state.equals("running");
     }
 
     /** Returns whether the task is not running and the swarm wants it shut down or removed. */
-    public boolean over() {
-        return OVER.contains(desired) && !running();
+    public boolean isFinished() {
+        return TERMINAL_DESIRED_STATES.contains(desiredState) && !isRunning();
     }
 
     /** Returns whether the task failed, was rejected or was orphaned. */
-    public boolean broken() {
-        return BROKEN.contains(state);
+    public boolean hasFailed() {
+        return FAILED_STATES.contains(state);
     }
 }

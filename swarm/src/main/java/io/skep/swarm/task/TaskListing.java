@@ -35,16 +35,16 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
     }
 
     /** Reads the tasks from any manager, or returns empty if there is no swarm. Fails if no manager responds. */
-    public static Optional<TaskListing> of(ReadContext window) throws RemoteException, InterruptedException {
-        return switch (Managers.find(window)) {
-            case Managers.Found.Gone() -> Optional.empty();
-            case Managers.Found.Silent(String why, var _) -> throw new RemoteException(why, true);
-            case Managers.Found.Reached reached -> Optional.of(of(window, reached.engine()));
+    public static Optional<TaskListing> read(ReadContext context) throws RemoteException, InterruptedException {
+        return switch (Managers.find(context)) {
+            case Managers.SearchResult.NoSwarm() -> Optional.empty();
+            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Reached reached -> Optional.of(read(context, reached.engine()));
         };
     }
 
     /** Reads the tasks from the given manager. */
-    public static TaskListing of(ReadContext window, EngineReader manager) throws RemoteException, InterruptedException {
+    public static TaskListing read(ReadContext context, EngineReader manager) throws RemoteException, InterruptedException {
         SortedMap<String, String> services = new TreeMap<>();
         for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
             services.put(
@@ -57,29 +57,29 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
                     node.path("ID").asString(""),
                     node.path("Description").path("Hostname").asString(""));
         }
-        Map<String, Address> hosts = hosts(window);
+        Map<String, Address> hosts = hostsByNodeId(context);
         List<TaskInfo> tasks = new ArrayList<>();
         for (ObjectNode task : manager.list(ApiPath.to("/tasks"))) {
-            tasks.add(sight(task, services, nodes, hosts));
+            tasks.add(toTaskInfo(task, services, nodes, hosts));
         }
         tasks.sort(Comparator.comparing(TaskInfo::service)
                 .thenComparingLong(TaskInfo::slot)
-                .thenComparing(TaskInfo::where)
+                .thenComparing(TaskInfo::hostName)
                 .thenComparing(task -> task.since().orElse(Instant.EPOCH), Comparator.reverseOrder())
                 .thenComparing(TaskInfo::id));
         return new TaskListing(services.values().stream().sorted().toList(), tasks);
     }
 
     /** Returns the hosts that skep joined to the swarm, by node ID. */
-    private static Map<String, Address> hosts(ReadContext window) {
+    private static Map<String, Address> hostsByNodeId(ReadContext context) {
         Map<String, Address> hosts = new TreeMap<>();
-        window.outputs("node")
+        context.outputs("node")
                 .forEach((address, outputs) ->
                         Values.textOf(outputs, "node_id").ifPresent(id -> hosts.put(id, address.as("host"))));
         return hosts;
     }
 
-    private static TaskInfo sight(
+    private static TaskInfo toTaskInfo(
             JsonNode task, Map<String, String> services, Map<String, String> nodes, Map<String, Address> hosts) {
         JsonNode status = task.path("Status");
         String node = task.path("NodeID").asString("");
@@ -92,16 +92,16 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
                 Optional.ofNullable(hosts.get(node)),
                 status.path("State").asString("unknown"),
                 task.path("DesiredState").asString(""),
-                moment(status.path("Timestamp").asString("")),
+                parseTimestamp(status.path("Timestamp").asString("")),
                 status.path("Err").asString(""),
                 task.path("Spec").path("ContainerSpec").path("Image").asString(""),
                 status.path("ContainerStatus").path("ContainerID").asString(""));
     }
 
-    private static Optional<Instant> moment(String text) {
+    private static Optional<Instant> parseTimestamp(String text) {
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(text));
-        } catch (DateTimeParseException strange) {
+        } catch (DateTimeParseException e) {
             return Optional.empty();
         }
     }
@@ -110,17 +110,17 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
      * Returns the unfinished tasks. For each slot without a running task, also returns its newest failed task, which
      * shows the cause.
      */
-    public List<TaskInfo> present() {
-        Set<String> told = tasks.stream()
-                .filter(TaskInfo::running)
-                .map(TaskInfo::place)
+    public List<TaskInfo> currentTasks() {
+        Set<String> coveredSlots = tasks.stream()
+                .filter(TaskInfo::isRunning)
+                .map(TaskInfo::slotKey)
                 .collect(Collectors.toCollection(HashSet::new));
-        List<TaskInfo> present = new ArrayList<>();
+        List<TaskInfo> current = new ArrayList<>();
         for (TaskInfo task : tasks) {
-            if (!task.over() || (task.broken() && told.add(task.place()))) {
-                present.add(task);
+            if (!task.isFinished() || (task.hasFailed() && coveredSlots.add(task.slotKey()))) {
+                current.add(task);
             }
         }
-        return present;
+        return current;
     }
 }

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class Availability {
 
-    private static final int TRIES = 6;
+    private static final int MAX_ATTEMPTS = 6;
 
     private Availability() {}
 
@@ -25,7 +25,7 @@ final class Availability {
     static boolean set(EngineApi manager, String name, String availability)
             throws RemoteException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
-            Optional<ObjectNode> volume = Volumes.named(manager, name);
+            Optional<ObjectNode> volume = Volumes.findByName(manager, name);
             if (volume.isEmpty()) {
                 return false;
             }
@@ -35,13 +35,13 @@ final class Availability {
             }
             ObjectNode body = EngineJson.object();
             body.set("Spec", ((ObjectNode) cluster.path("Spec").deepCopy()).put("Availability", availability));
-            ApiPath route = Volumes.one(volume.get())
+            ApiPath path = Volumes.apiPath(volume.get())
                     .with("version", cluster.path("Version").path("Index").asString("0"));
             try {
-                manager.put(route, body);
+                manager.put(path, body);
                 return true;
             } catch (EngineError error) {
-                if (!error.outOfSequence() || attempt == TRIES) {
+                if (!error.isOutOfSequence() || attempt == MAX_ATTEMPTS) {
                     throw error;
                 }
             }

@@ -23,30 +23,30 @@ public record CreateVolume(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Create volume " + ObjectNames.docker(address);
+        return "Create volume " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Entries wanted = world.resolve(spec);
-        return Managers.act(world, manager -> create(manager, world, wanted));
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Entries desired = context.resolve(spec);
+        return Managers.execute(context, manager -> create(manager, context, desired));
     }
 
-    private Entries create(EngineApi manager, ApplyContext world, Entries wanted)
+    private Entries create(EngineApi manager, ApplyContext context, Entries desired)
             throws RemoteException, InterruptedException {
-        Volumes.check(manager, address, wanted);
-        String name = ObjectNames.docker(address);
-        Optional<ObjectNode> there = Volumes.named(manager, name);
-        if (there.isEmpty()) {
-            manager.post(ApiPath.to("/volumes/create"), VolumeDocument.create(address, wanted, world.ownership()));
-            there = Volumes.named(manager, name);
+        Volumes.checkApiVersion(manager, address, desired);
+        String name = ObjectNames.dockerName(address);
+        Optional<ObjectNode> existing = Volumes.findByName(manager, name);
+        if (existing.isEmpty()) {
+            manager.post(ApiPath.to("/volumes/create"), VolumeDocument.createRequest(address, desired, context.ownership()));
+            existing = Volumes.findByName(manager, name);
         }
-        ObjectNode volume = there.orElseThrow(() ->
+        ObjectNode volume = existing.orElseThrow(() ->
                 new RemoteException(manager.host() + ": volume " + name + " was not found after it was created", true));
-        Optional<String> foreign = OwnerLabels.foreign(volume.path("Labels"), world.ownership());
-        if (foreign.isPresent()) {
+        Optional<String> foreignReason = OwnerLabels.unmanagedReason(volume.path("Labels"), context.ownership());
+        if (foreignReason.isPresent()) {
             throw new RemoteException(
-                    "A volume named " + name + " already exists in the swarm: " + foreign.get() + ". Choose another name, or run `docker volume rm " + name + "` to remove it",
+                    "A volume named " + name + " already exists in the swarm: " + foreignReason.get() + ". Choose another name, or run `docker volume rm " + name + "` to remove it",
                     false);
         }
         return VolumeDocument.outputs(volume);

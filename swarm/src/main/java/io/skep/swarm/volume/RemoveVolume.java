@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record RemoveVolume(Address address) implements Step {
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @Override
     public Address target() {
@@ -30,44 +30,44 @@ public record RemoveVolume(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Remove volume " + ObjectNames.docker(address);
+        return "Remove volume " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        if (Managers.find(world) instanceof Managers.Found.Gone) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        String name = ObjectNames.docker(address);
-        return world.poll(
-                LIMIT,
+        String name = ObjectNames.dockerName(address);
+        return context.poll(
+                TIMEOUT,
                 "Volume " + name + " could not be removed",
-                () -> Managers.once(world, manager -> remove(manager, world, name)));
+                () -> Managers.executeOnce(context, manager -> tryRemove(manager, context, name)));
     }
 
-    private static Optional<Entries> remove(EngineApi manager, ApplyContext world, String name)
+    private static Optional<Entries> tryRemove(EngineApi manager, ApplyContext context, String name)
             throws RemoteException, InterruptedException {
-        Optional<ObjectNode> there = Volumes.named(manager, name)
-                .filter(volume -> OwnerLabels.foreign(volume.path("Labels"), world.ownership())
+        Optional<ObjectNode> existing = Volumes.findByName(manager, name)
+                .filter(volume -> OwnerLabels.unmanagedReason(volume.path("Labels"), context.ownership())
                         .isEmpty());
-        if (there.isEmpty()) {
+        if (existing.isEmpty()) {
             return Optional.of(Entries.NONE);
         }
         Availability.set(manager, name, "drain");
-        ObjectNode drained = Volumes.named(manager, name).orElse(there.get());
+        ObjectNode drained = Volumes.findByName(manager, name).orElse(existing.get());
         if (!drained.path("ClusterVolume").path("PublishStatus").isEmpty()) {
-            throw new RemoteException("it is still published on " + nodes(drained), true);
+            throw new RemoteException("it is still published on " + formatNodeCount(drained), true);
         }
         try {
-            manager.delete(Volumes.one(drained));
+            manager.delete(Volumes.apiPath(drained));
         } catch (EngineError error) {
-            throw error.words().contains("in use") ? new RemoteException(ErrorText.of(error), true, error) : error;
+            throw error.engineMessage().contains("in use") ? new RemoteException(ErrorText.of(error), true, error) : error;
         }
         // The storage plugin removes the volume asynchronously, so poll again.
         return Optional.empty();
     }
 
-    private static String nodes(ObjectNode volume) {
+    private static String formatNodeCount(ObjectNode volume) {
         int count = volume.path("ClusterVolume").path("PublishStatus").size();
         return count == 1 ? "1 node" : count + " nodes";
     }

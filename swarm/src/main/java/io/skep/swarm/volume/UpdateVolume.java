@@ -19,16 +19,16 @@ public record UpdateVolume(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Update volume " + ObjectNames.docker(address);
+        return "Update volume " + ObjectNames.dockerName(address);
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        String name = ObjectNames.docker(address);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String name = ObjectNames.dockerName(address);
         String availability = Values.textOf(spec, "availability").orElse("active");
-        if (!Managers.act(world, manager -> Availability.set(manager, name, availability))) {
+        if (!Managers.execute(context, manager -> Availability.set(manager, name, availability))) {
             throw new RemoteException("Volume " + name + " no longer exists", false);
         }
-        return world.outputs(address);
+        return context.outputs(address);
     }
 }

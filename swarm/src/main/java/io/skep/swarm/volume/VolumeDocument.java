@@ -25,65 +25,65 @@ final class VolumeDocument {
     private VolumeDocument() {}
 
     /** Returns the body with the default {@code access} settings applied and empty block lists removed. */
-    static Entries settled(Entries body) {
-        Entries settled = body;
+    static Entries normalize(Entries body) {
+        Entries normalized = body;
         for (String list : List.of("requisite", "preferred")) {
             if (Values.itemsOf(body, list).isEmpty()) {
-                settled = settled.with(list, Value.NOTHING);
+                normalized = normalized.with(list, Value.NOTHING);
             }
         }
         Entries access = Entries.NONE
                 .with("scope", Values.text("single"))
                 .with("sharing", Values.text("none"))
                 .with("block", Values.bool(false));
-        return settled.with("access", access.overlaidWith(Values.entriesOf(body, "access")));
+        return normalized.with("access", access.overlaidWith(Values.entriesOf(body, "access")));
     }
 
     /** Returns the body of {@code POST /volumes/create}. */
-    static ObjectNode create(Address address, Entries spec, Ownership ownership) {
+    static ObjectNode createRequest(Address address, Entries spec, Ownership ownership) {
         ObjectNode document = EngineJson.object();
-        document.put("Name", ObjectNames.docker(address));
+        document.put("Name", ObjectNames.dockerName(address));
         new DocumentWriter(spec, document).text("driver", "Driver").map("options", "DriverOpts");
-        OwnerLabels.write(DocumentWriter.inner(document, "Labels"), ownership, address, spec);
-        ObjectNode cluster = DocumentWriter.inner(document, SPEC);
+        OwnerLabels.write(DocumentWriter.getOrCreateObject(document, "Labels"), ownership, address, spec);
+        ObjectNode cluster = DocumentWriter.getOrCreateObject(document, SPEC);
         new DocumentWriter(spec, cluster).text("group", "Group").text("availability", "Availability");
-        access(Values.entriesOf(spec, "access"), DocumentWriter.inner(cluster, "AccessMode"));
+        writeAccessMode(Values.entriesOf(spec, "access"), DocumentWriter.getOrCreateObject(cluster, "AccessMode"));
         Entries capacity = Values.entriesOf(spec, "capacity");
         if (!capacity.entries().isEmpty()) {
-            new DocumentWriter(capacity, DocumentWriter.inner(cluster, "CapacityRange"))
+            new DocumentWriter(capacity, DocumentWriter.getOrCreateObject(cluster, "CapacityRange"))
                     .number("required", "RequiredBytes")
                     .number("limit", "LimitBytes");
         }
-        places(spec, "requisite", cluster, "Requisite");
-        places(spec, "preferred", cluster, "Preferred");
+        convertTopologies(spec, "requisite", cluster, "Requisite");
+        convertTopologies(spec, "preferred", cluster, "Preferred");
         Values.textMapOf(spec, "secrets")
                 .forEach((key, secret) ->
                         cluster.withArray("Secrets").addObject().put("Key", key).put("Secret", secret));
         return document;
     }
 
-    private static void access(Entries access, ObjectNode document) {
+    private static void writeAccessMode(Entries access, ObjectNode document) {
         new DocumentWriter(access, document).text("scope", "Scope").text("sharing", "Sharing");
         if (Values.boolOf(access, "block").orElse(false)) {
             document.putObject("BlockVolume");
         } else {
-            new DocumentWriter(access, DocumentWriter.inner(document, "MountVolume"))
+            new DocumentWriter(access, DocumentWriter.getOrCreateObject(document, "MountVolume"))
                     .text("fs_type", "FsType")
                     .texts("mount_flags", "MountFlags");
         }
     }
 
-    private static void places(Entries spec, String name, ObjectNode cluster, String field) {
-        for (Value place : Values.itemsOf(spec, name)) {
-            ArrayNode list = DocumentWriter.inner(cluster, "AccessibilityRequirements").withArray(field);
-            if (place instanceof Entries segments) {
+    private static void convertTopologies(Entries spec, String name, ObjectNode cluster, String field) {
+        for (Value topology : Values.itemsOf(spec, name)) {
+            ArrayNode list = DocumentWriter.getOrCreateObject(cluster, "AccessibilityRequirements").withArray(field);
+            if (topology instanceof Entries segments) {
                 DocumentWriter.map(list.addObject(), "Segments", Values.textMapOf(segments, "segments"));
             }
         }
     }
 
     /** Converts a volume as a manager reports it to spec values. */
-    static Entries seen(JsonNode volume) {
+    static Entries observedValues(JsonNode volume) {
         JsonNode cluster = volume.path("ClusterVolume").path("Spec");
         JsonNode mode = cluster.path("AccessMode");
         ObservedValues access = new ObservedValues()
@@ -94,39 +94,39 @@ final class VolumeDocument {
                 .texts("mount_flags", mode.path("MountVolume").path("MountFlags"));
         ObservedValues capacity = new ObservedValues();
         JsonNode range = cluster.path("CapacityRange");
-        bytes(capacity, "required", range.path("RequiredBytes"));
-        bytes(capacity, "limit", range.path("LimitBytes"));
+        putSize(capacity, "required", range.path("RequiredBytes"));
+        putSize(capacity, "limit", range.path("LimitBytes"));
         TreeMap<String, String> secrets = new TreeMap<>();
         cluster.path("Secrets")
                 .forEach(secret -> secrets.put(
                         secret.path("Key").asString(""), secret.path("Secret").asString("")));
-        JsonNode places = cluster.path("AccessibilityRequirements");
+        JsonNode topologies = cluster.path("AccessibilityRequirements");
         return new ObservedValues()
                 .text("driver", volume.path("Driver"))
                 .map("options", volume.path("Options"))
                 .text("group", cluster.path("Group"))
                 .text("availability", cluster.path("Availability"))
                 .put("secrets", Values.textEntries(secrets))
-                .put("labels", OwnerLabels.seen(volume.path("Labels")))
+                .put("labels", OwnerLabels.userLabels(volume.path("Labels")))
                 .block("access", access)
                 .block("capacity", capacity)
-                .blocks("requisite", places(places.path("Requisite")))
-                .blocks("preferred", places(places.path("Preferred")))
+                .blocks("requisite", convertTopologies(topologies.path("Requisite")))
+                .blocks("preferred", convertTopologies(topologies.path("Preferred")))
                 .entries();
     }
 
     /** Adds a size unless it is 0, which the engine reports for a size that is not set. */
-    private static void bytes(ObservedValues seeing, String name, JsonNode node) {
+    private static void putSize(ObservedValues values, String name, JsonNode node) {
         if (node.asLong(0) > 0) {
-            seeing.number(name, node);
+            values.number(name, node);
         }
     }
 
-    private static List<Entries> places(JsonNode documents) {
-        List<Entries> places = new ArrayList<>();
+    private static List<Entries> convertTopologies(JsonNode documents) {
+        List<Entries> topologies = new ArrayList<>();
         documents.forEach(each ->
-                places.add(new ObservedValues().map("segments", each.path("Segments")).entries()));
-        return places;
+                topologies.add(new ObservedValues().map("segments", each.path("Segments")).entries()));
+        return topologies;
     }
 
     /** Returns the outputs to store in the state. */

@@ -18,22 +18,22 @@ import java.util.List;
 final class VolumeSchema {
 
     /** The first version of the Engine API that has cluster volumes. */
-    static final String SINCE = "1.42";
+    static final String MIN_API_VERSION = "1.42";
 
     private static final Type TEXT = new Type.Text();
     private static final Type MAP = new Type.MapOf(TEXT, false);
-    private static final Value NONE = Values.texts(List.of());
+    private static final Value EMPTY_LIST = Values.texts(List.of());
 
     private static final Schema ACCESS = Schema.of(
             defaulted(
                             "scope",
-                            words("single", "multi"),
+                            oneOf("single", "multi"),
                             Values.text("single"),
                             "Whether one node or several may use the volume at a time.")
                     .replacing(),
             defaulted(
                             "sharing",
-                            words("none", "readonly", "onewriter", "all"),
+                            oneOf("none", "readonly", "onewriter", "all"),
                             Values.text("none"),
                             "Which tasks may use the volume at the same time.")
                     .replacing(),
@@ -44,7 +44,7 @@ final class VolumeSchema {
                             "Whether the volume is a block device instead of a file system.")
                     .replacing(),
             optional("fs_type", TEXT, "The file system type.").replacing(),
-            defaulted("mount_flags", new Type.ListOf(TEXT, true), NONE, "The mount flags.")
+            defaulted("mount_flags", new Type.ListOf(TEXT, true), EMPTY_LIST, "The mount flags.")
                     .replacing());
 
     private static final Schema CAPACITY = Schema.of(
@@ -58,14 +58,14 @@ final class VolumeSchema {
     static final Schema SCHEMA = Schema.of(
                     required("driver", TEXT, "The CSI plugin that creates the volume.")
                             .replacing()
-                            .since(SINCE),
+                            .since(MIN_API_VERSION),
                     defaulted("options", MAP, Entries.NONE, "Options for the plugin.")
                             .replacing(),
                     optional("group", TEXT, "The volume group. Volumes in one group are interchangeable.")
                             .replacing(),
                     defaulted(
                             "availability",
-                            words("active", "pause", "drain"),
+                            oneOf("active", "pause", "drain"),
                             Values.text("active"),
                             "Whether tasks may use the volume."),
                     defaulted(
@@ -83,7 +83,7 @@ final class VolumeSchema {
 
     private VolumeSchema() {}
 
-    private static Type words(String... words) {
-        return new Type.OneOf(List.of(words));
+    private static Type oneOf(String... choices) {
+        return new Type.OneOf(List.of(choices));
     }
 }

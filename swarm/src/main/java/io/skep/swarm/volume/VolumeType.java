@@ -34,7 +34,7 @@ public final class VolumeType implements ResourceType {
 
     /** Returns the block type for {@code volume "name" { ... }}. */
     public static BlockType block() {
-        return new ClusterBlock(new VolumeType(), _ -> List.of(), _ -> {}, VolumeDocument::settled);
+        return new ClusterBlock(new VolumeType(), _ -> List.of(), _ -> {}, VolumeDocument::normalize);
     }
 
     @Override
@@ -48,49 +48,49 @@ public final class VolumeType implements ResourceType {
     }
 
     @Override
-    public List<String> outputs() {
+    public List<String> outputNames() {
         return List.of(ID, "name");
     }
 
     @Override
-    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
-        String name = ObjectNames.docker(target.address());
-        return Managers.look(window, manager -> seen(window, name, Volumes.named(manager, name)));
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        String name = ObjectNames.dockerName(target.address());
+        return Managers.read(context, manager -> observe(context, name, Volumes.findByName(manager, name)));
     }
 
-    private static Observed seen(ReadContext window, String name, Optional<ObjectNode> volume) {
+    private static Observed observe(ReadContext context, String name, Optional<ObjectNode> volume) {
         if (volume.isEmpty()) {
             return new Observed.Absent();
         }
-        Optional<String> foreign = OwnerLabels.foreign(volume.get().path("Labels"), window.ownership());
-        return foreign.isPresent()
-                ? new Observed.Foreign("volume " + name + " already exists: " + foreign.get())
-                : new Observed.Present(VolumeDocument.seen(volume.get()), VolumeDocument.outputs(volume.get()));
+        Optional<String> foreignReason = OwnerLabels.unmanagedReason(volume.get().path("Labels"), context.ownership());
+        return foreignReason.isPresent()
+                ? new Observed.Foreign("volume " + name + " already exists: " + foreignReason.get())
+                : new Observed.Present(VolumeDocument.observedValues(volume.get()), VolumeDocument.outputs(volume.get()));
     }
 
     @Override
-    public Optional<String> bound(Address from, Address to, Entries spec) {
-        return AdoptionCheck.bound(from, to);
+    public Optional<String> moveRestriction(Address from, Address to, Entries spec) {
+        return AdoptionCheck.moveRefusal(from, to);
     }
 
     @Override
-    public List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
-        List<OwnedResource> ours = new ArrayList<>();
-        switch (Managers.find(window)) {
-            case Managers.Found.Gone() -> {}
-            case Managers.Found.Silent(String why, var _) -> throw new RemoteException(why, true);
-            case Managers.Found.Reached reached -> {
-                for (ObjectNode volume : Volumes.all(reached.engine())) {
-                    OwnerLabels.owned(volume.path("Labels"), window.ownership(), kind(), VolumeDocument.outputs(volume))
-                            .ifPresent(ours::add);
+    public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
+        List<OwnedResource> owned = new ArrayList<>();
+        switch (Managers.find(context)) {
+            case Managers.SearchResult.NoSwarm() -> {}
+            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Reached reached -> {
+                for (ObjectNode volume : Volumes.list(reached.engine())) {
+                    OwnerLabels.toOwnedResource(volume.path("Labels"), context.ownership(), kind(), VolumeDocument.outputs(volume))
+                            .ifPresent(owned::add);
                 }
             }
         }
-        return ours;
+        return owned;
     }
 
     @Override
-    public List<Step> steps(Change change, PlanContext planned) {
+    public List<Step> planSteps(Change change, PlanContext planContext) {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean resumed) ->
                 resumed
@@ -105,7 +105,7 @@ public final class VolumeType implements ResourceType {
     }
 
     @Override
-    public Map<String, Class<? extends Step>> acts() {
+    public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
                 "CreateVolume", CreateVolume.class,
                 "RemoveVolume", RemoveVolume.class,

@@ -16,15 +16,15 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads cluster volumes through a manager. The local volumes of the manager's host are ignored. */
 final class Volumes {
 
-    static final ApiPath ALL = ApiPath.to("/volumes");
+    static final ApiPath LIST_PATH = ApiPath.to("/volumes");
 
     private Volumes() {}
 
     /** Lists all cluster volumes. Returns an empty list if the engine is too old to support them. */
-    static List<ObjectNode> all(EngineReader manager) throws RemoteException, InterruptedException {
+    static List<ObjectNode> list(EngineReader manager) throws RemoteException, InterruptedException {
         List<ObjectNode> volumes = new ArrayList<>();
-        if (manager.version().compareTo(ApiVersion.parse(VolumeSchema.SINCE)) >= 0) {
-            for (JsonNode volume : manager.object(ALL).path("Volumes")) {
+        if (manager.version().compareTo(ApiVersion.parse(VolumeSchema.MIN_API_VERSION)) >= 0) {
+            for (JsonNode volume : manager.getObject(LIST_PATH).path("Volumes")) {
                 if (volume instanceof ObjectNode object && object.has("ClusterVolume")) {
                     volumes.add(object);
                 }
@@ -34,18 +34,18 @@ final class Volumes {
     }
 
     /** Finds the cluster volume with exactly this name. */
-    static Optional<ObjectNode> named(EngineReader manager, String name) throws RemoteException, InterruptedException {
-        return all(manager).stream()
+    static Optional<ObjectNode> findByName(EngineReader manager, String name) throws RemoteException, InterruptedException {
+        return list(manager).stream()
                 .filter(volume -> volume.path("Name").asString("").equals(name))
                 .findFirst();
     }
 
     /** Throws a {@link io.skep.plans.failure.UserError} if the engine is too old to support cluster volumes. */
-    static void check(EngineReader manager, Address address, Entries spec) throws RemoteException, InterruptedException {
+    static void checkApiVersion(EngineReader manager, Address address, Entries spec) throws RemoteException, InterruptedException {
         ApiVersionCheck.check(manager, address, VolumeSchema.SCHEMA, spec);
     }
 
-    static ApiPath one(ObjectNode volume) {
+    static ApiPath apiPath(ObjectNode volume) {
         return ApiPath.to("/volumes", volume.path("ClusterVolume").path("ID").asString(""));
     }
 }

@@ -11,26 +11,26 @@ import org.junit.jupiter.api.Test;
 
 class LiveSwarmReaderTest {
 
-    private static final Address LED = Address.of("host", "a");
+    private static final Address WITH_LEADER = Address.of("host", "a");
     private static final Address LEADERLESS = Address.of("host", "x");
-    private static final String TOLD = "host.x is a manager of a swarm that has no leader, so it cannot report the swarm's ID";
+    private static final String LEADERLESS_MESSAGE = "host.x is a manager of a swarm that has no leader, so it cannot report the swarm's ID";
 
     /** Creates a swarm that has a leader, plus a manager of another swarm that has lost its quorum. */
     private static Fleet fleet() throws Exception {
-        Fleet other = new Fleet("x", "y").formed("x=manager", "y=manager");
+        Fleet other = new Fleet("x", "y").formSwarm("x=manager", "y=manager");
         other.engine("y").silence();
-        Fleet fleet = new Fleet("a").formed("a=manager");
-        fleet.world.with("x", "10.0.0.30", other.engine("x"));
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
+        fleet.context.withHost("x", "10.0.0.30", other.engine("x"));
         return fleet;
     }
 
     @Test
     void skips_and_reports_a_manager_without_a_leader() throws Exception {
-        for (List<Address> hosts : List.of(List.of(LED, LEADERLESS), List.of(LEADERLESS, LED))) {
-            LiveSwarm live = LiveSwarmReader.of(fleet().world, hosts);
+        for (List<Address> hosts : List.of(List.of(WITH_LEADER, LEADERLESS), List.of(LEADERLESS, WITH_LEADER))) {
+            LiveSwarm live = LiveSwarmReader.of(fleet().context, hosts);
 
-            assertThat(live.left()).containsExactly(TOLD);
-            assertThat(live.nodes()).containsOnlyKeys(LED);
+            assertThat(live.skipped()).containsExactly(LEADERLESS_MESSAGE);
+            assertThat(live.nodes()).containsOnlyKeys(WITH_LEADER);
         }
     }
 
@@ -38,8 +38,8 @@ class LiveSwarmReaderTest {
     void fails_if_no_manager_has_a_leader() throws Exception {
         Fleet fleet = fleet();
 
-        assertThatThrownBy(() -> LiveSwarmReader.of(fleet.world, List.of(LEADERLESS)))
+        assertThatThrownBy(() -> LiveSwarmReader.of(fleet.context, List.of(LEADERLESS)))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("None of the hosts is a swarm manager", TOLD);
+                .hasMessageContainingAll("None of the hosts is a swarm manager", LEADERLESS_MESSAGE);
     }
 }

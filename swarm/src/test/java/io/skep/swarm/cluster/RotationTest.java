@@ -8,7 +8,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.Replan;
+import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.manager.Cluster;
 import java.util.List;
 import java.util.Map;
@@ -21,16 +21,16 @@ class RotationTest {
         return Entries.NONE.with("rotate", Values.textEntries(Map.of(name, value)));
     }
 
-    private static Replan swarm(Fleet fleet, Entries recorded) {
-        return new Replan(fleet.world, fleet.swarm, Cluster.ADDRESS, recorded);
+    private static ResourceUpdateFixture swarm(Fleet fleet, Entries stored) {
+        return new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, stored);
     }
 
     @Test
     void the_initial_value_of_a_new_swarm_rotates_nothing() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
         String root = digest(fleet);
         Fleet other = new Fleet("a");
-        other.world.run(
+        other.context.run(
                 List.of(new InitSwarm(Cluster.ADDRESS, Fleet.node("a").as("host"), rotate("ca", "1"), Entries.NONE)));
 
         assertThat(swarm(other, rotate("ca", "1")).differences(rotate("ca", "1")))
@@ -42,29 +42,29 @@ class RotationTest {
 
     @Test
     void a_changed_value_rotates_both_join_tokens_once_even_if_the_step_is_repeated() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
         String worker = fleet.swarmOf("a").token("worker");
         String manager = fleet.swarmOf("a").token("manager");
         List<Step> steps = swarm(fleet, Entries.NONE).steps(rotate("join_tokens", "2"));
 
-        fleet.world.run(steps);
-        String once = fleet.swarmOf("a").token("worker");
-        fleet.world.run(steps);
+        fleet.context.run(steps);
+        String rotatedToken = fleet.swarmOf("a").token("worker");
+        fleet.context.run(steps);
 
-        assertThat(once).isNotEqualTo(worker);
+        assertThat(rotatedToken).isNotEqualTo(worker);
         assertThat(fleet.swarmOf("a").token("manager")).isNotEqualTo(manager);
-        assertThat(fleet.swarmOf("a").token("worker")).isEqualTo(once);
-        assertThat(fleet.world.outputs("swarm").toString() + fleet.world.lines())
+        assertThat(fleet.swarmOf("a").token("worker")).isEqualTo(rotatedToken);
+        assertThat(fleet.context.outputs("swarm").toString() + fleet.context.lines())
                 .doesNotContain("SWMTKN");
     }
 
     @Test
     void waits_for_a_new_root_certificate_and_stores_its_digest() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         String before = digest(fleet);
-        Replan swarm = swarm(fleet, Entries.NONE);
+        ResourceUpdateFixture swarm = swarm(fleet, Entries.NONE);
 
-        swarm.to(rotate("ca", "2"));
+        swarm.apply(rotate("ca", "2"));
 
         assertThat(digest(fleet)).isNotEqualTo(before);
         assertThat(fleet.swarmOf("a").token("worker")).contains(digest(fleet));
@@ -73,18 +73,18 @@ class RotationTest {
 
     @Test
     void an_interrupted_rotation_is_reported_as_pending_and_is_not_started_again() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        Replan swarm = swarm(fleet, Entries.NONE);
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        ResourceUpdateFixture swarm = swarm(fleet, Entries.NONE);
         List<Step> steps = swarm.steps(rotate("ca", "2"));
         fleet.engine("b").silence();
-        assertThatThrownBy(() -> fleet.world.run(steps))
+        assertThatThrownBy(() -> fleet.context.run(steps))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("b is down")
                 .hasMessageContaining("Bring it back");
 
         assertThat(swarm.differences(rotate("ca", "2"))).hasSize(1);
         fleet.engine("b").wake();
-        swarm.to(rotate("ca", "2"));
+        swarm.apply(rotate("ca", "2"));
 
         assertThat(swarm.differences(rotate("ca", "2"))).isEmpty();
         assertThat(fleet.swarmOf("a")
@@ -97,22 +97,22 @@ class RotationTest {
 
     @Test
     void rotates_the_unlock_key_without_storing_or_printing_it() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
         Entries locked = Entries.NONE.with("autolock", Values.bool(true));
-        Replan swarm = swarm(fleet, Entries.NONE);
-        swarm.to(locked.overlaidWith(rotate("unlock_key", "1")));
+        ResourceUpdateFixture swarm = swarm(fleet, Entries.NONE);
+        swarm.apply(locked.overlaidWith(rotate("unlock_key", "1")));
         String key = fleet.swarmOf("a").unlockKey();
 
-        swarm.to(locked.overlaidWith(rotate("unlock_key", "2")));
+        swarm.apply(locked.overlaidWith(rotate("unlock_key", "2")));
 
         assertThat(fleet.swarmOf("a").unlockKey()).startsWith("SWMKEY-1-").isNotEqualTo(key);
         assertThat(swarm.differences(locked.overlaidWith(rotate("unlock_key", "2"))))
                 .isEmpty();
-        assertThat(fleet.world.outputs("swarm").toString() + fleet.world.lines())
+        assertThat(fleet.context.outputs("swarm").toString() + fleet.context.lines())
                 .doesNotContain("SWMKEY");
     }
 
     private static String digest(Fleet fleet) {
-        return Values.textOf(fleet.world.outputs(Cluster.ADDRESS), "ca_digest").orElse("");
+        return Values.textOf(fleet.context.outputs(Cluster.ADDRESS), "ca_digest").orElse("");
     }
 }

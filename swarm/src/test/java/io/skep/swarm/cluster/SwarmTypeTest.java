@@ -39,8 +39,8 @@ class SwarmTypeTest {
 
     @Test
     void the_init_request_has_the_ownership_labels() {
-        assertThat(EngineJson.write(SwarmDocument.init(
-                        SPEC, new NodeAddresses("0.0.0.0:2377", "10.0.0.10", Optional.empty()), Fleet.OURS)))
+        assertThat(EngineJson.write(SwarmDocument.initRequest(
+                        SPEC, new NodeAddresses("0.0.0.0:2377", "10.0.0.10", Optional.empty()), Fleet.OWNERSHIP)))
                 .isEqualTo("""
                         {"ListenAddr":"0.0.0.0:2377","AdvertiseAddr":"10.0.0.10","SubnetSize":26,"Spec":{"Labels":{\
                         "io.skep.topology":"shop","io.skep.lineage":"3f0c6f3e-0000-4000-8000-000000000001",\
@@ -53,9 +53,9 @@ class SwarmTypeTest {
     void an_update_keeps_unmanaged_fields() {
         var current = EngineJson.parse(
                 "{\"Name\":\"default\",\"Raft\":{\"ElectionTick\":10},\"Labels\":{\"theirs\":\"1\",\"old\":\"x\"}}");
-        Entries dropped = Entries.NONE.with("labels", Values.texts(List.of("old")));
+        Entries removals = Entries.NONE.with("labels", Values.texts(List.of("old")));
         String patched = EngineJson.write(
-                SwarmDocument.patch((tools.jackson.databind.node.ObjectNode) current, SPEC, dropped, Fleet.OURS));
+                SwarmDocument.patch((tools.jackson.databind.node.ObjectNode) current, SPEC, removals, Fleet.OWNERSHIP));
         assertThat(patched)
                 .startsWith("{\"Name\":\"default\",\"Raft\":{\"ElectionTick\":10},\"Labels\":{\"theirs\":\"1\",")
                 .doesNotContain("old");
@@ -63,27 +63,27 @@ class SwarmTypeTest {
 
     @Test
     void the_swarm_is_initialized_on_the_desired_manager_with_the_lowest_address() {
-        FakePlanContext planned = new FakePlanContext()
-                .wants(Address.of("node", "a"), Fleet.spec("worker"))
-                .wants(Address.of("node", "c"), Fleet.spec("manager"))
-                .wants(Address.of("node", "b"), Fleet.spec("manager"));
-        assertThat(new SwarmType().steps(new Change.Create(Cluster.ADDRESS, SPEC, false), planned))
+        FakePlanContext planContext = new FakePlanContext()
+                .withDesired(Address.of("node", "a"), Fleet.spec("worker"))
+                .withDesired(Address.of("node", "c"), Fleet.spec("manager"))
+                .withDesired(Address.of("node", "b"), Fleet.spec("manager"));
+        assertThat(new SwarmType().planSteps(new Change.Create(Cluster.ADDRESS, SPEC, false), planContext))
                 .containsExactly(new InitSwarm(Cluster.ADDRESS, Address.of("host", "b"), SPEC, Entries.NONE));
     }
 
     @Test
     void an_unstored_swarm_on_a_host_that_is_no_longer_a_node_is_dissolved_and_initialized_elsewhere() {
-        Entries begun = Entries.NONE.with("manager", Values.text("host.a"));
-        FakePlanContext planned = new FakePlanContext()
-                .saw(Cluster.ADDRESS, new Observed.Present(SPEC, begun))
-                .wants(Address.of("node", "b"), Fleet.spec("manager"));
+        Entries outputs = Entries.NONE.with("manager", Values.text("host.a"));
+        FakePlanContext planContext = new FakePlanContext()
+                .withObserved(Cluster.ADDRESS, new Observed.Present(SPEC, outputs))
+                .withDesired(Address.of("node", "b"), Fleet.spec("manager"));
         Change create = new Change.Create(Cluster.ADDRESS, SPEC, true);
 
-        assertThat(new SwarmType().steps(create, planned))
+        assertThat(new SwarmType().planSteps(create, planContext))
                 .containsExactly(
                         new DissolveSwarm(Cluster.ADDRESS),
                         new InitSwarm(Cluster.ADDRESS, Address.of("host", "b"), SPEC, Entries.NONE));
-        assertThat(new SwarmType().steps(create, planned.wants(Address.of("node", "a"), Fleet.spec("worker"))))
+        assertThat(new SwarmType().planSteps(create, planContext.withDesired(Address.of("node", "a"), Fleet.spec("worker"))))
                 .containsExactly(
                         new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE),
                         new UpdateSwarm(Cluster.ADDRESS, SPEC, Entries.NONE));
@@ -94,43 +94,43 @@ class SwarmTypeTest {
         Fleet fleet = new Fleet("a");
         var steps = List.<Step>of(
                 new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE));
-        fleet.world.run(steps);
-        fleet.world.run(steps);
+        fleet.context.run(steps);
+        fleet.context.run(steps);
 
         assertThat(fleet.engine("a").writes()).containsExactly("POST /swarm/init");
-        assertThat(fleet.world.outputs(Cluster.ADDRESS).entries())
+        assertThat(fleet.context.outputs(Cluster.ADDRESS).entries())
                 .containsOnlyKeys("cluster_id", "ca_digest", "manager");
     }
 
     @Test
     void a_new_swarm_is_observed_with_the_configured_values() throws Exception {
         Fleet fleet = new Fleet("a");
-        fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
+        fleet.context.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
 
-        Observed.Present seen = (Observed.Present) fleet.world.look(fleet.swarm, Cluster.ADDRESS, Optional.of(SPEC));
+        Observed.Present observed = (Observed.Present) fleet.context.connectReadOnly(fleet.swarm, Cluster.ADDRESS, Optional.of(SPEC));
         SPEC.entries()
-                .forEach((name, wanted) -> assertThat(seen.values().get(name)).isEqualTo(wanted));
+                .forEach((name, desired) -> assertThat(observed.values().get(name)).isEqualTo(desired));
         assertThat(fleet.engine("a").requests()).noneMatch(request -> request.contains("/swarm "));
     }
 
     @Test
     void a_swarm_from_an_interrupted_run_is_found_by_its_labels() throws Exception {
         Fleet fleet = new Fleet("a", "b");
-        fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "b"), SPEC, Entries.NONE)));
-        fleet.world.forget(Cluster.ADDRESS);
+        fleet.context.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "b"), SPEC, Entries.NONE)));
+        fleet.context.forget(Cluster.ADDRESS);
 
-        assertThat(fleet.world.look(fleet.swarm, Cluster.ADDRESS, Optional.empty()))
+        assertThat(fleet.context.connectReadOnly(fleet.swarm, Cluster.ADDRESS, Optional.empty()))
                 .isInstanceOf(Observed.Present.class);
-        assertThat(Values.textOf(fleet.world.outputs(Cluster.ADDRESS), "manager"))
+        assertThat(Values.textOf(fleet.context.outputs(Cluster.ADDRESS), "manager"))
                 .contains("host.b");
     }
 
     @Test
     void a_swarm_without_stored_nodes_is_dissolved_when_it_is_destroyed() throws Exception {
         Fleet fleet = new Fleet("a");
-        fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
-        for (int time = 0; time < 2; time++) {
-            fleet.world.run(fleet.swarm.steps(new Change.Delete(Cluster.ADDRESS, SPEC, "destroy"), new FakePlanContext()));
+        fleet.context.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
+        for (int attempt = 0; attempt < 2; attempt++) {
+            fleet.context.run(fleet.swarm.planSteps(new Change.Delete(Cluster.ADDRESS, SPEC, "destroy"), new FakePlanContext()));
         }
         assertThat(fleet.engine("a").member().state()).isEqualTo("inactive");
         assertThat(fleet.engine("a").writes()).containsExactly("POST /swarm/init", "POST /swarm/leave");
@@ -139,30 +139,30 @@ class SwarmTypeTest {
     @Test
     void destroying_a_swarm_skips_a_host_that_is_gone_or_in_another_swarm() throws Exception {
         Fleet fleet = new Fleet("a", "b");
-        var end = List.<Step>of(new DissolveSwarm(Cluster.ADDRESS));
-        fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
-        Entries recorded = fleet.world.outputs(Cluster.ADDRESS);
-        fleet.world.run(end);
-        assertThat(Cluster.id(fleet.world)).isEmpty();
-        fleet.world.learned(Cluster.ADDRESS, recorded);
-        FakeSwarmContext theirs = new FakeSwarmContext(new Ownership("theirs", "another")).with("a", "10.0.0.10", fleet.engine("a"));
-        theirs.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)));
-        fleet.world.run(end);
+        var dissolve = List.<Step>of(new DissolveSwarm(Cluster.ADDRESS));
+        fleet.context.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
+        Entries stored = fleet.context.outputs(Cluster.ADDRESS);
+        fleet.context.run(dissolve);
+        assertThat(Cluster.id(fleet.context)).isEmpty();
+        fleet.context.addOutputs(Cluster.ADDRESS, stored);
+        FakeSwarmContext foreignContext = new FakeSwarmContext(new Ownership("theirs", "another")).withHost("a", "10.0.0.10", fleet.engine("a"));
+        foreignContext.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)));
+        fleet.context.run(dissolve);
         assertThat(fleet.engine("a").member().state()).isEqualTo("active");
-        fleet.world.learned(Cluster.ADDRESS, recorded);
-        fleet.world.vanish("a");
-        fleet.world.run(end);
+        fleet.context.addOutputs(Cluster.ADDRESS, stored);
+        fleet.context.deleteHost("a");
+        fleet.context.run(dissolve);
     }
 
     @Test
     void a_foreign_swarm_is_left_unchanged() throws Exception {
         FakeEngine engine = new FakeEngine("a", "10.0.0.10");
-        FakeSwarmContext theirs = new FakeSwarmContext(new Ownership("theirs", "another")).with("a", "10.0.0.10", engine);
-        theirs.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)));
-        FakeSwarmContext ours = new FakeSwarmContext(Fleet.OURS).with("a", "10.0.0.10", engine);
+        FakeSwarmContext foreignContext = new FakeSwarmContext(new Ownership("theirs", "another")).withHost("a", "10.0.0.10", engine);
+        foreignContext.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)));
+        FakeSwarmContext ownContext = new FakeSwarmContext(Fleet.OWNERSHIP).withHost("a", "10.0.0.10", engine);
 
         assertThatThrownBy(() ->
-                        ours.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE))))
+                        ownContext.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE))))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("a is already in a swarm")
                 .hasMessageContaining("topology \"theirs\"")
@@ -171,66 +171,66 @@ class SwarmTypeTest {
 
     @Test
     void unresponsive_managers_make_the_swarm_unreachable_not_absent() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
-        fleet.world.silence("a");
-        assertThat(fleet.world.look(fleet.swarm, Cluster.ADDRESS, Optional.of(SPEC)))
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
+        fleet.context.makeUnreachable("a");
+        assertThat(fleet.context.connectReadOnly(fleet.swarm, Cluster.ADDRESS, Optional.of(SPEC)))
                 .isInstanceOf(Observed.Unreachable.class);
     }
 
     @Test
     void a_swarm_whose_only_host_is_certainly_gone_is_absent() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
-        LookOnly window = new LookOnly(fleet.world);
-        fleet.world.vanish("a");
-        assertThat(fleet.swarm.look(
-                        window,
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
+        ReadOnlyContext context = new ReadOnlyContext(fleet.context);
+        fleet.context.deleteHost("a");
+        assertThat(fleet.swarm.read(
+                        context,
                         new RefreshTarget(
                                 Cluster.ADDRESS,
                                 Optional.empty(),
                                 Optional.of(SPEC),
-                                fleet.world.outputs(Cluster.ADDRESS))))
+                                fleet.context.outputs(Cluster.ADDRESS))))
                 .isEqualTo(new Observed.Absent());
     }
 
     @Test
     void a_host_name_is_resolved_to_an_ip_address_to_advertise() throws Exception {
         FakeEngine engine = new FakeEngine("a", "10.0.0.10");
-        FakeSwarmContext world = new FakeSwarmContext(Fleet.OURS).with("a", "a.example.org", engine);
+        FakeSwarmContext context = new FakeSwarmContext(Fleet.OWNERSHIP).withHost("a", "a.example.org", engine);
         engine.answers(
-                Command.reading("getent", "ahostsv4", "a.example.org"),
+                Command.readOnly("getent", "ahostsv4", "a.example.org"),
                 new CommandResult(0, "10.0.0.10     STREAM a.example.org\n10.0.0.10     DGRAM\n", ""));
-        assertThat(AdvertiseAddress.of(world, Address.of("host", "a"), Entries.NONE))
+        assertThat(AdvertiseAddress.of(context, Address.of("host", "a"), Entries.NONE))
                 .isEqualTo("10.0.0.10");
     }
 
     @Test
     void the_private_address_is_advertised_in_preference_to_the_connection_address() throws Exception {
-        FakeSwarmContext world = new FakeSwarmContext(Fleet.OURS) {
+        FakeSwarmContext context = new FakeSwarmContext(Fleet.OWNERSHIP) {
             @Override
             public Entries outputs(Address address) {
                 return super.outputs(address).with("private_address", Values.text("10.1.0.5"));
             }
         };
-        world.with("a", "198.51.100.7", new FakeEngine("a", "198.51.100.7"));
-        assertThat(AdvertiseAddress.of(world, Address.of("host", "a"), Entries.NONE))
+        context.withHost("a", "198.51.100.7", new FakeEngine("a", "198.51.100.7"));
+        assertThat(AdvertiseAddress.of(context, Address.of("host", "a"), Entries.NONE))
                 .isEqualTo("10.1.0.5");
     }
 
     @Test
     void a_host_name_that_resolves_to_loopback_requires_advertise_addr() {
         FakeEngine engine = new FakeEngine("a", "10.0.0.10");
-        FakeSwarmContext world = new FakeSwarmContext(Fleet.OURS).with("a", "a.example.org", engine);
+        FakeSwarmContext context = new FakeSwarmContext(Fleet.OWNERSHIP).withHost("a", "a.example.org", engine);
         engine.answers(
-                Command.reading("getent", "ahostsv4", "a.example.org"), new CommandResult(0, "127.0.1.1 STREAM a\n", ""));
-        assertThatThrownBy(() -> AdvertiseAddress.of(world, Address.of("host", "a"), Entries.NONE))
+                Command.readOnly("getent", "ahostsv4", "a.example.org"), new CommandResult(0, "127.0.1.1 STREAM a\n", ""));
+        assertThatThrownBy(() -> AdvertiseAddress.of(context, Address.of("host", "a"), Entries.NONE))
                 .hasMessageContaining("advertise_addr");
     }
 
     @Test
     void settings_are_updated_through_a_manager_only_when_they_differ() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
-        fleet.world.run(List.of(new UpdateSwarm(Cluster.ADDRESS, SPEC, Entries.NONE)));
-        fleet.world.run(List.of(new UpdateSwarm(Cluster.ADDRESS, SPEC, Entries.NONE)));
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
+        fleet.context.run(List.of(new UpdateSwarm(Cluster.ADDRESS, SPEC, Entries.NONE)));
+        fleet.context.run(List.of(new UpdateSwarm(Cluster.ADDRESS, SPEC, Entries.NONE)));
         assertThat(fleet.engine("a").writes().stream().filter("POST /swarm/update"::equals))
                 .hasSize(1);
     }
@@ -242,9 +242,9 @@ class SwarmTypeTest {
 
     @Test
     void a_removed_setting_is_reset_to_its_default() {
-        Entries dropped = SwarmDocument.dropped(List.of(new Difference(
+        Entries removals = SwarmDocument.removals(List.of(new Difference(
                 "task_history_limit", Values.number(3), Value.NOTHING, false)));
-        assertThat(EngineJson.write(SwarmDocument.patch(EngineJson.object(), Entries.NONE, dropped, Fleet.OURS)))
+        assertThat(EngineJson.write(SwarmDocument.patch(EngineJson.object(), Entries.NONE, removals, Fleet.OWNERSHIP)))
                 .endsWith("\"Orchestration\":{\"TaskHistoryRetentionLimit\":5}}");
     }
 }

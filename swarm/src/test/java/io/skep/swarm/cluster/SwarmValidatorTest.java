@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class SwarmValidatorTest {
 
-    private static final String AUTHORITY = """
+    private static final String CA_CERTIFICATE = """
             -----BEGIN CERTIFICATE-----
             MIIBfjCCASOgAwIBAgIUTqsbuhNTlEufaz5t5hQAH7N06iswCgYIKoZIzj0EAwIw
             EzERMA8GA1UEAwwIc3dhcm0tY2EwIBcNMjYxMTIxMjIzMjA5WhgPMjEyNjEwMjgy
@@ -27,7 +27,7 @@ class SwarmValidatorTest {
             -----END CERTIFICATE-----
             """;
 
-    private static final String NO_AUTHORITY = """
+    private static final String LEAF_CERTIFICATE = """
             -----BEGIN CERTIFICATE-----
             MIIBcTCCARigAwIBAgIUBcRmo3+D1m7WWbhLQvfQd+CvWl4wCgYIKoZIzj0EAwIw
             DzENMAsGA1UEAwwEbGVhZjAgFw0yNjExMjEyMjMyMDlaGA8yMTI2MTAyODIyMzIw
@@ -52,36 +52,36 @@ class SwarmValidatorTest {
                 .with("election_tick", Values.number(3))
                 .with("autolock", Values.bool(true))
                 .with("rotate", Values.textEntries(Map.of("unlock_key", "1")))
-                .with("ca", Values.textEntries(Map.of("certificate", AUTHORITY)).with("key", KEY));
-        assertThat(wrong(body)).isEmpty();
+                .with("ca", Values.textEntries(Map.of("certificate", CA_CERTIFICATE)).with("key", KEY));
+        assertThat(validate(body)).isEmpty();
     }
 
     @Test
     void cert_expiry_must_be_at_least_one_hour() {
-        assertThat(wrong(Entries.NONE.with("cert_expiry", Values.text("59m"))))
+        assertThat(validate(Entries.NONE.with("cert_expiry", Values.text("59m"))))
                 .containsExactly("cert_expiry: cert_expiry must be at least 1h.");
     }
 
     @Test
     void ports_sizes_and_counts_have_limits() {
-        assertThat(wrong(number("data_path_port", 80)))
+        assertThat(validate(number("data_path_port", 80)))
                 .containsExactly("data_path_port: data_path_port must be between 1024 and 49151, but it is 80.");
-        assertThat(wrong(number("subnet_size", 30))).singleElement().asString().contains("between 1 and 29");
-        assertThat(wrong(number("snapshot_interval", 0)))
+        assertThat(validate(number("subnet_size", 30))).singleElement().asString().contains("between 1 and 29");
+        assertThat(validate(number("snapshot_interval", 0)))
                 .singleElement()
                 .asString()
                 .contains("at least 1");
-        assertThat(wrong(number("max_snapshots", -1))).hasSize(1);
-        assertThat(wrong(number("log_entries_for_slow_followers", 0))).hasSize(1);
+        assertThat(validate(number("max_snapshots", -1))).hasSize(1);
+        assertThat(validate(number("log_entries_for_slow_followers", 0))).hasSize(1);
     }
 
     @Test
     void election_tick_must_exceed_heartbeat_tick() {
-        assertThat(wrong(number("election_tick", 1)))
+        assertThat(validate(number("election_tick", 1)))
                 .singleElement()
                 .asString()
                 .contains("election_tick (1) must be greater than heartbeat_tick (1)");
-        assertThat(wrong(number("heartbeat_tick", 10)))
+        assertThat(validate(number("heartbeat_tick", 10)))
                 .singleElement()
                 .asString()
                 .contains("election_tick (10)");
@@ -89,14 +89,14 @@ class SwarmValidatorTest {
 
     @Test
     void pools_must_be_disjoint_subnets_that_fit_the_subnet_size() {
-        assertThat(wrong(pools("10.20.0.0"))).singleElement().asString().contains("not an IPv4 subnet");
-        assertThat(wrong(pools("10.20.0.0/33"))).hasSize(1);
-        assertThat(wrong(pools("10.300.0.0/16"))).hasSize(1);
-        assertThat(wrong(pools("10.0.0.0/8", "10.20.0.0/16")))
+        assertThat(validate(pools("10.20.0.0"))).singleElement().asString().contains("not an IPv4 subnet");
+        assertThat(validate(pools("10.20.0.0/33"))).hasSize(1);
+        assertThat(validate(pools("10.300.0.0/16"))).hasSize(1);
+        assertThat(validate(pools("10.0.0.0/8", "10.20.0.0/16")))
                 .singleElement()
                 .asString()
                 .contains("\"10.20.0.0/16\" in default_addr_pool overlaps");
-        assertThat(wrong(pools("10.20.0.0/25")))
+        assertThat(validate(pools("10.20.0.0/25")))
                 .singleElement()
                 .asString()
                 .contains("size 24 do not fit into 10.20.0.0/25. subnet_size must be between 25 and 29");
@@ -104,8 +104,8 @@ class SwarmValidatorTest {
 
     @Test
     void the_key_of_a_root_certificate_must_be_sensitive() {
-        Entries body = Entries.NONE.with("ca", Values.textEntries(Map.of("certificate", AUTHORITY, "key", "in clear")));
-        assertThat(wrong(body))
+        Entries body = Entries.NONE.with("ca", Values.textEntries(Map.of("certificate", CA_CERTIFICATE, "key", "in clear")));
+        assertThat(validate(body))
                 .singleElement()
                 .asString()
                 .startsWith("ca.key: ")
@@ -115,24 +115,24 @@ class SwarmValidatorTest {
 
     @Test
     void a_root_certificate_must_be_a_single_ca_certificate_with_a_signer() {
-        Entries leaf = Values.textEntries(Map.of("certificate", NO_AUTHORITY)).with("key", KEY);
-        Entries nothing = Values.textEntries(Map.of("certificate", "none")).with("key", KEY);
+        Entries leaf = Values.textEntries(Map.of("certificate", LEAF_CERTIFICATE)).with("key", KEY);
+        Entries invalid = Values.textEntries(Map.of("certificate", "none")).with("key", KEY);
         Entries two =
-                Values.textEntries(Map.of("certificate", AUTHORITY + AUTHORITY)).with("key", KEY);
-        Entries keyless = Values.textEntries(Map.of("certificate", AUTHORITY));
-        assertThat(wrong(Entries.NONE.with("ca", leaf)))
+                Values.textEntries(Map.of("certificate", CA_CERTIFICATE + CA_CERTIFICATE)).with("key", KEY);
+        Entries keyless = Values.textEntries(Map.of("certificate", CA_CERTIFICATE));
+        assertThat(validate(Entries.NONE.with("ca", leaf)))
                 .singleElement()
                 .asString()
                 .contains("CA:TRUE");
-        assertThat(wrong(Entries.NONE.with("ca", nothing)))
+        assertThat(validate(Entries.NONE.with("ca", invalid)))
                 .singleElement()
                 .asString()
                 .contains("ca.certificate ");
-        assertThat(wrong(Entries.NONE.with("ca", two)))
+        assertThat(validate(Entries.NONE.with("ca", two)))
                 .singleElement()
                 .asString()
                 .contains("it contains 2");
-        assertThat(wrong(Entries.NONE.with("ca", keyless)))
+        assertThat(validate(Entries.NONE.with("ca", keyless)))
                 .singleElement()
                 .asString()
                 .contains("ca has no key");
@@ -140,8 +140,8 @@ class SwarmValidatorTest {
 
     @Test
     void an_external_ca_must_use_https() {
-        Value other = new Items(List.of(Values.textEntries(Map.of("url", "http://ca.example.org"))));
-        assertThat(wrong(Entries.NONE.with("external_ca", other)))
+        Value externalCa = new Items(List.of(Values.textEntries(Map.of("url", "http://ca.example.org"))));
+        assertThat(validate(Entries.NONE.with("external_ca", externalCa)))
                 .singleElement()
                 .asString()
                 .contains("must start with https://");
@@ -149,12 +149,12 @@ class SwarmValidatorTest {
 
     @Test
     void rejects_rotations_that_cannot_be_performed() {
-        Entries own = Values.textEntries(Map.of("certificate", AUTHORITY)).with("key", KEY);
-        assertThat(wrong(rotate("ca").with("ca", own)))
+        Entries customCa = Values.textEntries(Map.of("certificate", CA_CERTIFICATE)).with("key", KEY);
+        assertThat(validate(rotate("ca").with("ca", customCa)))
                 .singleElement()
                 .asString()
                 .contains("Change the ca block instead");
-        assertThat(wrong(rotate("unlock_key"))).singleElement().asString().contains("requires autolock = true");
+        assertThat(validate(rotate("unlock_key"))).singleElement().asString().contains("requires autolock = true");
     }
 
     private static Entries rotate(String name) {
@@ -169,9 +169,9 @@ class SwarmValidatorTest {
         return Entries.NONE.with("default_addr_pool", Values.texts(List.of(pools)));
     }
 
-    private static List<String> wrong(Entries body) {
-        List<String> wrong = new ArrayList<>();
-        new SwarmValidator(body, (path, what) -> wrong.add(path + ": " + what)).run();
-        return wrong;
+    private static List<String> validate(Entries body) {
+        List<String> errors = new ArrayList<>();
+        new SwarmValidator(body, (path, message) -> errors.add(path + ": " + message)).validate();
+        return errors;
     }
 }

@@ -15,25 +15,25 @@ import org.junit.jupiter.api.Test;
 /** Tests the rules of https://github.com/compose-spec/compose-spec/blob/main/13-merge.md. */
 class ComposeMergerTest {
 
-    private static Mapping web(String text) {
-        String whole = "services:\n  web:\n    " + text.strip().replace("\n", "\n    ") + "\n";
-        return ComposeYamlReader.read(new SourceFile("a.yaml", whole), new Diagnostics()).orElseThrow();
+    private static Mapping parseWebService(String text) {
+        String yaml = "services:\n  web:\n    " + text.strip().replace("\n", "\n    ") + "\n";
+        return ComposeYamlReader.read(new SourceFile("a.yaml", yaml), new Diagnostics()).orElseThrow();
     }
 
     private static String merged(String earlier, String later) {
-        return shown(ComposeMerger.settled(ComposeMerger.of(web(earlier), web(later), ""))
+        return render(ComposeMerger.resolveTags(ComposeMerger.merge(parseWebService(earlier), parseWebService(later), ""))
                 .mapping("services")
                 .mapping("web"));
     }
 
-    private static String shown(YamlNode value) {
+    private static String render(YamlNode value) {
         return switch (value) {
             case Mapping mapping ->
                 mapping.entries().entrySet().stream()
                         .map(each ->
-                                each.getKey() + ": " + shown(each.getValue().value()))
+                                each.getKey() + ": " + render(each.getValue().value()))
                         .collect(Collectors.joining(", ", "{", "}"));
-            case Items list -> list.items().stream().map(ComposeMergerTest::shown).collect(Collectors.joining(", ", "[", "]"));
+            case Items list -> list.items().stream().map(ComposeMergerTest::render).collect(Collectors.joining(", ", "[", "]"));
             case Scalar scalar -> scalar.text();
         };
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.stack.Stacked;
+import io.skep.swarm.stack.StackFixture;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,15 +16,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the warnings about differences from {@code docker stack deploy}, the error messages and the limits. */
 class DockerDifferencesTest {
 
-    private static String diagnostics(Stacked stack) {
+    private static String diagnostics(StackFixture stack) {
         stack.resources();
-        return String.join("\n", stack.said());
+        return String.join("\n", stack.messages());
     }
 
-    private static Stacked merged(String earlier, String later) {
-        Stacked stack =
-                Stacked.of("services: {web: {image: nginx, " + earlier + "}}\nsecrets: {key: {external: true}}");
-        stack.beside.with("later.yaml", "services: {web: {" + later + "}}").with("a.env", "A=file");
+    private static StackFixture merged(String earlier, String later) {
+        StackFixture stack =
+                StackFixture.of("services: {web: {image: nginx, " + earlier + "}}\nsecrets: {key: {external: true}}");
+        stack.files.withFile("later.yaml", "services: {web: {" + later + "}}").withFile("a.env", "A=file");
         return stack.put("compose", Values.texts(List.of("compose.yaml", "later.yaml")));
     }
 
@@ -51,11 +51,11 @@ class DockerDifferencesTest {
                 "env_file: \"a\\0\" | NUL"
             })
     void one_diagnostic_names_the_cause_and_its_line(String setting, String message) {
-        Stacked stack = Stacked.service(setting);
-        stack.beside.set("SET", "shell").with(".env", "IN_DOT_ENV=app");
+        StackFixture stack = StackFixture.service(setting);
+        stack.files.withVariable("SET", "shell").withFile(".env", "IN_DOT_ENV=app");
         stack.resources();
 
-        assertThat(stack.said())
+        assertThat(stack.messages())
                 .singleElement()
                 .asString()
                 .startsWith("compose.yaml:4:")
@@ -79,80 +79,80 @@ class DockerDifferencesTest {
 
     @Test
     void an_ordinary_merge_gets_no_warning() {
-        Stacked stack = merged(
+        StackFixture stack = merged(
                 "environment: {A: 1, B: 1.5}, ports: ['8000-8001:80-81'], deploy: {replicas: 2}",
                 "environment: [A=2], ports: ['8001:90'], deploy: {replicas: 0}, user: '${UNSET:-app}'");
 
-        assertThat(stack.web("port")).contains("target = 80", "target = 90").doesNotContain("target = 81");
-        assertThat(stack.said()).isEmpty();
+        assertThat(stack.webAttribute("port")).contains("target = 80", "target = 90").doesNotContain("target = 81");
+        assertThat(stack.messages()).isEmpty();
     }
 
     @Test
     void services_are_those_that_docker_deploys() {
-        assertThat(Stacked.service("volumes: ['C:\\data:C:\\data:ro']").web("mount"))
+        assertThat(StackFixture.service("volumes: ['C:\\data:C:\\data:ro']").webAttribute("mount"))
                 .isEqualTo("[{ read_only = true, source = \"C:\\\\data\", target = \"C:\\\\data\", type = \"bind\" }]");
-        assertThat(Stacked.service("deploy: {mode: replicated-job, replicas: 010}")
-                        .web("max_concurrent"))
+        assertThat(StackFixture.service("deploy: {mode: replicated-job, replicas: 010}")
+                        .webAttribute("max_concurrent"))
                 .isEqualTo("8");
-        assertThat(Stacked.service("extra_hosts: ['v6=[::1]']").web("hosts")).isEqualTo("[\"v6:::1\"]");
-        assertThat(Stacked.of("services: {web: {image: a, networks: [host]}}\nnetworks: {host: {external: true}}")
-                        .web("network"))
+        assertThat(StackFixture.service("extra_hosts: ['v6=[::1]']").webAttribute("hosts")).isEqualTo("[\"v6:::1\"]");
+        assertThat(StackFixture.of("services: {web: {image: a, networks: [host]}}\nnetworks: {host: {external: true}}")
+                        .webAttribute("network"))
                 .contains("aliases = []");
     }
 
     @Test
     void env_files_see_earlier_files_and_a_bare_name_unsets_a_variable() {
-        Stacked stack = Stacked.service("env_file: [a.env, b.env]\nenvironment: [A]");
-        stack.beside.with("a.env", "A=db").with("b.env", "URL=pg://${A}");
+        StackFixture stack = StackFixture.service("env_file: [a.env, b.env]\nenvironment: [A]");
+        stack.files.withFile("a.env", "A=db").withFile("b.env", "URL=pg://${A}");
 
-        assertThat(stack.web("env")).isEqualTo("{ URL = \"pg://db\" }");
+        assertThat(stack.webAttribute("env")).isEqualTo("{ URL = \"pg://db\" }");
     }
 
     @Test
     void an_env_file_does_not_copy_a_sensitive_variable_into_text() {
         Value secret = new Value.Secret(Values.text("hunter2"), new Value.Source("var.password", Entries.NONE));
-        Stacked stack = Stacked.service("env_file: a.env").put("environment", Entries.NONE.with("PASS", secret));
+        StackFixture stack = StackFixture.service("env_file: a.env").put("environment", Entries.NONE.with("PASS", secret));
 
-        stack.beside.with("a.env", "PASS");
-        assertThat(stack.web("env")).contains("PASS").doesNotContain("hunter2");
-        stack.beside.with("a.env", "URL=pg://app:${PASS}@db");
+        stack.files.withFile("a.env", "PASS");
+        assertThat(stack.webAttribute("env")).contains("PASS").doesNotContain("hunter2");
+        stack.files.withFile("a.env", "URL=pg://app:${PASS}@db");
         assertThat(diagnostics(stack)).contains("Sensitive variable in a string").doesNotContain("hunter2");
     }
 
     @Test
     void rejects_a_file_without_services_unless_explicitly_empty() {
-        assertThat(diagnostics(Stacked.of("version: '3.8'"))).contains("Empty Compose file");
-        assertThat(diagnostics(Stacked.of("services: {}"))).isEmpty();
+        assertThat(diagnostics(StackFixture.of("version: '3.8'"))).contains("Empty Compose file");
+        assertThat(diagnostics(StackFixture.of("services: {}"))).isEmpty();
     }
 
     @Test
     void tabs_separate_tokens_and_stay_in_values() {
-        Stacked block = Stacked.service("user:\t&a\t|-\t# comment\n  \ta\tb\nhostname:\tc\td\t");
-        assertThat(block.web("user") + block.web("hostname")).isEqualTo("\"\\ta\\tb\"\"c\\td\"");
-        assertThat(Stacked.of("{\n\t\"services\": {\n\t\t\"web\": {\"image\": \"a\"}\n\t}\n}")
-                        .web("image"))
+        StackFixture block = StackFixture.service("user:\t&a\t|-\t# comment\n  \ta\tb\nhostname:\tc\td\t");
+        assertThat(block.webAttribute("user") + block.webAttribute("hostname")).isEqualTo("\"\\ta\\tb\"\"c\\td\"");
+        assertThat(StackFixture.of("{\n\t\"services\": {\n\t\t\"web\": {\"image\": \"a\"}\n\t}\n}")
+                        .webAttribute("image"))
                 .isEqualTo("\"a\"");
-        assertThat(diagnostics(Stacked.of("services:\n\tweb: {image: a}"))).contains("Invalid YAML");
+        assertThat(diagnostics(StackFixture.of("services:\n\tweb: {image: a}"))).contains("Invalid YAML");
     }
 
     @Test
     void enforces_size_and_depth_limits() {
-        assertThat(diagnostics(Stacked.of("x-a: [" + "a,".repeat(250_000) + "]")))
+        assertThat(diagnostics(StackFixture.of("x-a: [" + "a,".repeat(250_000) + "]")))
                 .contains("at most 250,000 values");
-        assertThat(diagnostics(Stacked.of("x-a:\t" + "[".repeat(3_000_000)))).contains("100 levels");
+        assertThat(diagnostics(StackFixture.of("x-a:\t" + "[".repeat(3_000_000)))).contains("100 levels");
         String chain = IntStream.range(0, 102)
                 .mapToObj(index -> "  s%d: {extends: s%d}\n".formatted(index, index + 1))
                 .collect(Collectors.joining());
-        assertThat(diagnostics(Stacked.of("services:\n" + chain + "  s102: {image: a}")))
+        assertThat(diagnostics(StackFixture.of("services:\n" + chain + "  s102: {image: a}")))
                 .contains("at most 100 services");
-        Stacked includes = Stacked.of("include: [0.yaml]");
+        StackFixture includes = StackFixture.of("include: [0.yaml]");
         for (int index = 0; index < 40; index++) {
-            includes.beside.with(index + ".yaml", "include: [%1$d.yaml, %1$d.yaml]".formatted(index + 1));
+            includes.files.withFile(index + ".yaml", "include: [%1$d.yaml, %1$d.yaml]".formatted(index + 1));
         }
-        includes.beside.with("40.yaml", "services: {}");
+        includes.files.withFile("40.yaml", "services: {}");
         assertThat(diagnostics(includes)).contains("at most 1,000 Compose files");
-        Stacked copies = Stacked.service("env_file: a.env");
-        copies.beside.with("a.env", "A=" + "x".repeat(1 << 19) + "\n" + "B=$A\n".repeat(100));
+        StackFixture copies = StackFixture.service("env_file: a.env");
+        copies.files.withFile("a.env", "A=" + "x".repeat(1 << 19) + "\n" + "B=$A\n".repeat(100));
         assertThat(diagnostics(copies)).contains("at most 32 MiB");
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class EnvFileTest {
 
-    private static Map<String, String> read(String text) throws Interpolation.Wrong {
+    private static Map<String, String> read(String text) throws Interpolation.InterpolationException {
         return EnvFile.read(
                         text,
                         name -> name.equals("AROUND") ? Optional.of("around") : Optional.empty(),
@@ -19,7 +19,7 @@ class EnvFileTest {
     }
 
     @Test
-    void parses_names_and_values() throws Interpolation.Wrong {
+    void parses_names_and_values() throws Interpolation.InterpolationException {
         assertThat(read("""
                 # a comment
 
@@ -42,7 +42,7 @@ class EnvFileTest {
     }
 
     @Test
-    void quotes_preserve_their_content() throws Interpolation.Wrong {
+    void quotes_preserve_their_content() throws Interpolation.InterpolationException {
         assertThat(read("""
                 SINGLE='$PLAIN #1'
                 DOUBLE="a\\tb \\"c\\""
@@ -55,14 +55,14 @@ class EnvFileTest {
     }
 
     @Test
-    void values_can_refer_to_the_environment_and_to_earlier_lines() throws Interpolation.Wrong {
+    void values_can_refer_to_the_environment_and_to_earlier_lines() throws Interpolation.InterpolationException {
         assertThat(read("A=1\nB=${A}2\nC=${AROUND}\nAROUND\nNOWHERE\n"))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("A", "1", "B", "12", "C", "around", "AROUND", "around"));
     }
 
     @Test
-    void raw_files_are_read_literally() throws Interpolation.Wrong {
-        assertThat(EnvFile.raw("A='x' # y\nB=$A\n#C=1\n", _ -> Optional.empty()).variables())
+    void raw_files_are_read_literally() throws Interpolation.InterpolationException {
+        assertThat(EnvFile.readRaw("A='x' # y\nB=$A\n#C=1\n", _ -> Optional.empty()).variables())
                 .containsExactlyInAnyOrderEntriesOf(Map.of("A", "'x' # y", "B", "$A"));
     }
 

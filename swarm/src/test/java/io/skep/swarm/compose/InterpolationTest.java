@@ -17,8 +17,8 @@ class InterpolationTest {
 
     private final List<String> unset = new ArrayList<>();
 
-    private String of(String text) throws Interpolation.Wrong {
-        return new Interpolation(name -> Optional.ofNullable(VARIABLES.get(name)), unset::add).of(text);
+    private String interpolate(String text) throws Interpolation.InterpolationException {
+        return new Interpolation(name -> Optional.ofNullable(VARIABLES.get(name)), unset::add).interpolate(text);
     }
 
     @ParameterizedTest
@@ -46,13 +46,13 @@ class InterpolationTest {
                 "${EMPTY?never} | ''",
                 "${NONE:-http://x:80/} | http://x:80/"
             })
-    void expands_variables(String text, String filled) throws Interpolation.Wrong {
-        assertThat(of(text)).isEqualTo(filled);
+    void expands_variables(String text, String expected) throws Interpolation.InterpolationException {
+        assertThat(interpolate(text)).isEqualTo(expected);
     }
 
     @Test
-    void reports_an_unset_variable_and_expands_it_to_empty() throws Interpolation.Wrong {
-        assertThat(of("<$NONE${ALSO}${THIRD:-x}>")).isEqualTo("<x>");
+    void reports_an_unset_variable_and_expands_it_to_empty() throws Interpolation.InterpolationException {
+        assertThat(interpolate("<$NONE${ALSO}${THIRD:-x}>")).isEqualTo("<x>");
         assertThat(unset).containsExactly("NONE", "ALSO");
     }
 
@@ -67,9 +67,9 @@ class InterpolationTest {
                 "a$ | A dollar sign must be followed by a variable name. Write $$ for a literal dollar sign.",
                 "${A!b} | The name of a variable in \"${...}\" must be followed by } or one of :- - :? ? :+ +."
             })
-    void rejects_invalid_references(String text, String words) {
-        assertThatThrownBy(() -> of(text))
-                .isInstanceOf(Interpolation.Wrong.class)
-                .hasMessage(words);
+    void rejects_invalid_references(String text, String message) {
+        assertThatThrownBy(() -> interpolate(text))
+                .isInstanceOf(Interpolation.InterpolationException.class)
+                .hasMessage(message);
     }
 }

@@ -34,16 +34,16 @@ class ApiVersionCheckTest {
 
     @Test
     void reports_unsupported_attributes_unless_they_have_their_default_value() {
-        assertThat(ApiVersionCheck.unknownTo(ApiVersion.parse("1.40"), SCHEMA, SPEC))
+        assertThat(ApiVersionCheck.findUnsupported(ApiVersion.parse("1.40"), SCHEMA, SPEC))
                 .containsExactly("add requires Engine API 1.41, but this engine supports only 1.40");
-        assertThat(ApiVersionCheck.unknownTo(ApiVersion.parse("1.41"), SCHEMA, SPEC)).isEmpty();
+        assertThat(ApiVersionCheck.findUnsupported(ApiVersion.parse("1.41"), SCHEMA, SPEC)).isEmpty();
     }
 
     @Test
     void checks_attributes_in_repeated_blocks() {
         Value mounts = new Value.Items(List.of(Entries.NONE, Entries.NONE.with("part", Values.text("a"))));
 
-        assertThat(ApiVersionCheck.unknownTo(ApiVersion.parse("1.44"), SCHEMA, SPEC.with("mount", mounts)))
+        assertThat(ApiVersionCheck.findUnsupported(ApiVersion.parse("1.44"), SCHEMA, SPEC.with("mount", mounts)))
                 .containsExactly("mount.part requires Engine API 1.45, but this engine supports only 1.44");
     }
 }

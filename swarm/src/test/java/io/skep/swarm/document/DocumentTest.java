@@ -29,9 +29,9 @@ class DocumentTest {
         "250us, 250000, 250us",
         "1m30s5ms, 90005000000, 1m30s5ms"
     })
-    void parses_and_formats_durations(String text, long nanos, String spelled) {
+    void parses_and_formats_durations(String text, long nanos, String formatted) {
         assertThat(Durations.parse(text).toNanos()).isEqualTo(nanos);
-        assertThat(Durations.text(nanos)).isEqualTo(spelled);
+        assertThat(Durations.format(nanos)).isEqualTo(formatted);
     }
 
     @ParameterizedTest
@@ -42,28 +42,28 @@ class DocumentTest {
 
     @Test
     void includes_the_instance_key_in_object_names() {
-        assertThat(ObjectNames.docker(Address.of("service", "web"))).isEqualTo("web");
-        assertThat(ObjectNames.docker(Address.each("service", "web", "eu"))).isEqualTo("web-eu");
-        assertThat(ObjectNames.docker(Address.counted("service", "web", 2))).isEqualTo("web-2");
-        assertThat(ObjectNames.shown(Address.each("node", "worker", "charlie"))).isEqualTo("worker[\"charlie\"]");
-        assertThat(ObjectNames.referred("network", "net[\"a\"]")).isEqualTo(Address.each("network", "net", "a"));
-        assertThat(ObjectNames.referred("network", "network.net")).isEqualTo(Address.of("network", "net"));
+        assertThat(ObjectNames.dockerName(Address.of("service", "web"))).isEqualTo("web");
+        assertThat(ObjectNames.dockerName(Address.each("service", "web", "eu"))).isEqualTo("web-eu");
+        assertThat(ObjectNames.dockerName(Address.counted("service", "web", 2))).isEqualTo("web-2");
+        assertThat(ObjectNames.displayName(Address.each("node", "worker", "charlie"))).isEqualTo("worker[\"charlie\"]");
+        assertThat(ObjectNames.resolveReference("network", "net[\"a\"]")).isEqualTo(Address.each("network", "net", "a"));
+        assertThat(ObjectNames.resolveReference("network", "network.net")).isEqualTo(Address.of("network", "net"));
     }
 
     @Test
     void determines_ownership_from_the_lineage_label() {
-        assertThat(OwnerLabels.foreign(
-                        EngineJson.parse("{\"io.skep.lineage\":\"3f0c6f3e-0000-4000-8000-000000000001\"}"), Fleet.OURS))
+        assertThat(OwnerLabels.unmanagedReason(
+                        EngineJson.parse("{\"io.skep.lineage\":\"3f0c6f3e-0000-4000-8000-000000000001\"}"), Fleet.OWNERSHIP))
                 .isEmpty();
-        assertThat(OwnerLabels.foreign(EngineJson.parse("{}"), Fleet.OURS)).contains("it was not created by skep");
-        assertThat(OwnerLabels.foreign(
-                        EngineJson.parse("{\"io.skep.lineage\":\"x\",\"io.skep.topology\":\"theirs\"}"), Fleet.OURS))
+        assertThat(OwnerLabels.unmanagedReason(EngineJson.parse("{}"), Fleet.OWNERSHIP)).contains("it was not created by skep");
+        assertThat(OwnerLabels.unmanagedReason(
+                        EngineJson.parse("{\"io.skep.lineage\":\"x\",\"io.skep.topology\":\"theirs\"}"), Fleet.OWNERSHIP))
                 .contains("it belongs to topology \"theirs\" in a different state");
     }
 
     @Test
     void excludes_ownership_labels_from_user_labels() {
-        assertThat(OwnerLabels.seen(EngineJson.parse("{\"io.skep.address\":\"service.web\",\"team\":\"blue\"}")))
+        assertThat(OwnerLabels.userLabels(EngineJson.parse("{\"io.skep.address\":\"service.web\",\"team\":\"blue\"}")))
                 .isEqualTo(Values.textEntries(Map.of("team", "blue")));
     }
 
@@ -74,7 +74,7 @@ class DocumentTest {
                 new Difference("labels[\"with \\\"quotes\\\"\"]", Values.text("1"), Value.NOTHING, false),
                 new Difference("labels[\"kept\"]", Values.text("1"), Values.text("2"), false),
                 new Difference("replicas", Values.number(1), Value.NOTHING, false));
-        assertThat(Values.textsOf(OwnerLabels.dropped(differences), "labels")).containsExactly("a.b", "with \"quotes\"");
-        assertThat(OwnerLabels.dropped(List.of())).isEqualTo(Entries.NONE);
+        assertThat(Values.textsOf(OwnerLabels.removedLabels(differences), "labels")).containsExactly("a.b", "with \"quotes\"");
+        assertThat(OwnerLabels.removedLabels(List.of())).isEqualTo(Entries.NONE);
     }
 }

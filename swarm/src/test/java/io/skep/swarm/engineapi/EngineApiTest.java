@@ -18,13 +18,13 @@ class EngineApiTest {
 
     @Test
     void writes_an_http_request_with_the_engine_api_version() throws Exception {
-        Wire wire = new Wire().answering(Wire.PING, Wire.json(201, "{\"Id\":\"x\"}"));
-        EngineApi engine = new EngineApi("a", wire);
+        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(201, "{\"Id\":\"x\"}"));
+        EngineApi engine = new EngineApi("a", connection);
         assertThat(engine.post(ApiPath.to("/networks/create"), EngineJson.object().put("Name", "späte"))
                         .path("Id")
                         .asString())
                 .isEqualTo("x");
-        assertThat(wire.sent())
+        assertThat(connection.requests())
                 .containsExactly(
                         "GET /_ping HTTP/1.1\r\nHost: docker\r\nUser-Agent: skep\r\nAccept: application/json\r\nConnection: close\r\n\r\n",
                         "POST /v1.41/networks/create HTTP/1.1\r\nHost: docker\r\nUser-Agent: skep\r\nAccept: application/json\r\n"
@@ -33,63 +33,63 @@ class EngineApiTest {
 
     @Test
     void negotiates_the_version_once() throws Exception {
-        Wire wire = new Wire().answering(Wire.PING, Wire.json(200, "{}"), Wire.json(200, "{}"));
-        EngineReader engine = new EngineReader("a", wire);
+        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "{}"), ScriptedEngineConnection.json(200, "{}"));
+        EngineReader engine = new EngineReader("a", connection);
         engine.get(ApiPath.to("/info"));
         engine.get(ApiPath.to("/info"));
-        assertThat(wire.sent()).hasSize(3);
+        assertThat(connection.requests()).hasSize(3);
     }
 
     @Test
     void takes_the_version_from_the_info_response() throws Exception {
         String info = "HTTP/1.1 200 OK\r\nApi-Version: 1.44\r\nContent-Length: 2\r\n\r\n{}";
-        Wire wire = new Wire().answering(info, Wire.json(200, "{}"), Wire.json(200, "{}"));
-        EngineReader engine = new EngineReader("a", wire);
+        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(info, ScriptedEngineConnection.json(200, "{}"), ScriptedEngineConnection.json(200, "{}"));
+        EngineReader engine = new EngineReader("a", connection);
         engine.info();
         engine.info();
-        new EngineApi("a", wire, engine).post(ApiPath.to("/x"));
-        assertThat(wire.sent())
+        new EngineApi("a", connection, engine).post(ApiPath.to("/x"));
+        assertThat(connection.requests())
                 .extracting(request -> request.lines().findFirst().orElse(""))
                 .containsExactly("GET /info HTTP/1.1", "GET /v1.44/info HTTP/1.1", "POST /v1.44/x HTTP/1.1");
     }
 
     @Test
     void rejects_an_old_engine_when_info_is_the_first_request() {
-        Wire wire = new Wire().answering(Wire.json(200, "{}").replace("Content-Type", "Api-Version: 1.24\r\nX"));
-        assertThatThrownBy(() -> new EngineReader("bravo", wire).info())
+        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.json(200, "{}").replace("Content-Type", "Api-Version: 1.24\r\nX"));
+        assertThatThrownBy(() -> new EngineReader("bravo", connection).info())
                 .hasMessageContaining("bravo: the engine supports API 1.24, but skep requires at least 1.40");
     }
 
     @ParameterizedTest
     @CsvSource({"1.41, 1.41", "1.44, 1.44", "1.51, 1.51", "1.99, 1.51", "2.0, 1.51"})
-    void negotiates_the_older_of_the_two_versions(String theirs, String spoken) {
-        assertThat(ApiVersion.parse(theirs).spokenByBoth()).hasToString(spoken);
+    void negotiates_the_older_of_the_two_versions(String engineVersion, String negotiated) {
+        assertThat(ApiVersion.parse(engineVersion).negotiated()).hasToString(negotiated);
     }
 
     @Test
     void starts_a_thread_only_for_a_stream_that_can_block() throws Exception {
-        Wire waiting = new Wire().answering(Wire.PING, Wire.json(200, "{}"));
-        Wire atOnce = new Wire().answering(Wire.PING, Wire.json(200, "{}")).neverWaiting();
-        new EngineReader("a", waiting).get(ApiPath.to("/x"));
-        new EngineReader("a", atOnce).get(ApiPath.to("/x"));
-        assertThat(waiting.talkers()).isNotEmpty().doesNotContain(Thread.currentThread());
-        assertThat(atOnce.talkers()).isNotEmpty().containsOnly(Thread.currentThread());
+        ScriptedEngineConnection blocking = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "{}"));
+        ScriptedEngineConnection nonBlocking = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "{}")).nonBlocking();
+        new EngineReader("a", blocking).get(ApiPath.to("/x"));
+        new EngineReader("a", nonBlocking).get(ApiPath.to("/x"));
+        assertThat(blocking.writerThreads()).isNotEmpty().doesNotContain(Thread.currentThread());
+        assertThat(nonBlocking.writerThreads()).isNotEmpty().containsOnly(Thread.currentThread());
     }
 
     @Test
     void rejects_an_old_engine() {
-        Wire wire = new Wire().answering(Wire.PING.replace("1.41", "1.24"));
-        assertThatThrownBy(() -> new EngineReader("bravo", wire).get(ApiPath.to("/info")))
+        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING.replace("1.41", "1.24"));
+        assertThatThrownBy(() -> new EngineReader("bravo", connection).get(ApiPath.to("/info")))
                 .hasMessageContaining("bravo: the engine supports API 1.24, but skep requires at least 1.40");
     }
 
     @Test
     void decodes_a_chunked_response() throws Exception {
-        Wire wire = new Wire()
-                .answering(
-                        Wire.PING,
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(
+                        ScriptedEngineConnection.PING,
                         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5;x=y\r\n{\"a\":\r\nA\r\n[1,2,3,44]\r\n1\r\n}\r\n0\r\nTrailer: x\r\n\r\n");
-        assertThat(EngineJson.write(new EngineReader("a", wire).get(ApiPath.to("/x")))).isEqualTo("{\"a\":[1,2,3,44]}");
+        assertThat(EngineJson.write(new EngineReader("a", connection).get(ApiPath.to("/x")))).isEqualTo("{\"a\":[1,2,3,44]}");
     }
 
     @ParameterizedTest
@@ -104,9 +104,9 @@ class EngineApiTest {
                 "",
                 "SSH-2.0-OpenSSH_9.2\r\n\r\n",
             })
-    void treats_a_malformed_response_as_retryable(String answer) {
-        Wire wire = new Wire().answering(Wire.PING, answer);
-        assertThatThrownBy(() -> new EngineReader("bravo", wire).get(ApiPath.to("/info")))
+    void treats_a_malformed_response_as_retryable(String response) {
+        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, response);
+        assertThatThrownBy(() -> new EngineReader("bravo", connection).get(ApiPath.to("/info")))
                 .isInstanceOfSatisfying(
                         RemoteException.class,
                         error -> assertThat(error.retryable()).isTrue())
@@ -115,15 +115,15 @@ class EngineApiTest {
 
     @Test
     void rejects_oversized_headers() {
-        Wire wire = new Wire().answering("HTTP/1.1 200 OK\r\nX: " + "y".repeat(70_000));
-        assertThatThrownBy(() -> new EngineReader("a", wire).get(ApiPath.to("/info")))
+        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses("HTTP/1.1 200 OK\r\nX: " + "y".repeat(70_000));
+        assertThatThrownBy(() -> new EngineReader("a", connection).get(ApiPath.to("/info")))
                 .hasMessageContaining("longer than 65536");
     }
 
     @Test
     void an_error_names_the_host_and_quotes_the_engine() {
-        Wire wire = new Wire().answering(Wire.PING, Wire.json(400, "{\"message\":\"invalid mount config\"}"));
-        assertThatThrownBy(() -> new EngineApi("bravo", wire).post(ApiPath.to("/services/create"), EngineJson.object()))
+        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(400, "{\"message\":\"invalid mount config\"}"));
+        assertThatThrownBy(() -> new EngineApi("bravo", connection).post(ApiPath.to("/services/create"), EngineJson.object()))
                 .isInstanceOfSatisfying(EngineError.class, error -> {
                     assertThat(error.status()).isEqualTo(400);
                     assertThat(error.retryable()).isFalse();
@@ -133,13 +133,13 @@ class EngineApiTest {
 
     @Test
     void treats_a_missing_leader_as_retryable() {
-        Wire wire = new Wire()
-                .answering(
-                        Wire.PING,
-                        Wire.json(
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(
+                        ScriptedEngineConnection.PING,
+                        ScriptedEngineConnection.json(
                                 500,
                                 "{\"message\":\"rpc error: code = Unknown desc = The swarm does not have a leader.\"}"));
-        assertThatThrownBy(() -> new EngineReader("a", wire).get(ApiPath.to("/nodes")))
+        assertThatThrownBy(() -> new EngineReader("a", connection).get(ApiPath.to("/nodes")))
                 .isInstanceOfSatisfying(
                         EngineError.class,
                         error -> assertThat(error.retryable()).isTrue());
@@ -147,65 +147,65 @@ class EngineApiTest {
 
     @Test
     void tolerates_404_on_find_and_delete() throws Exception {
-        Wire wire = new Wire()
-                .answering(
-                        Wire.PING,
-                        Wire.json(404, "{\"message\":\"no such node\"}"),
-                        Wire.json(404, "{\"message\":\"no\"}"));
-        EngineApi engine = new EngineApi("a", wire);
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(
+                        ScriptedEngineConnection.PING,
+                        ScriptedEngineConnection.json(404, "{\"message\":\"no such node\"}"),
+                        ScriptedEngineConnection.json(404, "{\"message\":\"no\"}"));
+        EngineApi engine = new EngineApi("a", connection);
         assertThat(engine.find(ApiPath.to("/nodes", "x"))).isEmpty();
         engine.delete(ApiPath.to("/nodes", "x"));
     }
 
     @Test
     void retries_an_update_that_is_out_of_sequence() throws Exception {
-        Wire wire = new Wire()
-                .answering(
-                        Wire.PING,
-                        Wire.json(200, "{\"Version\":{\"Index\":7},\"Spec\":{\"Unknown\":[1],\"Role\":\"worker\"}}"),
-                        Wire.json(500, "{\"message\":\"rpc error: code = Unknown desc = update out of sequence\"}"),
-                        Wire.json(200, "{\"Version\":{\"Index\":9},\"Spec\":{\"Unknown\":[2],\"Role\":\"worker\"}}"),
-                        Wire.json(200, ""));
-        boolean written = new EngineApi("a", wire)
-                .revise(
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(
+                        ScriptedEngineConnection.PING,
+                        ScriptedEngineConnection.json(200, "{\"Version\":{\"Index\":7},\"Spec\":{\"Unknown\":[1],\"Role\":\"worker\"}}"),
+                        ScriptedEngineConnection.json(500, "{\"message\":\"rpc error: code = Unknown desc = update out of sequence\"}"),
+                        ScriptedEngineConnection.json(200, "{\"Version\":{\"Index\":9},\"Spec\":{\"Unknown\":[2],\"Role\":\"worker\"}}"),
+                        ScriptedEngineConnection.json(200, ""));
+        boolean written = new EngineApi("a", connection)
+                .updateSpec(
                         ApiPath.to("/nodes", "n"),
                         ApiPath.to("/nodes", "n", "update"),
                         spec -> spec.put("Role", "manager"));
         assertThat(written).isTrue();
-        assertThat(wire.sent().get(2)).contains("update?version=7", "{\"Unknown\":[1],\"Role\":\"manager\"}");
-        assertThat(wire.sent().get(4)).contains("update?version=9", "{\"Unknown\":[2],\"Role\":\"manager\"}");
+        assertThat(connection.requests().get(2)).contains("update?version=7", "{\"Unknown\":[1],\"Role\":\"manager\"}");
+        assertThat(connection.requests().get(4)).contains("update?version=9", "{\"Unknown\":[2],\"Role\":\"manager\"}");
     }
 
     @Test
     void a_patch_that_changes_nothing_sends_nothing() throws Exception {
-        Wire wire = new Wire()
-                .answering(Wire.PING, Wire.json(200, "{\"Version\":{\"Index\":7},\"Spec\":{\"Replicas\":3}}"));
-        boolean written = new EngineApi("a", wire)
-                .revise(ApiPath.to("/x"), ApiPath.to("/x/update"), spec -> spec.put("Replicas", 3L));
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "{\"Version\":{\"Index\":7},\"Spec\":{\"Replicas\":3}}"));
+        boolean written = new EngineApi("a", connection)
+                .updateSpec(ApiPath.to("/x"), ApiPath.to("/x/update"), spec -> spec.put("Replicas", 3L));
         assertThat(written).isFalse();
-        assertThat(wire.sent()).hasSize(2);
+        assertThat(connection.requests()).hasSize(2);
     }
 
     @Test
     void stops_following_a_stream_when_the_handler_returns_false() throws Exception {
         String events = "{\"n\":1}\n{\"n\":2}\n{\"n\":3}\n";
-        Wire wire = new Wire()
-                .answering(
-                        Wire.PING,
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(
+                        ScriptedEngineConnection.PING,
                         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n" + Integer.toHexString(events.length())
                                 + "\r\n" + events + "\r\n0\r\n\r\n");
-        List<Integer> seen = new ArrayList<>();
-        new EngineReader("a", wire).follow(ApiPath.to("/events"), Duration.ofSeconds(5), event -> {
-            seen.add(event.path("n").asInt());
-            return seen.size() < 2;
+        List<Integer> received = new ArrayList<>();
+        new EngineReader("a", connection).follow(ApiPath.to("/events"), Duration.ofSeconds(5), event -> {
+            received.add(event.path("n").asInt());
+            return received.size() < 2;
         });
-        assertThat(seen).containsExactly(1, 2);
+        assertThat(received).containsExactly(1, 2);
     }
 
     @Test
     void times_out_when_the_engine_never_responds() {
-        Wire wire = new Wire().answering(Wire.PING).hanging();
-        EngineReader engine = new EngineReader("bravo", wire);
+        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING).withHangingResponse();
+        EngineReader engine = new EngineReader("bravo", connection);
         assertThatThrownBy(() -> engine.follow(ApiPath.to("/events"), Duration.ofMillis(50), _ -> true))
                 .hasMessageContaining("bravo: the engine did not respond to GET /v1.41/events within");
     }
@@ -213,7 +213,7 @@ class EngineApiTest {
     @Test
     void url_encodes_path_segments_and_filters() {
         assertThat(ApiPath.to("/services", "a b/c").with("x", "1&2")).hasToString("/services/a%20b%2Fc?x=1%262");
-        assertThat(ApiPath.to("/tasks").filtered(Map.of("node", List.of("n1"))))
+        assertThat(ApiPath.to("/tasks").withFilters(Map.of("node", List.of("n1"))))
                 .hasToString("/tasks?filters=%7B%22node%22%3A%5B%22n1%22%5D%7D");
     }
 
@@ -222,14 +222,14 @@ class EngineApiTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> EngineJson.parse("SWMTKN-1-secret"))
                 .withMessage("not a JSON document");
-        Wire wire = new Wire().answering(Wire.PING, Wire.json(200, "SWMTKN-1-secret"));
-        assertThatThrownBy(() -> new EngineReader("a", wire).get(ApiPath.to("/swarm")))
+        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "SWMTKN-1-secret"));
+        assertThatThrownBy(() -> new EngineReader("a", connection).get(ApiPath.to("/swarm")))
                 .hasMessage("a: the engine's response to GET /v1.41/swarm is not JSON");
     }
 
     @Test
     void reports_a_refused_connection() {
-        assertThatThrownBy(() -> new EngineReader("a", new Wire()).get(ApiPath.to("/info")))
+        assertThatThrownBy(() -> new EngineReader("a", new ScriptedEngineConnection()).get(ApiPath.to("/info")))
                 .hasMessage("a: connection refused");
     }
 }

@@ -33,14 +33,14 @@ class LocalEngineTest {
 
     @Test
     void creates_and_deletes_a_network_and_receives_its_events() throws Exception {
-        EngineApi engine = new EngineApi("localhost", new Local());
+        EngineApi engine = new EngineApi("localhost", new LocalSocketConnection());
         engine.delete(ApiPath.to("/networks", NAME));
         Instant before = Instant.now().minusSeconds(1);
 
         String id = engine.post(ApiPath.to("/networks/create"), EngineJson.object().put("Name", NAME))
                 .path("Id")
                 .asString();
-        assertThat(engine.object(ApiPath.to("/networks", id)).path("Name").asString())
+        assertThat(engine.getObject(ApiPath.to("/networks", id)).path("Name").asString())
                 .isEqualTo(NAME);
         assertThatThrownBy(() -> engine.post(
                         ApiPath.to("/networks/create"),
@@ -51,18 +51,18 @@ class LocalEngineTest {
         engine.delete(ApiPath.to("/networks", id));
         assertThat(engine.find(ApiPath.to("/networks", id))).isEmpty();
 
-        List<String> told = new ArrayList<>();
+        List<String> actions = new ArrayList<>();
         ApiPath events = ApiPath.to("/events")
                 .with("since", Long.toString(before.getEpochSecond()))
-                .filtered(Map.of("network", List.of(id)));
+                .withFilters(Map.of("network", List.of(id)));
         engine.follow(events, Duration.ofSeconds(20), event -> {
-            told.add(event.path("Action").asString());
-            return !told.getLast().equals("destroy");
+            actions.add(event.path("Action").asString());
+            return !actions.getLast().equals("destroy");
         });
-        assertThat(told).containsExactly("create", "destroy");
+        assertThat(actions).containsExactly("create", "destroy");
     }
 
-    private record Local() implements Connection {
+    private record LocalSocketConnection() implements Connection {
         @Override
         public RemoteStream dial(String socketPath) throws RemoteException {
             try {
@@ -83,8 +83,8 @@ class LocalEngineTest {
                         channel.close();
                     }
                 };
-            } catch (IOException refused) {
-                throw new RemoteException("localhost: " + refused.getMessage(), true, refused);
+            } catch (IOException e) {
+                throw new RemoteException("localhost: " + e.getMessage(), true, e);
             }
         }
 

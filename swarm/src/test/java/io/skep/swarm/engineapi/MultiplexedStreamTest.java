@@ -17,18 +17,18 @@ import org.junit.jupiter.api.Test;
 class MultiplexedStreamTest {
 
     private final List<String> lines = new ArrayList<>();
-    private final LineAssembler printed = new LineAssembler((channel, text) -> lines.add(channel + " " + text));
+    private final LineAssembler assembler = new LineAssembler((channel, text) -> lines.add(channel + " " + text));
 
     @Test
     void assembles_lines_per_channel_regardless_of_frame_boundaries() throws IOException {
-        byte[] letter = "é\n".getBytes(StandardCharsets.UTF_8);
+        byte[] multibyte = "é\n".getBytes(StandardCharsets.UTF_8);
 
-        read(joined(
+        read(concat(
                 frame(1, bytes("one\r\ntw")),
                 frame(2, bytes("err")),
                 frame(1, bytes("o ")),
-                frame(1, new byte[] {letter[0]}),
-                frame(1, new byte[] {letter[1], letter[2]}),
+                frame(1, new byte[] {multibyte[0]}),
+                frame(1, new byte[] {multibyte[1], multibyte[2]}),
                 frame(3, bytes("the engine says\n")),
                 frame(2, bytes("or"))));
 
@@ -37,26 +37,26 @@ class MultiplexedStreamTest {
 
     @Test
     void reads_frames_that_arrive_byte_by_byte() throws IOException {
-        byte[] all = joined(frame(1, bytes("hello\n")), frame(1, bytes("")), frame(2, bytes("world\n")));
+        byte[] all = concat(frame(1, bytes("hello\n")), frame(1, bytes("")), frame(2, bytes("world\n")));
         InputStream trickling = new ByteArrayInputStream(all) {
             @Override
-            public synchronized int read(byte[] into, int offset, int length) {
-                return super.read(into, offset, Math.min(1, length));
+            public synchronized int read(byte[] target, int offset, int length) {
+                return super.read(target, offset, Math.min(1, length));
             }
         };
 
-        MultiplexedStream.read(trickling, printed);
+        MultiplexedStream.read(trickling, assembler);
 
         assertThat(lines).containsExactly("OUT hello", "ERR world");
     }
 
     @Test
     void emits_partial_output_and_fails_on_a_truncated_frame() {
-        byte[] all = joined(frame(1, bytes("whole\n")), frame(1, bytes("half of it")));
-        byte[] cut = java.util.Arrays.copyOf(all, all.length - 6);
+        byte[] all = concat(frame(1, bytes("whole\n")), frame(1, bytes("half of it")));
+        byte[] truncated = java.util.Arrays.copyOf(all, all.length - 6);
 
-        assertThatThrownBy(() -> read(cut)).isInstanceOf(EOFException.class);
-        printed.end();
+        assertThatThrownBy(() -> read(truncated)).isInstanceOf(EOFException.class);
+        assembler.finish();
 
         assertThat(lines).containsExactly("OUT whole", "OUT half");
     }
@@ -72,24 +72,24 @@ class MultiplexedStreamTest {
 
     @Test
     void reads_tty_output_without_frames() throws IOException {
-        MultiplexedStream.readTerminal(new ByteArrayInputStream(bytes("a\r\nb")), printed);
-        printed.end();
+        MultiplexedStream.readTerminal(new ByteArrayInputStream(bytes("a\r\nb")), assembler);
+        assembler.finish();
 
         assertThat(lines).containsExactly("OUT a", "OUT b");
     }
 
     private void read(byte[] bytes) throws IOException {
-        MultiplexedStream.read(new ByteArrayInputStream(bytes), printed);
-        printed.end();
+        MultiplexedStream.read(new ByteArrayInputStream(bytes), assembler);
+        assembler.finish();
     }
 
     private static byte[] frame(int channel, byte[] content) {
-        return joined(
+        return concat(
                 new byte[] {(byte) channel, 0, 0, 0, 0, 0, (byte) (content.length >> 8), (byte) content.length},
                 content);
     }
 
-    private static byte[] joined(byte[]... parts) {
+    private static byte[] concat(byte[]... parts) {
         java.io.ByteArrayOutputStream all = new java.io.ByteArrayOutputStream();
         for (byte[] part : parts) {
             all.writeBytes(part);

@@ -36,8 +36,8 @@ class UnsynchronizedInputTest {
             }
 
             @Override
-            public int read(byte[] into, int offset, int length) {
-                into[offset] = (byte) count++;
+            public int read(byte[] target, int offset, int length) {
+                target[offset] = (byte) count++;
                 return 1;
             }
         };

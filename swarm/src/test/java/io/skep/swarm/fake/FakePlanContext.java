@@ -13,55 +13,55 @@ import java.util.TreeSet;
 /** A {@link PlanContext} whose desired specs, observed states and changes are set by the test. */
 public final class FakePlanContext implements PlanContext {
 
-    private final TreeMap<Address, Entries> wanted = new TreeMap<>();
-    private final TreeMap<Address, Observed> seen = new TreeMap<>();
+    private final TreeMap<Address, Entries> desired = new TreeMap<>();
+    private final TreeMap<Address, Observed> observed = new TreeMap<>();
     private final TreeMap<Address, Change> changes = new TreeMap<>();
     private final TreeSet<Address> begun = new TreeSet<>();
 
     /** Adds a resource to the desired state. */
-    public FakePlanContext wants(Address address, Entries spec) {
-        wanted.put(address, spec);
+    public FakePlanContext withDesired(Address address, Entries spec) {
+        desired.put(address, spec);
         return this;
     }
 
     /** Sets the observed state of a resource. */
-    public FakePlanContext saw(Address address, Observed found) {
-        seen.put(address, found);
+    public FakePlanContext withObserved(Address address, Observed state) {
+        observed.put(address, state);
         return this;
     }
 
     /** Adds a planned change. */
-    public FakePlanContext changes(Change change) {
+    public FakePlanContext withChange(Change change) {
         changes.put(change.address(), change);
         return this;
     }
 
     /** Marks a resource as one whose change was interrupted in an earlier apply. */
-    public FakePlanContext began(Address address) {
+    public FakePlanContext withInterrupted(Address address) {
         begun.add(address);
         return this;
     }
 
     @Override
-    public boolean begun(Address address) {
+    public boolean isPending(Address address) {
         return begun.contains(address);
     }
 
     @Override
-    public SortedSet<Address> wanted(String kind) {
-        TreeSet<Address> found = new TreeSet<>(wanted.keySet());
-        found.removeIf(address -> !address.kind().equals(kind));
-        return found;
+    public SortedSet<Address> desiredAddresses(String kind) {
+        TreeSet<Address> addresses = new TreeSet<>(desired.keySet());
+        addresses.removeIf(address -> !address.kind().equals(kind));
+        return addresses;
     }
 
     @Override
     public Optional<Entries> spec(Address address) {
-        return Optional.ofNullable(wanted.get(address));
+        return Optional.ofNullable(desired.get(address));
     }
 
     @Override
-    public Observed seen(Address address) {
-        return seen.getOrDefault(address, new Observed.Absent());
+    public Observed observed(Address address) {
+        return observed.getOrDefault(address, new Observed.Absent());
     }
 
     @Override

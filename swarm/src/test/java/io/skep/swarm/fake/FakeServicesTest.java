@@ -12,35 +12,35 @@ class FakeServicesTest {
 
     @Test
     void drops_mount_options_that_swarm_does_not_support() {
-        assertThat(kept("{\"Type\":\"bind\",\"Target\":\"/a\",\"Consistency\":\"cached\",\"BindOptions\":"
+        assertThat(normalizedMount("{\"Type\":\"bind\",\"Target\":\"/a\",\"Consistency\":\"cached\",\"BindOptions\":"
                         + "{\"CreateMountpoint\":true,\"ReadOnlyNonRecursive\":true,\"ReadOnlyForceRecursive\":true}}"))
                 .isEqualTo("{\"Type\":\"bind\",\"Target\":\"/a\"}");
-        assertThat(kept("{\"Type\":\"bind\",\"BindOptions\":{\"NonRecursive\":true,\"CreateMountpoint\":true}}"))
+        assertThat(normalizedMount("{\"Type\":\"bind\",\"BindOptions\":{\"NonRecursive\":true,\"CreateMountpoint\":true}}"))
                 .isEqualTo("{\"Type\":\"bind\",\"BindOptions\":{\"Propagation\":\"rprivate\",\"NonRecursive\":true}}");
-        assertThat(kept("{\"Type\":\"volume\",\"VolumeOptions\":{\"Subpath\":\"a\"}}"))
+        assertThat(normalizedMount("{\"Type\":\"volume\",\"VolumeOptions\":{\"Subpath\":\"a\"}}"))
                 .isEqualTo("{\"Type\":\"volume\",\"VolumeOptions\":{\"Subpath\":\"a\"}}");
     }
 
     @Test
     void rejects_image_mounts_and_credential_specs_without_a_runtime_config() {
-        assertThat(refused("{\"Mounts\":[{\"Type\":\"image\"}]}")).contains("invalid MountType: \"image\"");
-        assertThat(refused("{\"Mounts\":[{\"Type\":\"npipe\"}]}")).isEmpty();
+        assertThat(validationError("{\"Mounts\":[{\"Type\":\"image\"}]}")).contains("invalid MountType: \"image\"");
+        assertThat(validationError("{\"Mounts\":[{\"Type\":\"npipe\"}]}")).isEmpty();
         String credentials = "\"Privileges\":{\"CredentialSpec\":{\"Config\":\"c1\"}}";
-        assertThat(refused("{" + credentials + ",\"Configs\":[{\"File\":{},\"ConfigID\":\"c1\"}]}"))
+        assertThat(validationError("{" + credentials + ",\"Configs\":[{\"File\":{},\"ConfigID\":\"c1\"}]}"))
                 .contains("with RuntimeTarget");
-        assertThat(refused("{" + credentials + ",\"Configs\":[{\"Runtime\":{},\"ConfigID\":\"c1\"}]}"))
+        assertThat(validationError("{" + credentials + ",\"Configs\":[{\"Runtime\":{},\"ConfigID\":\"c1\"}]}"))
                 .isEmpty();
     }
 
-    private static String kept(String mount) {
+    private static String normalizedMount(String mount) {
         return EngineJson.write(
-                FakeServices.kept(spec("{\"Mounts\":[" + mount + "]}")).at("/TaskTemplate/ContainerSpec/Mounts/0"));
+                FakeServices.normalize(spec("{\"Mounts\":[" + mount + "]}")).at("/TaskTemplate/ContainerSpec/Mounts/0"));
     }
 
     /** Returns the validation error message, or an empty string if the spec is valid. */
-    private static String refused(String container) {
-        Optional<FakeResponse> answer = FakeServices.refused(spec(container));
-        return answer.map(refusal -> EngineJson.parse(refusal.body()).path("message").asString(""))
+    private static String validationError(String container) {
+        Optional<FakeResponse> response = FakeServices.validate(spec(container));
+        return response.map(error -> EngineJson.parse(error.body()).path("message").asString(""))
                 .orElse("");
     }
 

@@ -32,10 +32,10 @@ public class FakeSwarmContext implements ApplyContext {
 
     private final TreeMap<Address, Connection> hosts = new TreeMap<>();
     private final TreeMap<Address, Entries> outputs = new TreeMap<>();
-    private final TreeMap<Address, Observed> seen = new TreeMap<>();
+    private final TreeMap<Address, Observed> observed = new TreeMap<>();
     private final List<String> lines = Collections.synchronizedList(new ArrayList<>());
-    private final List<Runnable> everyPause = new ArrayList<>();
-    private final TreeMap<String, RegistryCredentials> logins = new TreeMap<>();
+    private final List<Runnable> pauseActions = new ArrayList<>();
+    private final TreeMap<String, RegistryCredentials> registryCredentials = new TreeMap<>();
     private final Ownership ownership;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -44,67 +44,67 @@ public class FakeSwarmContext implements ApplyContext {
     }
 
     /** Adds a host with the given IP address and an engine. */
-    public FakeSwarmContext with(String name, String address, Connection connection) {
+    public FakeSwarmContext withHost(String name, String address, Connection connection) {
         Address host = Address.of("host", name);
         hosts.put(host, connection);
-        Entries facts = Entries.NONE.with("address", Values.text(address));
-        outputs.put(host, facts);
-        seen.put(host, new Observed.Present(Entries.NONE, facts));
-        seen.put(host.as("engine"), new Observed.Present(Entries.NONE, Entries.NONE));
+        Entries hostOutputs = Entries.NONE.with("address", Values.text(address));
+        outputs.put(host, hostOutputs);
+        observed.put(host, new Observed.Present(Entries.NONE, hostOutputs));
+        observed.put(host.as("engine"), new Observed.Present(Entries.NONE, Entries.NONE));
         return this;
     }
 
     /** Simulates a deleted host: it is observed as absent, and connecting to it fails. */
-    public void vanish(String name) {
+    public void deleteHost(String name) {
         Address host = Address.of("host", name);
         hosts.remove(host);
-        seen.put(host, new Observed.Absent());
-        seen.put(host.as("engine"), new Observed.Absent());
+        observed.put(host, new Observed.Absent());
+        observed.put(host.as("engine"), new Observed.Absent());
     }
 
     /** Makes a host unreachable. */
-    public void silence(String name) {
+    public void makeUnreachable(String name) {
         Address host = Address.of("host", name);
         hosts.remove(host);
-        seen.put(host, new Observed.Unreachable(name + " does not answer"));
+        observed.put(host, new Observed.Unreachable(name + " does not answer"));
     }
 
     /** Registers an action that runs at every pause, to simulate changes that happen while a step waits. */
-    public void everyPause(Runnable happening) {
-        everyPause.add(happening);
+    public void onPause(Runnable action) {
+        pauseActions.add(action);
     }
 
     /** Runs the steps in order and stores their outputs. */
     public void run(List<Step> steps) throws RemoteException, InterruptedException {
         for (Step step : steps) {
-            Entries learned = step.run(this);
-            outputs.merge(step.address(), learned, Entries::overlaidWith);
+            Entries stepOutputs = step.run(this);
+            outputs.merge(step.address(), stepOutputs, Entries::overlaidWith);
         }
     }
 
     /** Refreshes a resource as the planner would, and stores the observed state. */
-    public Observed look(ResourceType type, Address address, Optional<Entries> recorded) throws InterruptedException {
-        Observed found = type.look(this, new RefreshTarget(address, recorded, recorded, outputs(address)));
-        seen.put(address, found);
-        if (found instanceof Observed.Present present) {
+    public Observed connectReadOnly(ResourceType type, Address address, Optional<Entries> storedSpec) throws InterruptedException {
+        Observed result = type.read(this, new RefreshTarget(address, storedSpec, storedSpec, outputs(address)));
+        observed.put(address, result);
+        if (result instanceof Observed.Present present) {
             outputs.merge(address, present.outputs(), Entries::overlaidWith);
         }
-        return found;
+        return result;
     }
 
     /** Imports an existing resource and stores its outputs. */
-    public Observed adopt(ResourceType type, Address address, Entries wanted, String id) throws InterruptedException {
-        Observed found = type.adopt(this, new RefreshTarget(address, Optional.of(wanted), Optional.empty(), Entries.NONE), id)
+    public Observed adopt(ResourceType type, Address address, Entries desired, String id) throws InterruptedException {
+        Observed result = type.readForImport(this, new RefreshTarget(address, Optional.of(desired), Optional.empty(), Entries.NONE), id)
                 .orElseThrow();
-        if (found instanceof Observed.Present present) {
+        if (result instanceof Observed.Present present) {
             outputs.put(address, present.outputs());
         }
-        return found;
+        return result;
     }
 
     /** Merges values into the outputs of a resource. */
-    public void learned(Address address, Entries more) {
-        outputs.merge(address, more, Entries::overlaidWith);
+    public void addOutputs(Address address, Entries values) {
+        outputs.merge(address, values, Entries::overlaidWith);
     }
 
     /** Removes the outputs of a resource. */
@@ -119,8 +119,8 @@ public class FakeSwarmContext implements ApplyContext {
     }
 
     /** Stores local credentials for a registry. */
-    public void keeps(String server, RegistryCredentials login) {
-        logins.put(server, login);
+    public void addCredentials(String server, RegistryCredentials credentials) {
+        registryCredentials.put(server, credentials);
     }
 
     /** Returns all progress lines reported so far. */
@@ -134,29 +134,29 @@ public class FakeSwarmContext implements ApplyContext {
     }
 
     @Override
-    public Path folder() {
+    public Path directory() {
         return Path.of(".");
     }
 
     @Override
-    public Path ownFolder() {
+    public Path dataDirectory() {
         return Path.of(".skep");
     }
 
     @Override
-    public Observed seen(Address address) {
-        return seen.getOrDefault(address, new Observed.Absent());
+    public Observed observed(Address address) {
+        return observed.getOrDefault(address, new Observed.Absent());
     }
 
     @Override
     public SortedMap<Address, Entries> outputs(String kind) {
-        TreeMap<Address, Entries> found = new TreeMap<>();
+        TreeMap<Address, Entries> result = new TreeMap<>();
         outputs.forEach((address, entries) -> {
             if (address.kind().equals(kind)) {
-                found.put(address, entries);
+                result.put(address, entries);
             }
         });
-        return found;
+        return result;
     }
 
     @Override
@@ -165,12 +165,12 @@ public class FakeSwarmContext implements ApplyContext {
     }
 
     @Override
-    public Optional<RegistryCredentials> login(String server) {
-        return Optional.ofNullable(logins.get(server));
+    public Optional<RegistryCredentials> registryCredentials(String server) {
+        return Optional.ofNullable(registryCredentials.get(server));
     }
 
     @Override
-    public ReadOnlyConnection look(Address host) throws RemoteException {
+    public ReadOnlyConnection connectReadOnly(Address host) throws RemoteException {
         return connect(host);
     }
 
@@ -184,7 +184,7 @@ public class FakeSwarmContext implements ApplyContext {
     }
 
     @Override
-    public Entries known(Entries entries) {
+    public Entries resolveDeferred(Entries entries) {
         return entries;
     }
 
@@ -204,7 +204,7 @@ public class FakeSwarmContext implements ApplyContext {
     }
 
     @Override
-    public void say(String line) {
+    public void progress(String line) {
         lines.add(line);
     }
 
@@ -214,8 +214,8 @@ public class FakeSwarmContext implements ApplyContext {
     }
 
     @Override
-    public void pause(Duration duration) throws InterruptedException {
+    public void sleep(Duration duration) throws InterruptedException {
         now = now.plus(duration);
-        everyPause.forEach(Runnable::run);
+        pauseActions.forEach(Runnable::run);
     }
 }

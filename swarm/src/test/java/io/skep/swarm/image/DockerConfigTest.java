@@ -21,21 +21,21 @@ class DockerConfigTest {
     private static final String SHOP = "registry.shop:5000";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void finds_credentials_stored_by_docker_login() throws Exception {
-        RegistryCredentials login = written("{\"auths\":{\"%s\":{\"auth\":\"%s\"}}}".formatted(SHOP, base64("ann:pass:word")))
+        RegistryCredentials credentials = credentialsFrom("{\"auths\":{\"%s\":{\"auth\":\"%s\"}}}".formatted(SHOP, base64("ann:pass:word")))
                 .orElseThrow();
 
-        assertThat(login.user()).isEqualTo("ann");
-        assertThat(login.revealPassword()).isEqualTo("pass:word");
-        assertThat(login.revealToken()).isEmpty();
+        assertThat(credentials.user()).isEqualTo("ann");
+        assertThat(credentials.revealPassword()).isEqualTo("pass:word");
+        assertThat(credentials.revealToken()).isEmpty();
     }
 
     @Test
     void finds_credentials_stored_under_a_full_url() throws Exception {
-        assertThat(written("{\"auths\":{\"https://%s/v1/\":{\"auth\":\"%s\"}}}".formatted(SHOP, base64("ann:x"))))
+        assertThat(credentialsFrom("{\"auths\":{\"https://%s/v1/\":{\"auth\":\"%s\"}}}".formatted(SHOP, base64("ann:x"))))
                 .isPresent();
     }
 
@@ -44,11 +44,11 @@ class DockerConfigTest {
         String old = "\"https://%s/v1/\":{\"auth\":\"%s\"}".formatted(SHOP, base64("old:x"));
         String exact = "\"%s\":{\"auth\":\"%s\"}".formatted(SHOP, base64("ann:x"));
 
-        assertThat(written("{\"auths\":{%s,%s}}".formatted(old, exact))
+        assertThat(credentialsFrom("{\"auths\":{%s,%s}}".formatted(old, exact))
                         .orElseThrow()
                         .user())
                 .isEqualTo("ann");
-        assertThat(written("{\"auths\":{\"%s\":{},\"http://%s\":{},%s}}".formatted(SHOP, SHOP, old))
+        assertThat(credentialsFrom("{\"auths\":{\"%s\":{},\"http://%s\":{},%s}}".formatted(SHOP, SHOP, old))
                         .orElseThrow()
                         .user())
                 .isEqualTo("old");
@@ -56,57 +56,57 @@ class DockerConfigTest {
 
     @Test
     void reads_an_identity_token() throws Exception {
-        RegistryCredentials login = written("{\"auths\":{\"%s\":{\"identitytoken\":\"tok\"}}}".formatted(SHOP))
+        RegistryCredentials credentials = credentialsFrom("{\"auths\":{\"%s\":{\"identitytoken\":\"tok\"}}}".formatted(SHOP))
                 .orElseThrow();
 
-        assertThat(login.revealToken()).contains("tok");
+        assertThat(credentials.revealToken()).contains("tok");
     }
 
     @Test
     void finds_nothing_for_another_server_or_without_a_config_file() throws Exception {
-        assertThat(written("{\"auths\":{\"registry.other\":{\"auth\":\"%s\"}}}".formatted(base64("ann:x"))))
+        assertThat(credentialsFrom("{\"auths\":{\"registry.other\":{\"auth\":\"%s\"}}}".formatted(base64("ann:x"))))
                 .isEmpty();
-        assertThat(new DockerConfig(Optional.of(folder.resolve("none")), List.of()).login(SHOP))
+        assertThat(new DockerConfig(Optional.of(directory.resolve("none")), List.of()).find(SHOP))
                 .isEmpty();
-        assertThat(DockerConfig.of(Map.of()).login(SHOP)).isEmpty();
+        assertThat(DockerConfig.of(Map.of()).find(SHOP)).isEmpty();
     }
 
     @Test
     void prefers_docker_config_over_the_home_directory() {
-        assertThat(DockerConfig.of(Map.of("HOME", "/home/ann")).folder()).contains(Path.of("/home/ann/.docker"));
+        assertThat(DockerConfig.of(Map.of("HOME", "/home/ann")).directory()).contains(Path.of("/home/ann/.docker"));
         assertThat(DockerConfig.of(Map.of("HOME", "/home/ann", "DOCKER_CONFIG", "/run/docker"))
-                        .folder())
+                        .directory())
                 .contains(Path.of("/run/docker"));
     }
 
     @Test
     void prefers_the_per_server_helper_over_the_default_store() throws Exception {
         String helper =
-                helper("read server; echo \"{\\\"Username\\\":\\\"for $server\\\",\\\"Secret\\\":\\\"s3cret\\\"}\"");
-        RegistryCredentials login = written("{\"credsStore\":\"none-such\",\"credHelpers\":{\"%s\":\"%s\"}}".formatted(SHOP, helper))
+                installHelper("read server; echo \"{\\\"Username\\\":\\\"for $server\\\",\\\"Secret\\\":\\\"s3cret\\\"}\"");
+        RegistryCredentials credentials = credentialsFrom("{\"credsStore\":\"none-such\",\"credHelpers\":{\"%s\":\"%s\"}}".formatted(SHOP, helper))
                 .orElseThrow();
 
-        assertThat(login.user()).isEqualTo("for " + SHOP);
-        assertThat(login.revealPassword()).isEqualTo("s3cret");
+        assertThat(credentials.user()).isEqualTo("for " + SHOP);
+        assertThat(credentials.revealPassword()).isEqualTo("s3cret");
     }
 
     @Test
     void handles_a_token_or_no_credentials_from_a_helper() throws Exception {
-        String token = helper("cat >/dev/null; echo '{\"Username\":\"<token>\",\"Secret\":\"tok\"}'");
-        assertThat(written("{\"credsStore\":\"%s\"}".formatted(token))
+        String token = installHelper("cat >/dev/null; echo '{\"Username\":\"<token>\",\"Secret\":\"tok\"}'");
+        assertThat(credentialsFrom("{\"credsStore\":\"%s\"}".formatted(token))
                         .orElseThrow()
                         .revealToken())
                 .contains("tok");
 
-        String nothing = helper("cat >/dev/null; echo 'credentials not found in native keychain'; exit 1");
-        assertThat(written("{\"credsStore\":\"%s\"}".formatted(nothing))).isEmpty();
+        String nothing = installHelper("cat >/dev/null; echo 'credentials not found in native keychain'; exit 1");
+        assertThat(credentialsFrom("{\"credsStore\":\"%s\"}".formatted(nothing))).isEmpty();
     }
 
     @Test
     void names_a_failing_helper_without_quoting_its_output() throws Exception {
-        String helper = helper("cat >/dev/null; echo s3cret; echo s3cret >&2; exit 3");
+        String helper = installHelper("cat >/dev/null; echo s3cret; echo s3cret >&2; exit 3");
 
-        assertThatThrownBy(() -> written("{\"credsStore\":\"%s\"}".formatted(helper)))
+        assertThatThrownBy(() -> credentialsFrom("{\"credsStore\":\"%s\"}".formatted(helper)))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContainingAll("docker-credential-", SHOP, "exit code 3")
                 .hasMessageNotContaining("s3cret");
@@ -114,12 +114,12 @@ class DockerConfigTest {
 
     @Test
     void does_not_quote_malformed_credentials() {
-        assertThatThrownBy(() -> written("{\"auths\":{\"%s\":{\"auth\":\"s3cret!\"}}}".formatted(SHOP)))
+        assertThatThrownBy(() -> credentialsFrom("{\"auths\":{\"%s\":{\"auth\":\"s3cret!\"}}}".formatted(SHOP)))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("Run `docker login` again")
                 .hasMessageNotContaining("s3cret")
                 .hasNoCause();
-        assertThatThrownBy(() -> written("s3cret"))
+        assertThatThrownBy(() -> credentialsFrom("s3cret"))
                 .hasMessageContaining("is not valid JSON")
                 .hasMessageNotContaining("s3cret");
     }
@@ -129,13 +129,13 @@ class DockerConfigTest {
         assertThat(RegistryCredentials.of("ann", "s3cret")).hasToString("(login)");
     }
 
-    private Optional<RegistryCredentials> written(String config) throws IOException, RemoteException, InterruptedException {
-        Files.writeString(folder.resolve("config.json"), config);
-        return new DockerConfig(Optional.of(folder), List.of(folder)).login(SHOP);
+    private Optional<RegistryCredentials> credentialsFrom(String config) throws IOException, RemoteException, InterruptedException {
+        Files.writeString(directory.resolve("config.json"), config);
+        return new DockerConfig(Optional.of(directory), List.of(directory)).find(SHOP);
     }
 
-    private String helper(String script) throws IOException {
-        Path program = Files.createTempFile(folder, "docker-credential-", "");
+    private String installHelper(String script) throws IOException {
+        Path program = Files.createTempFile(directory, "docker-credential-", "");
         Files.writeString(program, "#!/bin/sh\n" + script + "\n");
         assertThat(program.toFile().setExecutable(true)).isTrue();
         return program.getFileName().toString().substring("docker-credential-".length());

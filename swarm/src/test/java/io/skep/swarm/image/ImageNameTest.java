@@ -25,15 +25,15 @@ class ImageNameTest {
     void replaces_an_existing_digest() {
         ImageName image = new ImageName("registry.shop:5000/web:2@sha256:aa");
 
-        assertThat(image.exact()).isTrue();
-        assertThat(image.bare().text()).isEqualTo("registry.shop:5000/web:2");
-        assertThat(image.with("sha256:bb").text()).isEqualTo("registry.shop:5000/web:2@sha256:bb");
-        assertThat(image.bare().exact()).isFalse();
+        assertThat(image.hasDigest()).isTrue();
+        assertThat(image.withoutDigest().text()).isEqualTo("registry.shop:5000/web:2");
+        assertThat(image.withDigest("sha256:bb").text()).isEqualTo("registry.shop:5000/web:2@sha256:bb");
+        assertThat(image.withoutDigest().hasDigest()).isFalse();
     }
 
     @Test
     void includes_the_full_name_in_the_distribution_path() {
-        assertThat(new ImageName("registry.shop:5000/web:2").distribution().path())
+        assertThat(new ImageName("registry.shop:5000/web:2").distributionPath().path())
                 .isEqualTo("/distribution/registry.shop%3A5000/web%3A2/json");
     }
 }

@@ -36,12 +36,12 @@ record DockerHost(HostContainer container, String name) implements Connection {
     }
 
     /** Runs a shell command on the host and returns its output. Fails if the command fails. */
-    String must(String line) throws IOException, InterruptedException {
+    String shOrFail(String line) throws IOException, InterruptedException {
         CommandResult output = sh(line);
-        if (!output.ok()) {
-            throw new IOException(name + ": " + line + ": " + output.out() + output.err());
+        if (!output.isSuccess()) {
+            throw new IOException(name + ": " + line + ": " + output.stdout() + output.stderr());
         }
-        return output.out();
+        return output.stdout();
     }
 
     void remove() {
@@ -57,8 +57,8 @@ record DockerHost(HostContainer container, String name) implements Connection {
     public CommandResult run(Command command) throws RemoteException, InterruptedException {
         try {
             return sh(command.line());
-        } catch (IOException broken) {
-            throw new RemoteException(name + ": " + broken.getMessage(), true, broken);
+        } catch (IOException e) {
+            throw new RemoteException(name + ": " + e.getMessage(), true, e);
         }
     }
 
@@ -77,13 +77,13 @@ record DockerHost(HostContainer container, String name) implements Connection {
                             "dial-stdio")
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            return new Stream(process);
-        } catch (IOException broken) {
-            throw new RemoteException(name + ": " + broken.getMessage(), true, broken);
+            return new ProcessStream(process);
+        } catch (IOException e) {
+            throw new RemoteException(name + ": " + e.getMessage(), true, e);
         }
     }
 
-    private record Stream(Process process) implements RemoteStream {
+    private record ProcessStream(Process process) implements RemoteStream {
         @Override
         public InputStream in() {
             return process.getInputStream();

@@ -25,7 +25,7 @@ final class HostContainer extends GenericContainer<HostContainer> {
      * systemd expects the cpu and cpuacct cgroup hierarchies to be joined. If this machine has them separate, they are
      * mounted first.
      */
-    private static final String INIT =
+    private static final String INIT_SCRIPT =
             "m() { mkdir -p /sys/fs/cgroup/$1; mount -t cgroup -o $1 cgroup /sys/fs/cgroup/$1"
                     + " 2>/dev/null || rmdir /sys/fs/cgroup/$1; }; [ -e /proc/cgroups ] && { m cpu; m cpuacct; };"
                     + " exec /sbin/init";
@@ -34,8 +34,8 @@ final class HostContainer extends GenericContainer<HostContainer> {
         super(DockerImageName.parse(image));
         withImagePullPolicy(local -> false);
         withLabel("io.skep.test", "swarm");
-        withCommand("/bin/sh", "-c", INIT);
-        withCreateContainerCmdModifier(command -> shape(command, hostname));
+        withCommand("/bin/sh", "-c", INIT_SCRIPT);
+        withCreateContainerCmdModifier(command -> configureContainer(command, hostname));
     }
 
     /** Returns the image that {@code ./dev test} prepares. */
@@ -60,12 +60,12 @@ final class HostContainer extends GenericContainer<HostContainer> {
                 "the container has no IP address");
     }
 
-    private static void shape(CreateContainerCmd command, String hostname) {
+    private static void configureContainer(CreateContainerCmd command, String hostname) {
         List<Volume> volumes = List.of(new Volume("/var/lib/docker"), new Volume("/var/lib/containerd"));
         command.withHostName(hostname)
                 .withStopSignal("SIGRTMIN+3")
                 .withVolumes(volumes)
-                .withHostConfig(new Unmasked()
+                .withHostConfig(new UnmaskedHostConfig()
                         .withCapAdd(capabilities())
                         .withSecurityOpts(List.of("seccomp=unconfined", "apparmor=unconfined"))
                         .withDeviceCgroupRules(List.of("a *:* rwm"))
@@ -83,16 +83,16 @@ final class HostContainer extends GenericContainer<HostContainer> {
 
     private static Capability[] capabilities() {
         try {
-            return LinuxCapabilities.ofThisMachine().stream()
+            return LinuxCapabilities.boundingSet().stream()
                     .map(Capability::valueOf)
                     .toArray(Capability[]::new);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     /** The equivalent of {@code --security-opt systempaths=unconfined}, which docker-java does not support. */
-    private static final class Unmasked extends HostConfig {
+    private static final class UnmaskedHostConfig extends HostConfig {
         private static final long serialVersionUID = 1L;
 
         @JsonProperty("MaskedPaths")

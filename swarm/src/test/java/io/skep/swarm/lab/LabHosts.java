@@ -16,13 +16,13 @@ import org.testcontainers.utility.MountableFile;
  */
 record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts) {
 
-    private static final String BOOTED =
+    private static final String WAIT_FOR_BOOT =
             "timeout 60 sh -c 'until systemctl is-system-running --wait 2>/dev/null | grep -Eq \"running|degraded\"; do sleep 0.2; done'";
 
     private static final String ARCHIVE = "/root/busybox.tar";
 
     /** Builds a root file system that contains only the packaged busybox, so that no registry is needed. */
-    private static final String PACK =
+    private static final String BUILD_ARCHIVE =
             "cd $(mktemp -d) && mkdir -p bin etc tmp && cp /bin/busybox bin/ && for a in sh sleep ping httpd nc;"
                     + " do ln -s busybox bin/$a; done && tar -cf " + ARCHIVE + " .";
 
@@ -34,19 +34,19 @@ record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts
                 lab.hosts.put(name, DockerHost.start(lab.image, prefix + "-" + name));
             }
             Path archive = Files.createTempFile("skep-busybox", ".tar");
-            lab.hosts.firstEntry().getValue().must(PACK);
+            lab.hosts.firstEntry().getValue().shOrFail(BUILD_ARCHIVE);
             lab.hosts.firstEntry().getValue().container().copyFileFromContainer(ARCHIVE, archive.toString());
             for (DockerHost host : lab.hosts.values()) {
-                host.sh(BOOTED);
-                lab.await(host);
+                host.sh(WAIT_FOR_BOOT);
+                lab.awaitEngine(host);
                 host.container().copyFileToContainer(MountableFile.forHostPath(archive), ARCHIVE);
-                host.must("docker import " + ARCHIVE + " busybox:1 && docker tag busybox:1 busybox:2");
+                host.shOrFail("docker import " + ARCHIVE + " busybox:1 && docker tag busybox:1 busybox:2");
             }
             Files.delete(archive);
             return lab;
-        } catch (IOException | InterruptedException | RuntimeException failed) {
+        } catch (IOException | InterruptedException | RuntimeException e) {
             lab.stop();
-            throw failed;
+            throw e;
         }
     }
 
@@ -57,7 +57,7 @@ record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts
                     .removeImageCmd(image)
                     .withForce(true)
                     .exec();
-        } catch (NotFoundException neverMade) {
+        } catch (NotFoundException e) {
             System.out.println("image " + image + " does not exist, so there is nothing to remove");
         }
     }
@@ -66,27 +66,27 @@ record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts
     private void install() throws IOException, InterruptedException {
         DockerHost host = DockerHost.start(HostContainer.image(), prefix + "-install");
         try {
-            host.must("export DEBIAN_FRONTEND=noninteractive; " + BOOTED + "; apt-get update -qq"
+            host.shOrFail("export DEBIAN_FRONTEND=noninteractive; " + WAIT_FOR_BOOT + "; apt-get update -qq"
                     + " && apt-get install -yqq --no-install-recommends docker.io busybox-static && systemctl stop docker docker.socket"
                     + " && rm -f /etc/docker/key.json");
-            String[] named = image.split(":", 2);
+            String[] repositoryAndTag = image.split(":", 2);
             DockerClientFactory.lazyClient()
                     .commitCmd(host.container().getContainerId())
-                    .withRepository(named[0])
-                    .withTag(named[1])
+                    .withRepository(repositoryAndTag[0])
+                    .withTag(repositoryAndTag[1])
                     .exec();
         } finally {
             host.remove();
         }
     }
 
-    private void await(DockerHost host) throws IOException, InterruptedException {
+    private void awaitEngine(DockerHost host) throws IOException, InterruptedException {
         for (int attempt = 0; attempt < 100; attempt++) {
-            if (host.sh("docker version").ok()) {
+            if (host.sh("docker version").isSuccess()) {
                 return;
             }
             Thread.sleep(200);
         }
-        throw new IOException("the engine on " + host.name() + " did not start: " + host.sh("journalctl -u docker --no-pager | tail -20").out());
+        throw new IOException("the engine on " + host.name() + " did not start: " + host.sh("journalctl -u docker --no-pager | tail -20").stdout());
     }
 }

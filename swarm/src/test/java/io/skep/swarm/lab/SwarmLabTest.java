@@ -52,15 +52,15 @@ class SwarmLabTest {
     private final Entries swarmSpec = Entries.NONE.with("task_history_limit", Values.number(3));
     private final Map<String, DockerHost> hosts = new java.util.TreeMap<>();
     private LabHosts lab;
-    private LabWorld world;
+    private RealTimeSwarmContext context;
 
     @BeforeAll
     void start_hosts() throws Exception {
         lab = LabHosts.start("skep-swarm-test", List.of("a", "b", "c"));
-        world = new LabWorld();
+        context = new RealTimeSwarmContext();
         for (Map.Entry<String, DockerHost> host : lab.hosts().entrySet()) {
             hosts.put(host.getKey(), host.getValue());
-            world.with(host.getKey(), host.getValue().address(), host.getValue());
+            context.withHost(host.getKey(), host.getValue().address(), host.getValue());
         }
     }
 
@@ -74,27 +74,27 @@ class SwarmLabTest {
     @Test
     @Order(1)
     void forms_a_swarm_from_three_hosts() throws Exception {
-        assertThat(world.look(swarm, SWARM, Optional.empty())).isEqualTo(new Observed.Absent());
-        assertThat(world.look(node, A, Optional.empty())).isEqualTo(new Observed.Absent());
-        FakePlanContext planned = new FakePlanContext().wants(A, spec("manager")).wants(B, spec("worker"));
+        assertThat(context.connectReadOnly(swarm, SWARM, Optional.empty())).isEqualTo(new Observed.Absent());
+        assertThat(context.connectReadOnly(node, A, Optional.empty())).isEqualTo(new Observed.Absent());
+        FakePlanContext plan = new FakePlanContext().withDesired(A, spec("manager")).withDesired(B, spec("worker"));
 
-        world.run(swarm.steps(new Change.Create(SWARM, swarmSpec, false), planned));
+        context.run(swarm.planSteps(new Change.Create(SWARM, swarmSpec, false), plan));
         for (Address address : List.of(A, B, C)) {
-            world.run(node.steps(new Change.Create(address, wanted(address), false), planned));
+            context.run(node.planSteps(new Change.Create(address, desiredSpec(address), false), plan));
         }
 
         String nodes = hosts.get("a")
                 .sh("docker node ls --format '{{.Hostname}} {{.Status}} {{.Availability}} {{.ManagerStatus}}'")
-                .out();
+                .stdout();
         assertThat(nodes)
                 .contains(
                         "skep-swarm-test-a Ready Active Leader",
                         "skep-swarm-test-b Ready Active",
                         "skep-swarm-test-c Ready");
-        same(swarm, SWARM, swarmSpec);
-        same(node, A, wanted(A));
-        same(node, B, wanted(B));
-        assertThat(Values.textOf(world.outputs(B), "address"))
+        assertNoDrift(swarm, SWARM, swarmSpec);
+        assertNoDrift(node, A, desiredSpec(A));
+        assertNoDrift(node, B, desiredSpec(B));
+        assertThat(Values.textOf(context.outputs(B), "address"))
                 .contains(hosts.get("b").address());
     }
 
@@ -103,14 +103,14 @@ class SwarmLabTest {
     void detects_and_reverts_a_manually_changed_label() throws Exception {
         hosts.get("a").sh("docker node update --label-add size=huge --label-add theirs=1 skep-swarm-test-b");
 
-        Observed.Present drifted = (Observed.Present) world.look(node, B, Optional.of(wanted(B)));
+        Observed.Present drifted = (Observed.Present) context.connectReadOnly(node, B, Optional.of(desiredSpec(B)));
         assertThat(Values.textMapOf(drifted.values(), "labels"))
                 .containsEntry("size", "huge")
                 .containsEntry("theirs", "1");
 
-        world.run(node.steps(new Change.Update(B, drifted.values(), wanted(B), List.of()), new FakePlanContext()));
-        Observed.Present back = (Observed.Present) world.look(node, B, Optional.of(wanted(B)));
-        assertThat(Values.textMapOf(back.values(), "labels"))
+        context.run(node.planSteps(new Change.Update(B, drifted.values(), desiredSpec(B), List.of()), new FakePlanContext()));
+        Observed.Present reverted = (Observed.Present) context.connectReadOnly(node, B, Optional.of(desiredSpec(B)));
+        assertThat(Values.textMapOf(reverted.values(), "labels"))
                 .containsEntry("size", "medium")
                 .containsEntry("theirs", "1");
     }
@@ -118,13 +118,13 @@ class SwarmLabTest {
     @Test
     @Order(3)
     void creates_a_network_once_and_reads_back_its_spec() throws Exception {
-        world.run(network.steps(new Change.Create(NET, networkSpec(), false), new FakePlanContext()));
-        world.run(network.steps(new Change.Create(NET, networkSpec(), true), new FakePlanContext()));
+        context.run(network.planSteps(new Change.Create(NET, networkSpec(), false), new FakePlanContext()));
+        context.run(network.planSteps(new Change.Create(NET, networkSpec(), true), new FakePlanContext()));
 
-        same(network, NET, networkSpec());
+        assertNoDrift(network, NET, networkSpec());
         assertThat(hosts.get("a")
                         .sh("docker network ls -q --filter name=showcase")
-                        .out()
+                        .stdout()
                         .lines())
                 .hasSize(1);
     }
@@ -133,11 +133,11 @@ class SwarmLabTest {
     @Order(4)
     void a_service_converges_and_matches_its_spec() throws Exception {
         Entries spec = serviceSpec("busybox:1", 3);
-        world.run(service.steps(new Change.Create(WEB, spec, false), new FakePlanContext()));
+        context.run(service.planSteps(new Change.Create(WEB, spec, false), new FakePlanContext()));
 
-        same(service, WEB, spec);
-        assertThat(running("web")).isEqualTo(3);
-        assertThat(world.lines())
+        assertNoDrift(service, WEB, spec);
+        assertThat(countRunningTasks("web")).isEqualTo(3);
+        assertThat(context.lines())
                 .anyMatch(line -> line.startsWith("the name web resolves in its task on "))
                 .noneMatch(line -> line.contains("does not resolve"));
     }
@@ -145,11 +145,11 @@ class SwarmLabTest {
     @Test
     @Order(5)
     void warns_about_a_vip_on_a_kernel_without_ip_vs() throws Exception {
-        boolean balances = hosts.get("a").sh("test -e /proc/net/ip_vs").ok();
+        boolean hasIpvs = hosts.get("a").sh("test -e /proc/net/ip_vs").isSuccess();
         Entries spec = serviceSpec("busybox:1", 3).with("endpoint_mode", Values.text("vip"));
         update(spec);
-        assertThat(world.lines().stream().anyMatch(line -> line.contains("endpoint_mode = \"dnsrr\"")))
-                .isEqualTo(!balances);
+        assertThat(context.lines().stream().anyMatch(line -> line.contains("endpoint_mode = \"dnsrr\"")))
+                .isEqualTo(!hasIpvs);
         update(serviceSpec("busybox:1", 3));
     }
 
@@ -157,23 +157,23 @@ class SwarmLabTest {
     @Order(6)
     void scaling_changes_nothing_else() throws Exception {
         update(serviceSpec("busybox:1", 1));
-        assertThat(running("web")).isEqualTo(1);
+        assertThat(countRunningTasks("web")).isEqualTo(1);
     }
 
     @Test
     @Order(7)
     void reports_a_rolling_update_task_by_task() throws Exception {
         update(serviceSpec("busybox:1", 3));
-        int before = world.lines().size();
+        int before = context.lines().size();
         update(serviceSpec("busybox:2", 3));
 
-        List<String> told = world.lines().subList(before, world.lines().size());
+        List<String> progressLines = context.lines().subList(before, context.lines().size());
         for (int slot = 1; slot <= 3; slot++) {
             String task = "web." + slot + " on ";
-            assertThat(told).anyMatch(line -> line.startsWith(task) && line.endsWith("running"));
+            assertThat(progressLines).anyMatch(line -> line.startsWith(task) && line.endsWith("running"));
         }
-        assertThat(running("web")).isEqualTo(3);
-        same(service, WEB, serviceSpec("busybox:2", 3));
+        assertThat(countRunningTasks("web")).isEqualTo(3);
+        assertNoDrift(service, WEB, serviceSpec("busybox:2", 3));
     }
 
     @Test
@@ -181,7 +181,7 @@ class SwarmLabTest {
     void a_bad_image_fails_with_the_task_error() {
         Address bad = Address.of("service", "bad");
         Entries spec = serviceSpec("nothere:9", 2);
-        assertThatThrownBy(() -> world.run(service.steps(new Change.Create(bad, spec, false), new FakePlanContext())))
+        assertThatThrownBy(() -> context.run(service.planSteps(new Change.Create(bad, spec, false), new FakePlanContext())))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("No such image: nothere:9")
                 .hasMessageContaining("skep-swarm-test-")
@@ -193,7 +193,7 @@ class SwarmLabTest {
     void reports_a_service_with_no_suitable_node() {
         Address nowhere = Address.of("service", "nowhere");
         Entries spec = serviceSpec("busybox:1", 1).with("constraints", Values.texts(List.of("node.labels.size==tiny")));
-        assertThatThrownBy(() -> world.run(service.steps(new Change.Create(nowhere, spec, false), new FakePlanContext())))
+        assertThatThrownBy(() -> context.run(service.planSteps(new Change.Create(nowhere, spec, false), new FakePlanContext())))
                 .hasMessageContaining("no suitable node (scheduling constraints not satisfied on 3 nodes)");
     }
 
@@ -205,24 +205,24 @@ class SwarmLabTest {
                 .with("mode", Values.text("global"))
                 .with("replicas", Value.NOTHING)
                 .with("constraints", Values.texts(List.of("node.role==worker")));
-        world.run(service.steps(new Change.Create(everywhere, spec, false), new FakePlanContext()));
+        context.run(service.planSteps(new Change.Create(everywhere, spec, false), new FakePlanContext()));
 
-        same(service, everywhere, spec);
-        assertThat(running("everywhere")).isEqualTo(2);
+        assertNoDrift(service, everywhere, spec);
+        assertThat(countRunningTasks("everywhere")).isEqualTo(2);
     }
 
     @Test
     @Order(11)
     void removes_services_and_then_the_network() throws Exception {
         for (String name : List.of("web", "bad", "nowhere", "everywhere")) {
-            world.run(service.steps(
+            context.run(service.planSteps(
                     new Change.Delete(Address.of("service", name), Entries.NONE, "gone"), new FakePlanContext()));
         }
-        world.run(network.steps(new Change.Delete(NET, Entries.NONE, "gone"), new FakePlanContext()));
+        context.run(network.planSteps(new Change.Delete(NET, Entries.NONE, "gone"), new FakePlanContext()));
 
-        assertThat(hosts.get("a").sh("docker service ls -q").out()).isBlank();
+        assertThat(hosts.get("a").sh("docker service ls -q").stdout()).isBlank();
         for (DockerHost host : hosts.values()) {
-            assertThat(host.sh("docker network ls -q --filter name=showcase").out())
+            assertThat(host.sh("docker network ls -q --filter name=showcase").stdout())
                     .isBlank();
         }
     }
@@ -230,24 +230,24 @@ class SwarmLabTest {
     @Test
     @Order(12)
     void promotes_and_demotes_two_workers() throws Exception {
-        FakePlanContext planned = new FakePlanContext().wants(A, spec("manager"));
+        FakePlanContext plan = new FakePlanContext().withDesired(A, spec("manager"));
         for (Address address : List.of(B, C)) {
-            role(planned, address, "manager");
+            changeRole(plan, address, "manager");
         }
-        assertThat(managers()).isEqualTo(3);
+        assertThat(countManagers()).isEqualTo(3);
         for (Address address : List.of(C, B)) {
-            role(planned, address, "worker");
+            changeRole(plan, address, "worker");
         }
-        assertThat(managers()).isEqualTo(1);
-        same(node, B, wanted(B));
+        assertThat(countManagers()).isEqualTo(1);
+        assertNoDrift(node, B, desiredSpec(B));
     }
 
     @Test
     @Order(13)
     void the_only_manager_is_not_demoted() {
-        FakePlanContext planned = new FakePlanContext().wants(A, spec("manager"));
+        FakePlanContext plan = new FakePlanContext().withDesired(A, spec("manager"));
         assertThatThrownBy(() ->
-                        world.run(node.steps(new Change.Update(A, wanted(A), spec("worker"), List.of()), planned)))
+                        context.run(node.planSteps(new Change.Update(A, desiredSpec(A), spec("worker"), List.of()), plan)))
                 .hasMessageContaining("Refused to demote a: it is the only manager");
     }
 
@@ -255,14 +255,14 @@ class SwarmLabTest {
     @Order(14)
     void removes_a_node_by_id_when_its_host_is_gone() throws Exception {
         hosts.get("c").remove();
-        world.vanish("c");
-        Observed.Present seen = (Observed.Present) world.look(node, C, Optional.of(wanted(C)));
-        assertThat(Values.boolOf(seen.values(), "joined")).contains(false);
+        context.deleteHost("c");
+        Observed.Present observed = (Observed.Present) context.connectReadOnly(node, C, Optional.of(desiredSpec(C)));
+        assertThat(Values.boolOf(observed.values(), "joined")).contains(false);
 
-        FakePlanContext planned = new FakePlanContext().wants(A, spec("manager"));
-        world.run(node.steps(new Change.Delete(C, seen.values(), "its host is gone"), planned));
+        FakePlanContext plan = new FakePlanContext().withDesired(A, spec("manager"));
+        context.run(node.planSteps(new Change.Delete(C, observed.values(), "its host is gone"), plan));
 
-        assertThat(hosts.get("a").sh("docker node ls --format '{{.Hostname}}'").out())
+        assertThat(hosts.get("a").sh("docker node ls --format '{{.Hostname}}'").stdout())
                 .doesNotContain("skep-swarm-test-c");
     }
 
@@ -270,62 +270,62 @@ class SwarmLabTest {
     @Order(15)
     void destroys_the_swarm_and_forces_the_last_manager_to_leave() throws Exception {
         for (Address address : List.of(B, A)) {
-            world.run(node.steps(new Change.Delete(address, wanted(address), "destroy"), new FakePlanContext()));
+            context.run(node.planSteps(new Change.Delete(address, desiredSpec(address), "destroy"), new FakePlanContext()));
         }
         for (String name : List.of("a", "b")) {
             assertThat(hosts.get(name)
                             .sh("docker info --format '{{.Swarm.LocalNodeState}}'")
-                            .out()
+                            .stdout()
                             .strip())
                     .isEqualTo("inactive");
         }
-        assertThat(world.look(swarm, SWARM, Optional.of(swarmSpec))).isEqualTo(new Observed.Absent());
+        assertThat(context.connectReadOnly(swarm, SWARM, Optional.of(swarmSpec))).isEqualTo(new Observed.Absent());
     }
 
-    private void role(FakePlanContext planned, Address address, String role) throws Exception {
-        Observed.Present before = (Observed.Present) world.look(node, address, Optional.of(wanted(address)));
-        Entries after = wanted(address).with("role", Values.text(role));
-        world.run(node.steps(new Change.Update(address, before.values(), after, List.of()), planned));
+    private void changeRole(FakePlanContext plan, Address address, String role) throws Exception {
+        Observed.Present before = (Observed.Present) context.connectReadOnly(node, address, Optional.of(desiredSpec(address)));
+        Entries after = desiredSpec(address).with("role", Values.text(role));
+        context.run(node.planSteps(new Change.Update(address, before.values(), after, List.of()), plan));
     }
 
     private void update(Entries spec) throws Exception {
-        Observed.Present before = (Observed.Present) world.look(service, WEB, Optional.of(spec));
-        world.run(service.steps(new Change.Update(WEB, before.values(), spec, List.of()), new FakePlanContext()));
-        same(service, WEB, spec);
+        Observed.Present before = (Observed.Present) context.connectReadOnly(service, WEB, Optional.of(spec));
+        context.run(service.planSteps(new Change.Update(WEB, before.values(), spec, List.of()), new FakePlanContext()));
+        assertNoDrift(service, WEB, spec);
     }
 
     /** Asserts that every attribute of the spec is observed with its desired value, so that the next plan is empty. */
-    private void same(ResourceType type, Address address, Entries spec) throws InterruptedException {
-        Observed found = world.look(type, address, Optional.of(spec));
+    private void assertNoDrift(ResourceType type, Address address, Entries spec) throws InterruptedException {
+        Observed found = context.connectReadOnly(type, address, Optional.of(spec));
         assertThat(found).isInstanceOf(Observed.Present.class);
         Entries values = ((Observed.Present) found).values();
-        spec.entries().forEach((name, wanted) -> {
+        spec.entries().forEach((name, desired) -> {
             if (!name.equals("labels")) {
-                assertThat(values.get(name)).as(address + " " + name).isEqualTo(wanted);
+                assertThat(values.get(name)).as(address + " " + name).isEqualTo(desired);
             }
         });
         assertThat(Values.textMapOf(values, "labels")).containsAllEntriesOf(Values.textMapOf(spec, "labels"));
     }
 
-    private long running(String service) throws IOException, InterruptedException {
+    private long countRunningTasks(String service) throws IOException, InterruptedException {
         return hosts.get("a")
                 .sh("docker service ps -f desired-state=running --format '{{.CurrentState}}' " + service)
-                .out()
+                .stdout()
                 .lines()
                 .filter(line -> line.startsWith("Running"))
                 .count();
     }
 
-    private long managers() throws IOException, InterruptedException {
+    private long countManagers() throws IOException, InterruptedException {
         return hosts.get("a")
                 .sh("docker node ls --format '{{.ManagerStatus}}'")
-                .out()
+                .stdout()
                 .lines()
                 .filter(line -> line.equals("Leader") || line.equals("Reachable"))
                 .count();
     }
 
-    private static Entries wanted(Address address) {
+    private static Entries desiredSpec(Address address) {
         return spec(address.equals(A) ? "manager" : "worker");
     }
 
@@ -365,12 +365,12 @@ class SwarmLabTest {
                 .with("stop_grace_period", Values.text("1s"))
                 .with("port", new Items(none))
                 .with("mount", new Items(none))
-                .with("update", rollout())
+                .with("update", updateConfig())
                 .with("resources", Entries.NONE.with("limits", Entries.NONE.with("memory", Values.number(67_108_864))))
                 .with("wait", Values.text("60s"));
     }
 
-    private static Entries rollout() {
+    private static Entries updateConfig() {
         return Entries.NONE
                 .with("parallelism", Values.number(1))
                 .with("delay", Values.text("1s"))

@@ -27,15 +27,15 @@ class ServiceLogsTest {
     private final FakeSwarm swarm;
     private final String service;
     private final List<String> lines = new ArrayList<>();
-    private final List<String> remarks = new ArrayList<>();
-    private final List<Runnable> pauses = new ArrayList<>();
+    private final List<String> notices = new ArrayList<>();
+    private final List<Runnable> pauseActions = new ArrayList<>();
 
     ServiceLogsTest() throws Exception {
-        fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
+        fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=manager", "c=manager");
         swarm = fleet.swarmOf("a");
         service = swarm.makeByHand("services", spec(false));
         // The fake swarm creates the tasks on the first request it receives.
-        assertThat(TaskListing.of(fleet.world)).isPresent();
+        assertThat(TaskListing.read(fleet.context)).isPresent();
     }
 
     @Test
@@ -56,7 +56,7 @@ class ServiceLogsTest {
                         "web.1@a ! an error",
                         "web.1@a a long line, cut in two with é",
                         "web.2@b no end");
-        assertThat(remarks).isEmpty();
+        assertThat(notices).isEmpty();
     }
 
     @Test
@@ -73,17 +73,17 @@ class ServiceLogsTest {
 
     @Test
     void reports_missing_lines_by_host_name() throws Exception {
-        String said =
+        String message =
                 "Error grabbing logs: rpc error: code = Unknown desc = warning: incomplete log stream. some logs could not be"
                         + " retrieved for the following reasons: node "
-                        + Membership.of(HostEngines.look(fleet.world, Fleet.node("b")))
+                        + Membership.of(HostEngines.reader(fleet.context, Fleet.node("b")))
                                 .nodeId()
                         + " is not available, node x7 is not available";
 
-        assertThat(MissingLines.explained(said, fleet.world))
+        assertThat(MissingLines.explain(message, fleet.context))
                 .isEqualTo(
                         "some log lines are missing: host b is not available, node x7 is not available. For details, run: skep status");
-        assertThat(MissingLines.explained("something else", fleet.world)).isEqualTo("something else");
+        assertThat(MissingLines.explain("something else", fleet.context)).isEqualTo("something else");
     }
 
     @Test
@@ -102,15 +102,15 @@ class ServiceLogsTest {
         swarm.prints(task(2), 1, "two\n");
         swarm.prints(task(1), 1, "three\n");
         swarm.breakLogsAfter(2);
-        pauses.add(() -> fleet.engine("a").silence());
-        pauses.add(() -> swarm.prints(task(2), 1, "four\n"));
-        pauses.add(() -> swarm.removeByHand("services", service));
+        pauseActions.add(() -> fleet.engine("a").silence());
+        pauseActions.add(() -> swarm.prints(task(2), 1, "four\n"));
+        pauseActions.add(() -> swarm.removeByHand("services", service));
 
         read(true, "all", Optional.empty());
 
         assertThat(lines).containsExactly("web.1@a one", "web.2@b two", "web.1@a three", "web.2@b four");
-        assertThat(remarks.getFirst()).contains("the log stream was interrupted", "Reconnecting through any reachable manager");
-        assertThat(remarks.getLast()).isEqualTo("service web was removed");
+        assertThat(notices.getFirst()).contains("the log stream was interrupted", "Reconnecting through any reachable manager");
+        assertThat(notices.getLast()).isEqualTo("service web was removed");
     }
 
     @Test
@@ -147,8 +147,8 @@ class ServiceLogsTest {
 
     private void read(boolean follow, String tail, Optional<Instant> since)
             throws RemoteException, InterruptedException {
-        new ServiceLogs(fleet.world, new Pausing(), new ServiceLogs.Asked("web", follow, tail, since), new Kept())
-                .tell();
+        new ServiceLogs(fleet.context, new ScriptedPace(), new ServiceLogs.Request("web", follow, tail, since), new RecordingListener())
+                .stream();
     }
 
     private String task(int slot) {
@@ -164,20 +164,20 @@ class ServiceLogsTest {
                 + "\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"web:1\",\"TTY\":" + terminal + "}}}");
     }
 
-    private final class Kept implements ServiceLogs.Listener {
+    private final class RecordingListener implements ServiceLogs.Listener {
         @Override
-        public void line(String name, Instant at, boolean err, String text) {
+        public void onLine(String name, Instant at, boolean err, String text) {
             lines.add(name + (err ? " ! " : " ") + text);
         }
 
         @Override
-        public void remark(String text) {
-            remarks.add(text);
+        public void onNotice(String text) {
+            notices.add(text);
         }
     }
 
     /** Runs the next queued action on each pause. */
-    private final class Pausing implements Pace {
+    private final class ScriptedPace implements Pace {
         @Override
         public Instant now() {
             return Instant.parse("2026-01-01T00:01:00Z");
@@ -185,8 +185,8 @@ class ServiceLogsTest {
 
         @Override
         public void pause(Duration duration) {
-            if (!pauses.isEmpty()) {
-                pauses.removeFirst().run();
+            if (!pauseActions.isEmpty()) {
+                pauseActions.removeFirst().run();
             }
         }
     }

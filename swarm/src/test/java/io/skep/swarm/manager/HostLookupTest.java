@@ -19,16 +19,16 @@ class HostLookupTest {
     void finds_a_host_by_its_address_or_by_a_unique_label() {
         List<Address> hosts = List.of(A_ONE, B_ONE, C);
 
-        assertThat(HostLookup.among(hosts, "host.b[\"one\"]")).hasValue(B_ONE);
-        assertThat(HostLookup.among(hosts, "b[\"one\"]")).hasValue(B_ONE);
-        assertThat(HostLookup.among(hosts, "c")).hasValue(C);
-        assertThat(HostLookup.among(List.of(A_ONE, C), "one")).hasValue(A_ONE);
-        assertThat(HostLookup.among(hosts, "x")).isEmpty();
+        assertThat(HostLookup.find(hosts, "host.b[\"one\"]")).hasValue(B_ONE);
+        assertThat(HostLookup.find(hosts, "b[\"one\"]")).hasValue(B_ONE);
+        assertThat(HostLookup.find(hosts, "c")).hasValue(C);
+        assertThat(HostLookup.find(List.of(A_ONE, C), "one")).hasValue(A_ONE);
+        assertThat(HostLookup.find(hosts, "x")).isEmpty();
     }
 
     @Test
     void rejects_an_ambiguous_label_and_suggests_an_address() {
-        assertThatThrownBy(() -> HostLookup.among(List.of(A_ONE, B_ONE), "one"))
+        assertThatThrownBy(() -> HostLookup.find(List.of(A_ONE, B_ONE), "one"))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("Use the full address, such as 'host.a[\"one\"]'");
     }

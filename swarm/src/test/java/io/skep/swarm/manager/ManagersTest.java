@@ -6,7 +6,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.cluster.LookOnly;
+import io.skep.swarm.cluster.ReadOnlyContext;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.fake.FakeEngine;
 import java.util.ArrayList;
@@ -18,21 +18,21 @@ import org.junit.jupiter.api.Test;
 class ManagersTest {
 
     private final Fleet fleet = new Fleet("a", "b", "c");
-    private final ReadContext window = new LookOnly(fleet.world);
-    private final List<String> answered = new ArrayList<>();
+    private final ReadContext context = new ReadOnlyContext(fleet.context);
+    private final List<String> servedBy = new ArrayList<>();
 
     @BeforeEach
     void form_a_swarm_and_read_once() throws Exception {
-        fleet.formed("a=manager", "b=manager", "c=manager");
-        look();
+        fleet.formSwarm("a=manager", "b=manager", "c=manager");
+        read();
     }
 
     @Test
     void later_reads_send_only_their_own_request() throws Exception {
         int before = fleet.engine("a").requests().size();
 
-        look();
-        look();
+        read();
+        read();
 
         assertThat(fleet.engine("a").requests()).hasSize(before + 2);
     }
@@ -40,36 +40,36 @@ class ManagersTest {
     @Test
     void fails_over_to_another_manager_and_keeps_using_it() throws Exception {
         fleet.engine("a").silence();
-        assertThat(look()).isInstanceOf(Observed.Present.class);
+        assertThat(read()).isInstanceOf(Observed.Present.class);
         fleet.engine("a").wake();
-        look();
+        read();
 
-        assertThat(answered).containsExactly("a", "b", "b");
+        assertThat(servedBy).containsExactly("a", "b", "b");
     }
 
     @Test
     void reports_unreachable_not_absent_when_no_manager_responds() throws Exception {
         fleet.engines.values().forEach(FakeEngine::silence);
 
-        assertThat(look()).isInstanceOf(Observed.Unreachable.class);
+        assertThat(read()).isInstanceOf(Observed.Unreachable.class);
     }
 
     @Test
     void trusts_an_absent_result_only_from_a_current_manager() throws Exception {
-        fleet.world.run(fleet.role(Fleet.node("a"), "manager", "worker"));
+        fleet.context.run(fleet.role(Fleet.node("a"), "manager", "worker"));
 
-        Observed seen = Managers.look(
-                window,
+        Observed observed = Managers.read(
+                context,
                 manager ->
                         manager.host().equals("a") ? new Observed.Absent() : new Observed.Present(Entries.NONE, Entries.NONE));
 
-        assertThat(seen).isInstanceOf(Observed.Present.class);
+        assertThat(observed).isInstanceOf(Observed.Present.class);
     }
 
-    private Observed look() throws InterruptedException {
-        return Managers.look(window, manager -> {
+    private Observed read() throws InterruptedException {
+        return Managers.read(context, manager -> {
             manager.list(ApiPath.to("/services"));
-            answered.add(manager.host());
+            servedBy.add(manager.host());
             return new Observed.Present(Entries.NONE, Entries.NONE);
         });
     }

@@ -25,7 +25,7 @@ class NodeAddressesTest {
 
     private static final Address A = Address.of("host", "a");
 
-    private static final String SHOWN = """
+    private static final String IP_ADDR_OUTPUT = """
             1: lo    inet 127.0.0.1/8 scope host lo\\       valid_lft forever preferred_lft forever
             2: eth0    inet 10.0.0.10/24 brd 10.0.0.255 scope global eth0\\       valid_lft forever
             3: eth1@if7    inet 10.9.0.4/16 brd 10.9.255.255 scope global eth1\\       valid_lft forever
@@ -49,8 +49,8 @@ class NodeAddressesTest {
         "listen_addr, '[fd00:9::4]:4000', ListenAddr, '[fd00:9::4]:4000'"
     })
     void resolves_an_address_an_interface_or_a_subnet_to_a_host_address(
-            String attribute, String asked, String field, String expected) throws Exception {
-        assertThat(document(Entries.NONE.with(attribute, Values.text(asked)))
+            String attribute, String configured, String field, String expected) throws Exception {
+        assertThat(document(Entries.NONE.with(attribute, Values.text(configured)))
                         .path(field)
                         .asString(""))
                 .isEqualTo(expected);
@@ -75,11 +75,11 @@ class NodeAddressesTest {
         Fleet fleet = new Fleet("a");
         fleet.engine("a")
                 .answers(
-                        Command.reading("ip", "-4", "route", "show"),
+                        Command.readOnly("ip", "-4", "route", "show"),
                         new CommandResult(0, "default via 10.0.0.1 dev eth0\n10.20.0.0/24 dev vpn scope link\n", ""));
         Entries spec = Entries.NONE.with("default_addr_pool", Values.texts(List.of("10.20.0.0/16")));
 
-        assertThatThrownBy(() -> fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, A, spec, Entries.NONE))))
+        assertThatThrownBy(() -> fleet.context.run(List.of(new InitSwarm(Cluster.ADDRESS, A, spec, Entries.NONE))))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("a: default_addr_pool 10.20.0.0/16 overlaps the host's route to 10.20.0.0/24")
                 .hasMessageContaining("Choose another pool");
@@ -89,21 +89,21 @@ class NodeAddressesTest {
     @Test
     void a_joining_node_uses_the_addresses_in_its_spec() throws Exception {
         Fleet fleet = new Fleet("a", "b");
-        fleet.engine("b").answers(Command.reading("ip", "-o", "addr", "show"), new CommandResult(0, SHOWN, ""));
+        fleet.engine("b").answers(Command.readOnly("ip", "-o", "addr", "show"), new CommandResult(0, IP_ADDR_OUTPUT, ""));
         Entries spec = Fleet.spec("worker").overlaidWith(Values.textEntries(Map.of("data_path_addr", "eth1")));
-        fleet.formed("a=manager");
-        fleet.world.run(fleet.node.steps(
-                new Change.Create(Fleet.node("b"), spec, false), Fleet.staying()));
+        fleet.formSwarm("a=manager");
+        fleet.context.run(fleet.node.planSteps(
+                new Change.Create(Fleet.node("b"), spec, false), Fleet.planKeepingSwarm()));
         assertThat(fleet.engine("b").requests()).anyMatch(request -> request.contains("\"DataPathAddr\":\"10.9.0.4\""));
-        assertThat(fleet.world.look(fleet.node, Fleet.node("b"), Optional.of(spec)))
+        assertThat(fleet.context.connectReadOnly(fleet.node, Fleet.node("b"), Optional.of(spec)))
                 .isInstanceOfSatisfying(
                         Observed.Present.class,
-                        seen -> assertThat(seen.values()).isEqualTo(spec));
+                        observed -> assertThat(observed.values()).isEqualTo(spec));
     }
 
     private static tools.jackson.databind.JsonNode document(Entries nodeSpec) throws Exception {
         Fleet fleet = new Fleet("a");
-        fleet.engine("a").answers(Command.reading("ip", "-o", "addr", "show"), new CommandResult(0, SHOWN, ""));
-        return NodeAddresses.of(fleet.world, A, nodeSpec).document();
+        fleet.engine("a").answers(Command.readOnly("ip", "-o", "addr", "show"), new CommandResult(0, IP_ADDR_OUTPUT, ""));
+        return NodeAddresses.of(fleet.context, A, nodeSpec).document();
     }
 }

@@ -38,7 +38,7 @@ class ConfigNetworkTest {
             .with("options", Values.textEntries(Map.of("parent", "eth1")))
             .with("ipam_options", Entries.NONE)
             .with("labels", Entries.NONE);
-    private static final Entries TAKER =
+    private static final Entries CONFIG_FROM_SPEC =
             Entries.NONE.with("driver", Values.text("macvlan")).with("config_from", Values.text("lan"));
 
     private final ConfigNetworkType type = new ConfigNetworkType();
@@ -47,7 +47,7 @@ class ConfigNetworkTest {
 
     @BeforeEach
     void form_swarm() throws Exception {
-        fleet.formed("a=manager", "b=worker", "c=worker");
+        fleet.formSwarm("a=manager", "b=worker", "c=worker");
     }
 
     @Test
@@ -55,19 +55,19 @@ class ConfigNetworkTest {
         run(new Change.Create(LAN, SPEC, false));
         run(new Change.Create(LAN, SPEC, true));
 
-        assertThat(posts("a"))
+        assertThat(createRequests("a"))
                 .containsExactly(
                         "{\"Name\":\"lan\",\"CheckDuplicate\":true,\"ConfigOnly\":true,\"IPAM\":{\"Driver\":\"default\",\"Config\":"
                                 + "[{\"Subnet\":\"192.168.7.0/24\"}]},\"Options\":{\"parent\":\"eth1\"},\"Labels\":{"
                                 + "\"io.skep.topology\":\"shop\",\"io.skep.lineage\":\"3f0c6f3e-0000-4000-8000-000000000001\","
                                 + "\"io.skep.address\":\"config_network.lan\"}}");
-        assertThat(posts("b")).hasSize(1);
-        assertThat(posts("c")).isEmpty();
-        assertThat(look()).isInstanceOfSatisfying(Observed.Present.class, seen -> {
-            assertThat(seen.values().get("hosts")).isEqualTo(SPEC.get("hosts"));
-            assertThat(seen.values().get("subnet")).isEqualTo(SPEC.get("subnet"));
-            assertThat(seen.values().get("options")).isEqualTo(SPEC.get("options"));
-            assertThat(seen.outputs().get("name")).isEqualTo(Values.text("lan"));
+        assertThat(createRequests("b")).hasSize(1);
+        assertThat(createRequests("c")).isEmpty();
+        assertThat(refresh()).isInstanceOfSatisfying(Observed.Present.class, observed -> {
+            assertThat(observed.values().get("hosts")).isEqualTo(SPEC.get("hosts"));
+            assertThat(observed.values().get("subnet")).isEqualTo(SPEC.get("subnet"));
+            assertThat(observed.values().get("options")).isEqualTo(SPEC.get("options"));
+            assertThat(observed.outputs().get("name")).isEqualTo(Values.text("lan"));
         });
     }
 
@@ -76,8 +76,8 @@ class ConfigNetworkTest {
         Entries spec = SPEC.with("aux_addresses", Values.textEntries(Map.of("router", "192.168.7.2")));
         run(new Change.Create(LAN, spec, false));
 
-        assertThat(posts("a").getFirst()).contains("\"AuxiliaryAddresses\":{\"router\":\"192.168.7.2\"}");
-        assertThat(((Observed.Present) look()).values().get("aux_addresses")).isEqualTo(spec.get("aux_addresses"));
+        assertThat(createRequests("a").getFirst()).contains("\"AuxiliaryAddresses\":{\"router\":\"192.168.7.2\"}");
+        assertThat(((Observed.Present) refresh()).values().get("aux_addresses")).isEqualTo(spec.get("aux_addresses"));
         assertThat(new NetworkType().schema().attribute("aux_addresses")).isEmpty();
     }
 
@@ -85,16 +85,16 @@ class ConfigNetworkTest {
     void is_recreated_on_a_host_where_it_is_missing_or_different() throws Exception {
         run(new Change.Create(LAN, SPEC, false));
         engine("b").delete(ApiPath.to("/networks", "local-lan"));
-        assertThat(hostsSeen()).isEqualTo(Values.texts(List.of("a")));
+        assertThat(observedHosts()).isEqualTo(Values.texts(List.of("a")));
 
         engine("b")
                 .post(
                         ApiPath.to("/networks/create"),
-                        ConfigNetworks.create(LAN, SPEC.with("subnet", Values.text("10.1.0.0/24")), Fleet.OURS));
-        assertThat(hostsSeen()).isEqualTo(Values.texts(List.of("a")));
+                        ConfigNetworks.createRequest(LAN, SPEC.with("subnet", Values.text("10.1.0.0/24")), Fleet.OWNERSHIP));
+        assertThat(observedHosts()).isEqualTo(Values.texts(List.of("a")));
 
         run(new Change.Update(LAN, SPEC.with("hosts", Values.texts(List.of("a"))), SPEC, List.of()));
-        assertThat(hostsSeen()).isEqualTo(SPEC.get("hosts"));
+        assertThat(observedHosts()).isEqualTo(SPEC.get("hosts"));
     }
 
     @Test
@@ -103,22 +103,22 @@ class ConfigNetworkTest {
         Entries moved = SPEC.with("hosts", Values.texts(List.of("b", "c")));
         Change update = new Change.Update(LAN, SPEC, moved, List.of());
 
-        FakePlanContext going = new FakePlanContext().changes(new Change.Delete(Address.of("host", "a"), Entries.NONE, "gone"));
-        assertThat(type.steps(update, going)).noneMatch(RemoveConfigNetwork.class::isInstance);
-        List<Step> steps = type.steps(update, new FakePlanContext());
+        FakePlanContext destroyingHost = new FakePlanContext().withChange(new Change.Delete(Address.of("host", "a"), Entries.NONE, "gone"));
+        assertThat(type.planSteps(update, destroyingHost)).noneMatch(RemoveConfigNetwork.class::isInstance);
+        List<Step> steps = type.planSteps(update, new FakePlanContext());
         assertThat(steps)
                 .extracting(Step::title)
                 .containsExactly(
                         "Remove config network lan from a",
                         "Create config network lan on b",
                         "Create config network lan on c");
-        fleet.world.run(steps);
+        fleet.context.run(steps);
 
-        assertThat(there("a")).isEmpty();
-        assertThat(there("c")).isPresent();
+        assertThat(findOnHost("a")).isEmpty();
+        assertThat(findOnHost("c")).isPresent();
         run(new Change.Delete(LAN, moved, "gone"));
-        assertThat(there("b")).isEmpty();
-        assertThat(there("c")).isEmpty();
+        assertThat(findOnHost("b")).isEmpty();
+        assertThat(findOnHost("c")).isEmpty();
     }
 
     @Test
@@ -128,38 +128,38 @@ class ConfigNetworkTest {
                         ApiPath.to("/networks/create"),
                         EngineJson.object().put("Name", "lan").put("ConfigOnly", true));
 
-        assertThat(look()).isEqualTo(new Observed.Foreign("network lan exists on b, but it was not created by skep"));
+        assertThat(refresh()).isEqualTo(new Observed.Foreign("network lan exists on b, but it was not created by skep"));
         assertThatThrownBy(() -> run(new Change.Create(LAN, SPEC, false)))
                 .hasMessageContaining("b: network lan already exists, but it was not created by skep");
-        fleet.world.run(List.of(new RemoveConfigNetwork(LAN, "host.b", "lan")));
-        assertThat(there("b")).isPresent();
+        fleet.context.run(List.of(new RemoveConfigNetwork(LAN, "host.b", "lan")));
+        assertThat(findOnHost("b")).isPresent();
     }
 
     @Test
     void a_config_from_network_has_no_labels_and_is_identified_by_the_state() throws Exception {
-        assertThat(EngineJson.write(NetworkDocument.create(NET, TAKER, Fleet.OURS)))
+        assertThat(EngineJson.write(NetworkDocument.createRequest(NET, CONFIG_FROM_SPEC, Fleet.OWNERSHIP)))
                 .isEqualTo("{\"Name\":\"front\",\"CheckDuplicate\":true,\"Driver\":\"macvlan\",\"Scope\":\"swarm\","
                         + "\"ConfigFrom\":{\"Network\":\"lan\"}}");
-        fleet.world.learned(NET, Entries.NONE);
-        List<Step> create = networks.steps(new Change.Create(NET, TAKER, false), new FakePlanContext());
-        fleet.world.run(create);
+        fleet.context.addOutputs(NET, Entries.NONE);
+        List<Step> create = networks.planSteps(new Change.Create(NET, CONFIG_FROM_SPEC, false), new FakePlanContext());
+        fleet.context.run(create);
 
-        assertThat(fleet.world.look(networks, NET, Optional.of(TAKER))).isInstanceOf(Observed.Present.class);
-        fleet.world.run(create);
+        assertThat(fleet.context.connectReadOnly(networks, NET, Optional.of(CONFIG_FROM_SPEC))).isInstanceOf(Observed.Present.class);
+        fleet.context.run(create);
         assertThat(fleet.swarmOf("a").objects("networks")).hasSize(1);
-        fleet.world.run(networks.steps(new Change.Delete(NET, TAKER, "gone"), new FakePlanContext()));
+        fleet.context.run(networks.planSteps(new Change.Delete(NET, CONFIG_FROM_SPEC, "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("networks")).isEmpty();
     }
 
     @Test
     void an_unlabeled_network_is_managed_only_if_its_creation_was_started() throws Exception {
-        engine("a").post(ApiPath.to("/networks/create"), NetworkDocument.create(NET, TAKER, Fleet.OURS));
+        engine("a").post(ApiPath.to("/networks/create"), NetworkDocument.createRequest(NET, CONFIG_FROM_SPEC, Fleet.OWNERSHIP));
 
-        assertThat(fleet.world.look(networks, NET, Optional.of(TAKER)))
+        assertThat(fleet.context.connectReadOnly(networks, NET, Optional.of(CONFIG_FROM_SPEC)))
                 .isEqualTo(new Observed.Foreign("network front exists, but it was not created by skep"));
-        fleet.world.learned(NET, Entries.NONE);
-        assertThat(fleet.world.look(networks, NET, Optional.of(TAKER))).isInstanceOf(Observed.Present.class);
-        fleet.world.run(networks.steps(new Change.Delete(NET, TAKER, "gone"), new FakePlanContext()));
+        fleet.context.addOutputs(NET, Entries.NONE);
+        assertThat(fleet.context.connectReadOnly(networks, NET, Optional.of(CONFIG_FROM_SPEC))).isInstanceOf(Observed.Present.class);
+        fleet.context.run(networks.planSteps(new Change.Delete(NET, CONFIG_FROM_SPEC, "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("networks")).isEmpty();
     }
 
@@ -170,18 +170,18 @@ class ConfigNetworkTest {
             resources.put(Address.parse(address), resource(address, Entries.NONE.with("role", Values.text("worker"))));
         }
         resources.put(LAN, resource("config_network.lan", Entries.NONE));
-        resources.put(NET, resource("network.front", TAKER));
+        resources.put(NET, resource("network.front", CONFIG_FROM_SPEC));
         Address other = Address.of("network", "other");
-        resources.put(other, resource("network.other", TAKER.with("config_from", Values.text("elsewhere"))));
+        resources.put(other, resource("network.other", CONFIG_FROM_SPEC.with("config_from", Values.text("elsewhere"))));
 
-        Map<Address, Resource> completed = SwarmTypes.completed(resources);
+        Map<Address, Resource> completed = SwarmTypes.withDefaults(resources);
 
         assertThat(completed).containsKeys(LAN, NET, other);
         Resource lan = Objects.requireNonNull(completed.get(LAN));
         assertThat(lan.spec().get("hosts")).isEqualTo(Values.texts(List.of("a", "b")));
-        assertThat(lan.needs()).contains(Address.of("engine", "a"), Address.of("engine", "b"));
-        assertThat(Objects.requireNonNull(completed.get(NET)).needs()).contains(LAN);
-        assertThat(Objects.requireNonNull(completed.get(other)).needs()).doesNotContain(LAN);
+        assertThat(lan.dependencies()).contains(Address.of("engine", "a"), Address.of("engine", "b"));
+        assertThat(Objects.requireNonNull(completed.get(NET)).dependencies()).contains(LAN);
+        assertThat(Objects.requireNonNull(completed.get(other)).dependencies()).doesNotContain(LAN);
     }
 
     private static Resource resource(String address, Entries spec) {
@@ -189,26 +189,26 @@ class ConfigNetworkTest {
     }
 
     private void run(Change change) throws Exception {
-        fleet.world.run(type.steps(change, new FakePlanContext()));
+        fleet.context.run(type.planSteps(change, new FakePlanContext()));
     }
 
-    private Observed look() throws Exception {
-        return fleet.world.look(type, LAN, Optional.of(SPEC));
+    private Observed refresh() throws Exception {
+        return fleet.context.connectReadOnly(type, LAN, Optional.of(SPEC));
     }
 
-    private Object hostsSeen() throws Exception {
-        return ((Observed.Present) look()).values().get("hosts");
+    private Object observedHosts() throws Exception {
+        return ((Observed.Present) refresh()).values().get("hosts");
     }
 
     private EngineApi engine(String name) {
         return new EngineApi(name, fleet.engine(name));
     }
 
-    private Optional<? extends JsonNode> there(String name) throws Exception {
-        return ConfigNetworks.find(HostEngines.look(fleet.world, Address.of("host", name)), "lan");
+    private Optional<? extends JsonNode> findOnHost(String name) throws Exception {
+        return ConfigNetworks.find(HostEngines.reader(fleet.context, Address.of("host", name)), "lan");
     }
 
-    private List<String> posts(String name) {
+    private List<String> createRequests(String name) {
         return fleet.engine(name).requests().stream()
                 .filter(request -> request.startsWith("POST ") && request.contains("/networks/create"))
                 .map(request -> request.split(" ", 3)[2])

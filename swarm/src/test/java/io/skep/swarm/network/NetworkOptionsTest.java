@@ -39,48 +39,48 @@ class NetworkOptionsTest {
                                 pool("10.7.0.0/24").with("gateway", Values.text("10.7.0.9")),
                                 pool("fd00:7::/64"))));
 
-        JsonNode document = NetworkDocument.create(NET, spec, Fleet.OURS);
+        JsonNode document = NetworkDocument.createRequest(NET, spec, Fleet.OWNERSHIP);
 
         assertThat(document.path("EnableIPv6").asBoolean(false)).isTrue();
         assertThat(EngineJson.write(document.path("IPAM").path("Config")))
                 .isEqualTo("[{\"Subnet\":\"10.8.0.0/24\",\"Gateway\":\"10.8.0.1\"},"
                         + "{\"Subnet\":\"10.7.0.0/24\",\"Gateway\":\"10.7.0.9\"},{\"Subnet\":\"fd00:7::/64\"}]");
-        assertThat(made(spec).get("pool")).isEqualTo(spec.get("pool"));
+        assertThat(createAndRead(spec).get("pool")).isEqualTo(spec.get("pool"));
     }
 
     @Test
     void normalizes_a_single_pool_to_top_level_attributes() {
         Entries block = OVERLAY.with("pool", new Items(List.of(pool("10.8.0.0/24"))));
-        Entries settled = NetworkDocument.settled(block);
+        Entries normalized = NetworkDocument.normalize(block);
 
-        assertThat(settled).isEqualTo(OVERLAY.with("subnet", Values.text("10.8.0.0/24")));
-        assertThat(NetworkDocument.settled(settled)).isEqualTo(settled);
-        assertThat(NetworkDocument.settled(OVERLAY.with("pool", new Items(List.of()))))
+        assertThat(normalized).isEqualTo(OVERLAY.with("subnet", Values.text("10.8.0.0/24")));
+        assertThat(NetworkDocument.normalize(normalized)).isEqualTo(normalized);
+        assertThat(NetworkDocument.normalize(OVERLAY.with("pool", new Items(List.of()))))
                 .isEqualTo(OVERLAY);
     }
 
     @Test
     void normalizes_the_mtu_option_to_the_mtu_attribute() throws Exception {
-        Entries option = OVERLAY.with("options", Values.textEntries(Map.of(NetworkValidator.MTU, "1400", "x", "y")));
-        Entries settled = NetworkDocument.settled(option);
+        Entries option = OVERLAY.with("options", Values.textEntries(Map.of(NetworkValidator.MTU_OPTION, "1400", "x", "y")));
+        Entries normalized = NetworkDocument.normalize(option);
 
-        assertThat(settled.get("mtu")).isEqualTo(Values.number(1400));
-        assertThat(settled.get("options")).isEqualTo(Values.textEntries(Map.of("x", "y")));
-        assertThat(made(settled)).satisfies(seen -> {
-            assertThat(seen.get("mtu")).isEqualTo(Values.number(1400));
-            assertThat(seen.get("options")).isEqualTo(Values.textEntries(Map.of("x", "y")));
+        assertThat(normalized.get("mtu")).isEqualTo(Values.number(1400));
+        assertThat(normalized.get("options")).isEqualTo(Values.textEntries(Map.of("x", "y")));
+        assertThat(createAndRead(normalized)).satisfies(observed -> {
+            assertThat(observed.get("mtu")).isEqualTo(Values.number(1400));
+            assertThat(observed.get("options")).isEqualTo(Values.textEntries(Map.of("x", "y")));
         });
     }
 
     @Test
     void requests_swarm_scope_for_drivers_other_than_overlay() {
         Entries spec = Entries.NONE.with("driver", Values.text("macvlan")).with("config_from", Values.text("eth1"));
-        JsonNode document = NetworkDocument.create(NET, spec, Fleet.OURS);
+        JsonNode document = NetworkDocument.createRequest(NET, spec, Fleet.OWNERSHIP);
 
         assertThat(document.path("Scope").asString("")).isEqualTo("swarm");
         assertThat(document.path("ConfigFrom").path("Network").asString("")).isEqualTo("eth1");
-        assertThat(NetworkDocument.seen(document).get("config_from")).isEqualTo(Values.text("eth1"));
-        assertThat(NetworkDocument.create(NET, OVERLAY, Fleet.OURS).has("Scope"))
+        assertThat(NetworkDocument.observedValues(document).get("config_from")).isEqualTo(Values.text("eth1"));
+        assertThat(NetworkDocument.createRequest(NET, OVERLAY, Fleet.OWNERSHIP).has("Scope"))
                 .isFalse();
     }
 
@@ -89,52 +89,52 @@ class NetworkOptionsTest {
         Entries spec = OVERLAY.with("ipam_driver", Values.text("dhcp"))
                 .with("ipam_options", Values.textEntries(Map.of("pool", "a")));
 
-        assertThat(made(spec)).satisfies(seen -> {
-            assertThat(seen.get("ipam_driver")).isEqualTo(Values.text("dhcp"));
-            assertThat(seen.get("ipam_options")).isEqualTo(spec.get("ipam_options"));
+        assertThat(createAndRead(spec)).satisfies(observed -> {
+            assertThat(observed.get("ipam_driver")).isEqualTo(Values.text("dhcp"));
+            assertThat(observed.get("ipam_options")).isEqualTo(spec.get("ipam_options"));
         });
     }
 
     @Test
     void replaces_and_restores_the_default_ingress_network() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
         Entries spec = OVERLAY.with("ingress", Values.bool(true)).with("mtu", Values.number(1300));
-        fleet.world.run(create(spec));
-        fleet.world.run(create(spec));
+        fleet.context.run(create(spec));
+        fleet.context.run(create(spec));
 
         assertThat(fleet.swarmOf("a").ingress().orElseThrow().path("Name").asString(""))
                 .isEqualTo("mesh");
-        Entries seen = ((Observed.Present) fleet.world.look(type, NET, Optional.of(spec))).values();
-        assertThat(seen.get("ingress")).isEqualTo(Values.bool(true));
+        Entries observed = ((Observed.Present) fleet.context.connectReadOnly(type, NET, Optional.of(spec))).values();
+        assertThat(observed.get("ingress")).isEqualTo(Values.bool(true));
 
-        List<Step> removal = type.steps(new Change.Delete(NET, seen, "gone"), new FakePlanContext());
-        fleet.world.run(removal);
-        fleet.world.run(removal);
+        List<Step> removal = type.planSteps(new Change.Delete(NET, observed, "gone"), new FakePlanContext());
+        fleet.context.run(removal);
+        fleet.context.run(removal);
         assertThat(fleet.swarmOf("a").ingress().orElseThrow().path("Name").asString(""))
                 .isEqualTo("ingress");
     }
 
     @Test
     void keeps_the_ingress_network_while_a_service_publishes_a_port() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
         new EngineApi("a", fleet.engine("a"))
                 .post(
                         ApiPath.to("/services/create"),
                         EngineJson.parse("{\"Name\":\"web\",\"EndpointSpec\":{\"Ports\":[{\"TargetPort\":80}]}}"));
 
-        assertThatThrownBy(() -> fleet.world.run(create(OVERLAY.with("ingress", Values.bool(true)))))
+        assertThatThrownBy(() -> fleet.context.run(create(OVERLAY.with("ingress", Values.bool(true)))))
                 .hasMessageContaining("ingress network cannot be removed because service web depends on it");
         assertThat(fleet.swarmOf("a").ingress()).isPresent();
     }
 
-    private Entries made(Entries spec) throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
-        fleet.world.run(create(spec));
-        return ((Observed.Present) fleet.world.look(type, NET, Optional.of(spec))).values();
+    private Entries createAndRead(Entries spec) throws Exception {
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
+        fleet.context.run(create(spec));
+        return ((Observed.Present) fleet.context.connectReadOnly(type, NET, Optional.of(spec))).values();
     }
 
     private List<Step> create(Entries spec) {
-        return type.steps(new Change.Create(NET, spec, false), new FakePlanContext());
+        return type.planSteps(new Change.Create(NET, spec, false), new FakePlanContext());
     }
 
     private static Entries pool(String subnet) {

@@ -37,43 +37,43 @@ class NetworkValidatorTest {
             10.7.0.0/24 |           | 10.7.1.0/25   | sets ip_range to 10.7.1.0/25, which is outside its subnet 10.7.0.0/24.
             fd00::/64   |           |               | has an IPv6 subnet but does not set ipv6 = true.
             """)
-    void addresses_must_be_valid_and_consistent(String subnet, String gateway, String range, String wrong) {
-        TreeMap<String, String> texts = new TreeMap<>();
-        put(texts, "subnet", subnet);
-        put(texts, "gateway", gateway);
-        put(texts, "ip_range", range);
+    void addresses_must_be_valid_and_consistent(String subnet, String gateway, String range, String expectedError) {
+        TreeMap<String, String> attributes = new TreeMap<>();
+        put(attributes, "subnet", subnet);
+        put(attributes, "gateway", gateway);
+        put(attributes, "ip_range", range);
 
-        assertThat(problems(Values.textEntries(texts)))
-                .isEqualTo(wrong == null ? List.of() : List.of("network.n " + wrong));
+        assertThat(validate(Values.textEntries(attributes)))
+                .isEqualTo(expectedError == null ? List.of() : List.of("network.n " + expectedError));
     }
 
     @Test
     void auxiliary_addresses_must_be_in_their_subnet() {
         Entries body = Values.textEntries(Map.of("subnet", "10.7.0.0/24"));
 
-        assertThat(problems(body.with("aux_addresses", Values.textEntries(Map.of("a", "10.7.0.9")))))
+        assertThat(validate(body.with("aux_addresses", Values.textEntries(Map.of("a", "10.7.0.9")))))
                 .isEmpty();
-        assertThat(problems(body.with("aux_addresses", Values.textEntries(Map.of("a", "10.8.0.9")))))
+        assertThat(validate(body.with("aux_addresses", Values.textEntries(Map.of("a", "10.8.0.9")))))
                 .containsExactly("network.n sets aux_addresses to 10.8.0.9, which is outside its subnet 10.7.0.0/24.");
     }
 
-    private static void put(Map<String, String> texts, String key, String text) {
+    private static void put(Map<String, String> attributes, String key, String text) {
         if (text != null) {
-            texts.put(key, text);
+            attributes.put(key, text);
         }
     }
 
     @Test
     void pools_must_not_overlap_and_ipv6_requires_an_ipv6_pool() {
-        assertThat(problems(pools("10.7.0.0/16", "10.7.3.0/24")))
+        assertThat(validate(pools("10.7.0.0/16", "10.7.3.0/24")))
                 .containsExactly("network.n has overlapping pools: 10.7.0.0/16 and 10.7.3.0/24.");
-        assertThat(problems(pools("10.7.0.0/24", "fd00:7::/64").with("ipv6", Values.bool(true))))
+        assertThat(validate(pools("10.7.0.0/24", "fd00:7::/64").with("ipv6", Values.bool(true))))
                 .isEmpty();
-        assertThat(problems(pools("10.7.0.0/24").with("ipv6", Values.bool(true))))
+        assertThat(validate(pools("10.7.0.0/24").with("ipv6", Values.bool(true))))
                 .singleElement()
                 .asString()
                 .contains("enables ipv6 but has no IPv6 subnet");
-        assertThat(problems(pools("10.7.0.0/24").with("subnet", Values.text("10.9.0.0/24"))))
+        assertThat(validate(pools("10.7.0.0/24").with("subnet", Values.text("10.9.0.0/24"))))
                 .singleElement()
                 .asString()
                 .contains("has both a subnet attribute and a pool block");
@@ -82,23 +82,23 @@ class NetworkValidatorTest {
     @Test
     void reports_a_pool_error_at_its_source_range() {
         SourceRange second = new SourceRange("main.hcl", new SourcePosition(9, 5, 90), new SourcePosition(9, 9, 94));
-        EvaluatedBlock item = item(pools("10.7.0.0/24", "nothing"));
-        item.written().put("pool[1].subnet", second);
+        EvaluatedBlock block = evaluatedBlock(pools("10.7.0.0/24", "nothing"));
+        block.sourceRanges().put("pool[1].subnet", second);
 
-        new NetworkValidator().accept(item);
+        new NetworkValidator().accept(block);
 
-        assertThat(item.problems().list())
+        assertThat(block.diagnostics().list())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.subject()).contains(second));
     }
 
     @Test
     void rejects_an_mtu_that_is_out_of_range_or_set_twice() {
-        assertThat(problems(Entries.NONE.with("mtu", Values.number(50))))
+        assertThat(validate(Entries.NONE.with("mtu", Values.number(50))))
                 .containsExactly("network.n has an mtu of 50. It must be between 68 and 65535.");
-        assertThat(problems(Entries.NONE
+        assertThat(validate(Entries.NONE
                         .with("mtu", Values.number(1400))
-                        .with("options", Values.textEntries(Map.of(NetworkValidator.MTU, "1300")))))
+                        .with("options", Values.textEntries(Map.of(NetworkValidator.MTU_OPTION, "1300")))))
                 .singleElement()
                 .asString()
                 .contains("Remove the option");
@@ -106,9 +106,9 @@ class NetworkValidatorTest {
 
     @Test
     void an_ingress_network_must_be_a_non_attachable_overlay() {
-        Entries mesh = Entries.NONE.with("ingress", Values.bool(true));
-        assertThat(problems(mesh.with("driver", Values.text("overlay")))).isEmpty();
-        assertThat(problems(mesh.with("driver", Values.text("macvlan")).with("attachable", Values.bool(true))))
+        Entries ingress = Entries.NONE.with("ingress", Values.bool(true));
+        assertThat(validate(ingress.with("driver", Values.text("overlay")))).isEmpty();
+        assertThat(validate(ingress.with("driver", Values.text("macvlan")).with("attachable", Values.bool(true))))
                 .containsExactly(
                         "network.n is an ingress network, which requires the overlay driver.",
                         "network.n is an ingress network and cannot be attachable.");
@@ -116,14 +116,14 @@ class NetworkValidatorTest {
 
     @Test
     void a_config_from_network_cannot_have_its_own_settings() {
-        Entries taker = Entries.NONE
+        Entries configFromSpec = Entries.NONE
                 .with("config_from", Values.text("lan"))
                 .with("driver", Values.text("macvlan"))
                 .with("encrypted", Values.bool(false))
                 .with("labels", Entries.NONE)
                 .with("pool", new Items(List.of()));
-        assertThat(problems(taker)).isEmpty();
-        assertThat(problems(taker.with("subnet", Values.text("10.7.0.0/24"))
+        assertThat(validate(configFromSpec)).isEmpty();
+        assertThat(validate(configFromSpec.with("subnet", Values.text("10.7.0.0/24"))
                         .with("labels", Values.textEntries(Map.of("a", "b")))
                         .with("driver", Values.text("overlay"))))
                 .containsExactly(
@@ -141,13 +141,13 @@ class NetworkValidatorTest {
                         .toList()));
     }
 
-    private static List<String> problems(Entries body) {
-        EvaluatedBlock item = item(body);
-        new NetworkValidator().accept(item);
-        return item.problems().list().stream().map(Diagnostic::detail).toList();
+    private static List<String> validate(Entries body) {
+        EvaluatedBlock block = evaluatedBlock(body);
+        new NetworkValidator().accept(block);
+        return block.diagnostics().list().stream().map(Diagnostic::detail).toList();
     }
 
-    private static EvaluatedBlock item(Entries body) {
+    private static EvaluatedBlock evaluatedBlock(Entries body) {
         SourcePosition start = SourcePosition.START;
         return new EvaluatedBlock(
                 Address.of("network", "n"),

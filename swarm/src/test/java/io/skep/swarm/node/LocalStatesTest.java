@@ -14,7 +14,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.Replan;
+import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.membership.CheckUnlockKey;
@@ -38,34 +38,34 @@ class LocalStatesTest {
     private static final Entries MANAGER = Fleet.spec("manager");
     private static final Entries UNLOCKED = MANAGER.with("locked", Values.bool(false));
 
-    private static Fleet three() throws Exception {
-        return new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
+    private static Fleet threeManagers() throws Exception {
+        return new Fleet("a", "b", "c").formSwarm("a=manager", "b=manager", "c=manager");
     }
 
     private static Fleet autolocked() throws Exception {
-        Fleet fleet = three();
-        new Replan(fleet.world, fleet.swarm, Cluster.ADDRESS, Entries.NONE)
-                .to(Entries.NONE.with("autolock", Values.bool(true)));
+        Fleet fleet = threeManagers();
+        new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE)
+                .apply(Entries.NONE.with("autolock", Values.bool(true)));
         return fleet;
     }
 
     @Test
     void a_locked_manager_is_detected_and_unlocked_without_leaking_the_key() throws Exception {
         Fleet fleet = autolocked();
-        Replan b = new Replan(fleet.world, fleet.node, B, UNLOCKED);
+        ResourceUpdateFixture b = new ResourceUpdateFixture(fleet.context, fleet.node, B, UNLOCKED);
         fleet.engine("b").restart();
 
         assertThat(b.differences(UNLOCKED)).singleElement().satisfies(each -> {
             assertThat(each.path()).isEqualTo("locked");
-            assertThat(each.replaces()).isFalse();
+            assertThat(each.forcesReplacement()).isFalse();
         });
         List<Step> steps = b.steps(UNLOCKED);
-        fleet.world.run(steps);
-        fleet.world.run(steps);
+        fleet.context.run(steps);
+        fleet.context.run(steps);
 
         assertThat(b.differences(UNLOCKED)).isEmpty();
         assertThat(fleet.engine("b").writes()).containsOnlyOnce("POST /swarm/unlock");
-        assertThat(steps + fleet.world.lines().toString() + fleet.world.outputs("node") + fleet.world.outputs("swarm"))
+        assertThat(steps + fleet.context.lines().toString() + fleet.context.outputs("node") + fleet.context.outputs("swarm"))
                 .doesNotContain("SWMKEY");
     }
 
@@ -76,17 +76,17 @@ class LocalStatesTest {
         Entries rotated = Entries.NONE
                 .with("autolock", Values.bool(true))
                 .with("rotate", Values.textEntries(Map.of("unlock_key", "2")));
-        new Replan(fleet.world, fleet.swarm, Cluster.ADDRESS, Entries.NONE.with("autolock", Values.bool(true)))
-                .to(rotated);
-        Replan b = new Replan(fleet.world, fleet.node, B, UNLOCKED);
+        new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE.with("autolock", Values.bool(true)))
+                .apply(rotated);
+        ResourceUpdateFixture b = new ResourceUpdateFixture(fleet.context, fleet.node, B, UNLOCKED);
 
-        assertThatThrownBy(() -> fleet.world.run(b.steps(UNLOCKED)))
+        assertThatThrownBy(() -> fleet.context.run(b.steps(UNLOCKED)))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("invalid key")
                 .hasMessageContaining("-replace='node.b'")
                 .message()
                 .doesNotContain("SWMKEY");
-        replaced(fleet, B, UNLOCKED);
+        replace(fleet, B, UNLOCKED);
         assertThat(b.differences(UNLOCKED)).isEmpty();
         assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(3);
     }
@@ -95,29 +95,29 @@ class LocalStatesTest {
     void reports_the_unlock_command_when_every_manager_is_locked() throws Exception {
         Fleet fleet = autolocked();
         List.of("a", "b", "c").forEach(name -> fleet.engine(name).restart());
-        assertThat(fleet.world.look(fleet.node, B, Optional.of(UNLOCKED)))
+        assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.of(UNLOCKED)))
                 .isInstanceOfSatisfying(
-                        Observed.Unreachable.class, seen -> assertThat(seen.why()).contains("run `skep swarm unlock`"));
+                        Observed.Unreachable.class, observed -> assertThat(observed.reason()).contains("run `skep swarm unlock`"));
     }
 
     @Test
     void a_manager_locked_by_unmanaged_autolock_is_unreachable_with_advice() throws Exception {
         Fleet fleet = autolocked();
         fleet.engine("b").restart();
-        assertThat(fleet.look(B, "manager"))
+        assertThat(fleet.readNode(B, "manager"))
                 .isInstanceOfSatisfying(
-                        Observed.Unreachable.class, seen -> assertThat(seen.why()).contains("Set autolock = true"));
+                        Observed.Unreachable.class, observed -> assertThat(observed.reason()).contains("Set autolock = true"));
     }
 
     @Test
     void a_locked_manager_can_be_destroyed_or_unlocked_by_a_topology_that_disables_autolock() throws Exception {
         Fleet fleet = autolocked();
         fleet.engine("b").restart();
-        RefreshTarget gone = new RefreshTarget(B, Optional.empty(), Optional.of(MANAGER), fleet.world.outputs(B));
-        assertThat(fleet.node.look(fleet.world, gone)).isInstanceOf(Observed.Present.class);
+        RefreshTarget removedTarget = new RefreshTarget(B, Optional.empty(), Optional.of(MANAGER), fleet.context.outputs(B));
+        assertThat(fleet.node.read(fleet.context, removedTarget)).isInstanceOf(Observed.Present.class);
 
-        Replan b = new Replan(fleet.world, fleet.node, B, UNLOCKED);
-        b.to(MANAGER);
+        ResourceUpdateFixture b = new ResourceUpdateFixture(fleet.context, fleet.node, B, UNLOCKED);
+        b.apply(MANAGER);
         assertThat(fleet.engine("b").member().state()).isEqualTo("active");
         assertThat(b.differences(MANAGER)).isEmpty();
     }
@@ -126,14 +126,14 @@ class LocalStatesTest {
     void the_unlock_key_is_not_checked_before_a_stopped_engine_is_started() {
         Address engine = Address.of("engine", "b");
         Change.Update node = new Change.Update(B, UNLOCKED, UNLOCKED, List.of());
-        FakePlanContext silent = Fleet.staying().saw(Cluster.ADDRESS, new Observed.Unreachable("no manager answers"));
+        FakePlanContext unreachableSwarm = Fleet.planKeepingSwarm().withObserved(Cluster.ADDRESS, new Observed.Unreachable("no manager answers"));
         Entries down = Entries.NONE.with("running", Values.bool(false));
 
         assertThat(new NodeType(_ -> List.of())
-                        .before(node, new Change.Update(engine, down, Entries.NONE, List.of()), silent))
+                        .stepsBeforeDependencyChange(node, new Change.Update(engine, down, Entries.NONE, List.of()), unreachableSwarm))
                 .isEmpty();
         assertThat(new NodeType(_ -> List.of())
-                        .before(node, new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()), silent))
+                        .stepsBeforeDependencyChange(node, new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()), unreachableSwarm))
                 .containsExactly(new CheckUnlockKey(B));
     }
 
@@ -141,15 +141,15 @@ class LocalStatesTest {
     void an_engine_change_is_followed_by_unlocking_its_manager() {
         Change engine = new Change.Update(Address.of("engine", "b"), Entries.NONE, Entries.NONE, List.of());
         NodeType node = new NodeType(_ -> List.of());
-        var following = node.following(UNLOCKED, engine);
+        var following = node.inducedDifferences(UNLOCKED, engine);
 
-        assertThat(node.following(MANAGER, engine)).isEmpty();
-        assertThat(node.following(UNLOCKED, new Change.NoOp(Address.of("engine", "b"))))
+        assertThat(node.inducedDifferences(MANAGER, engine)).isEmpty();
+        assertThat(node.inducedDifferences(UNLOCKED, new Change.NoOp(Address.of("engine", "b"))))
                 .isEmpty();
         Observed swarm = new Observed.Present(Entries.NONE.with("autolock", Values.bool(true)), Entries.NONE);
-        assertThat(node.steps(
+        assertThat(node.planSteps(
                         new Change.Update(B, UNLOCKED, UNLOCKED, following),
-                        Fleet.staying().saw(Cluster.ADDRESS, swarm)))
+                        Fleet.planKeepingSwarm().withObserved(Cluster.ADDRESS, swarm)))
                 .first()
                 .isEqualTo(new UnlockNode(B));
     }
@@ -157,16 +157,16 @@ class LocalStatesTest {
     @ParameterizedTest
     @ValueSource(strings = {"error", "inactive", "pending"})
     void a_host_that_lost_its_membership_leaves_and_rejoins(String state) throws Exception {
-        Fleet fleet = three();
-        String before = Values.textOf(fleet.world.outputs(B), "node_id").orElseThrow();
-        fleet.engine("b").member().become(state, "", null);
+        Fleet fleet = threeManagers();
+        String before = Values.textOf(fleet.context.outputs(B), "node_id").orElseThrow();
+        fleet.engine("b").member().setMembership(state, "", null);
 
-        Replan b = new Replan(fleet.world, fleet.node, B, MANAGER);
+        ResourceUpdateFixture b = new ResourceUpdateFixture(fleet.context, fleet.node, B, MANAGER);
         assertThat(b.differences(MANAGER)).singleElement().satisfies(each -> {
             assertThat(each.path()).isEqualTo("joined");
-            assertThat(each.replaces()).isTrue();
+            assertThat(each.forcesReplacement()).isTrue();
         });
-        replaced(fleet, B, MANAGER);
+        replace(fleet, B, MANAGER);
 
         assertThat(b.differences(MANAGER)).isEmpty();
         assertThat(fleet.swarmOf("a").objects("nodes"))
@@ -176,11 +176,11 @@ class LocalStatesTest {
 
     @Test
     void a_node_whose_certificate_expired_while_it_was_off_rejoins() throws Exception {
-        Fleet fleet = three();
-        fleet.engine("c").member().inTrouble("error", "x509: certificate has expired or is not yet valid");
-        assertThat(new Replan(fleet.world, fleet.node, C, MANAGER).differences(MANAGER))
+        Fleet fleet = threeManagers();
+        fleet.engine("c").member().setStateAndError("error", "x509: certificate has expired or is not yet valid");
+        assertThat(new ResourceUpdateFixture(fleet.context, fleet.node, C, MANAGER).differences(MANAGER))
                 .hasSize(1);
-        replaced(fleet, C, MANAGER);
+        replace(fleet, C, MANAGER);
 
         assertThat(fleet.engine("c").member().state()).isEqualTo("active");
         assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(3);
@@ -188,41 +188,41 @@ class LocalStatesTest {
 
     @Test
     void a_node_that_the_managers_no_longer_know_leaves_and_rejoins() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        String id = Values.textOf(fleet.world.outputs(B), "node_id").orElseThrow();
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        String id = Values.textOf(fleet.context.outputs(B), "node_id").orElseThrow();
         fleet.swarmOf("a").removeByHand("nodes", id);
 
-        Replan b = new Replan(fleet.world, fleet.node, B, Fleet.spec("worker"));
+        ResourceUpdateFixture b = new ResourceUpdateFixture(fleet.context, fleet.node, B, Fleet.spec("worker"));
         assertThat(b.differences(Fleet.spec("worker")))
                 .anySatisfy(each -> assertThat(each.path()).isEqualTo("joined"));
-        replaced(fleet, B, Fleet.spec("worker"));
+        replace(fleet, B, Fleet.spec("worker"));
         assertThat(b.differences(Fleet.spec("worker"))).isEmpty();
         assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(2);
     }
 
     @Test
     void a_host_without_a_node_id_does_not_leave_while_the_node_is_ready() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "z").formed("a=manager", "b=worker");
-        String id = Values.textOf(fleet.world.outputs(B), "node_id").orElseThrow();
-        fleet.world.with("b", "10.0.0.99", fleet.engine("z"));
-        fleet.engine("z").member().become("error", "", null);
-        fleet.world.run(List.of(new LeaveSwarm(B, DemoteNode.SWARM_STAYS)));
+        Fleet fleet = new Fleet("a", "b", "z").formSwarm("a=manager", "b=worker");
+        String id = Values.textOf(fleet.context.outputs(B), "node_id").orElseThrow();
+        fleet.context.withHost("b", "10.0.0.99", fleet.engine("z"));
+        fleet.engine("z").member().setMembership("error", "", null);
+        fleet.context.run(List.of(new LeaveSwarm(B, DemoteNode.SWARM_STAYS)));
         assertThat(fleet.engine("z").writes()).isEmpty();
         assertThat(id).isNotEmpty();
     }
 
     @Test
     void a_manager_whose_host_address_changed_rejoins_with_the_new_address() throws Exception {
-        Fleet fleet = three();
-        fleet.world.with("b", "10.0.0.77", fleet.engine("b"));
-        Command ask = Command.reading("ip", "-o", "addr", "show");
-        fleet.engine("b").answers(ask, new CommandResult(0, "2: eth0    inet 10.0.0.77/24 scope global eth0\n", ""));
+        Fleet fleet = threeManagers();
+        fleet.context.withHost("b", "10.0.0.77", fleet.engine("b"));
+        Command showAddresses = Command.readOnly("ip", "-o", "addr", "show");
+        fleet.engine("b").answers(showAddresses, new CommandResult(0, "2: eth0    inet 10.0.0.77/24 scope global eth0\n", ""));
 
-        Replan b = new Replan(fleet.world, fleet.node, B, MANAGER);
+        ResourceUpdateFixture b = new ResourceUpdateFixture(fleet.context, fleet.node, B, MANAGER);
         assertThat(b.differences(MANAGER))
                 .singleElement()
                 .satisfies(each -> assertThat(each.path()).isEqualTo("joined"));
-        replaced(fleet, B, MANAGER);
+        replace(fleet, B, MANAGER);
 
         assertThat(b.differences(MANAGER)).isEmpty();
         assertThat(fleet.engine("b").requests())
@@ -231,14 +231,14 @@ class LocalStatesTest {
 
     @Test
     void no_drift_if_the_host_still_has_the_address_or_cannot_list_its_addresses() throws Exception {
-        Fleet fleet = three();
-        fleet.world.with("b", "198.51.100.7", fleet.engine("b"));
-        Replan b = new Replan(fleet.world, fleet.node, B, MANAGER);
+        Fleet fleet = threeManagers();
+        fleet.context.withHost("b", "198.51.100.7", fleet.engine("b"));
+        ResourceUpdateFixture b = new ResourceUpdateFixture(fleet.context, fleet.node, B, MANAGER);
         assertThat(b.differences(MANAGER)).isEmpty();
-        Command ask = Command.reading("ip", "-o", "addr", "show");
+        Command showAddresses = Command.readOnly("ip", "-o", "addr", "show");
         fleet.engine("b")
                 .answers(
-                        ask,
+                        showAddresses,
                         new CommandResult(
                                 0,
                                 "2: eth0    inet 10.0.0.11/24 scope global eth0\n3: eth1    inet 198.51.100.7/24 scope"
@@ -249,20 +249,20 @@ class LocalStatesTest {
 
     @Test
     void exclusive_removes_unmanaged_labels() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        String id = Values.textOf(fleet.world.outputs(B), "node_id").orElseThrow();
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        String id = Values.textOf(fleet.context.outputs(B), "node_id").orElseThrow();
         fleet.swarmOf("a")
                 .byHand("nodes", id, node -> ((ObjectNode) node.path("Spec").path("Labels")).put("theirs", "1"));
         Entries plain = Fleet.spec("worker").with("exclusive", Values.bool(true));
         Entries exclusive = plain.with("other_labels", Values.texts(List.of()));
-        Replan b = new Replan(fleet.world, fleet.node, B, Fleet.spec("worker"));
+        ResourceUpdateFixture b = new ResourceUpdateFixture(fleet.context, fleet.node, B, Fleet.spec("worker"));
 
         assertThat(b.differences(Fleet.spec("worker"))).isEmpty();
         assertThat(b.differences(exclusive).toString()).contains("other_labels", "theirs");
-        b.to(exclusive);
+        b.apply(exclusive);
 
         assertThat(b.differences(exclusive)).isEmpty();
-        b.to(Fleet.spec("worker"));
+        b.apply(Fleet.spec("worker"));
         assertThat(b.differences(Fleet.spec("worker"))).isEmpty();
         assertThat(fleet.swarmOf("a").objects("nodes").toString()).doesNotContain("theirs");
         assertThat(NodeType.resource(Address.of("host", "b"), Entries.NONE.with("exclusive", Values.bool(true)), "")
@@ -273,29 +273,29 @@ class LocalStatesTest {
 
     @Test
     void rotate_after_join_rotates_the_tokens_after_the_last_join() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formed("a=manager");
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager");
         String before = fleet.swarmOf("a").token("worker");
         Entries worker = Fleet.spec("worker");
-        FakePlanContext planned = new FakePlanContext()
-                .wants(Cluster.ADDRESS, Entries.NONE.with("rotate_after_join", Values.bool(true)))
-                .wants(B, worker)
-                .wants(C, worker)
-                .changes(new Change.Create(B, worker, false))
-                .changes(new Change.Create(C, worker, false));
+        FakePlanContext planContext = new FakePlanContext()
+                .withDesired(Cluster.ADDRESS, Entries.NONE.with("rotate_after_join", Values.bool(true)))
+                .withDesired(B, worker)
+                .withDesired(C, worker)
+                .withChange(new Change.Create(B, worker, false))
+                .withChange(new Change.Create(C, worker, false));
         NodeType type = new NodeType(_ -> List.of());
-        List<Step> first = type.steps(planned.change(B), planned);
-        List<Step> last = type.steps(planned.change(C), planned);
+        List<Step> first = type.planSteps(planContext.change(B), planContext);
+        List<Step> last = type.planSteps(planContext.change(C), planContext);
 
         assertThat(first).noneMatch(RotateJoinTokens.class::isInstance);
         assertThat(last).last().isEqualTo(new RotateJoinTokens(C));
-        fleet.world.run(first);
-        fleet.world.run(last);
+        fleet.context.run(first);
+        fleet.context.run(last);
         assertThat(fleet.swarmOf("a").token("worker")).isNotEqualTo(before);
-        assertThat(new Replan(fleet.world, fleet.swarm, Cluster.ADDRESS, Entries.NONE).differences(Entries.NONE))
+        assertThat(new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE).differences(Entries.NONE))
                 .isEmpty();
     }
 
-    private static void replaced(Fleet fleet, Address node, Entries spec) throws Exception {
-        fleet.world.run(fleet.node.steps(new Change.Replace(node, spec, spec, List.of()), Fleet.staying()));
+    private static void replace(Fleet fleet, Address node, Entries spec) throws Exception {
+        fleet.context.run(fleet.node.planSteps(new Change.Replace(node, spec, spec, List.of()), Fleet.planKeepingSwarm()));
     }
 }

@@ -23,39 +23,39 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupFileTest {
 
     private static final StateEncryption KEY = StateEncryption.with(new Passphrase("a passphrase for tests"));
-    private static final String UNLOCK = "SWMKEY-1-canaryOfTheUnlockKey";
+    private static final String UNLOCK_KEY = "SWMKEY-1-canaryOfTheUnlockKey";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path file() {
-        return folder.resolve("kept/shop.backup");
+        return directory.resolve("kept/shop.backup");
     }
 
     @Test
     void round_trips_a_backup_without_storing_plaintext() throws Exception {
-        BackupFile backup = backup(whole());
+        BackupFile backup = backup(completeArchive());
         backup.write(file(), KEY);
 
         BackupFile read = BackupFile.read(file(), KEY);
 
         assertThat(read).isEqualTo(backup);
-        assertThat(read.facts().unlockKey()).isEqualTo(UNLOCK);
-        assertThat(Files.readString(file())).doesNotContain(UNLOCK, "cluster1", "docker-state");
+        assertThat(read.metadata().unlockKey()).isEqualTo(UNLOCK_KEY);
+        assertThat(Files.readString(file())).doesNotContain(UNLOCK_KEY, "cluster1", "docker-state");
         assertThat(Files.getPosixFilePermissions(file())).hasSize(2);
-        assertThat(backup.toString()).doesNotContain(UNLOCK);
+        assertThat(backup.toString()).doesNotContain(UNLOCK_KEY);
     }
 
     @Test
     void rejects_a_file_truncated_at_any_record() throws Exception {
-        backup(whole()).write(file(), KEY);
+        backup(completeArchive()).write(file(), KEY);
         List<String> lines = Files.readAllLines(file());
         assertThat(lines).hasSizeGreaterThan(3);
 
-        for (int left = 0; left < lines.size(); left++) {
-            Files.write(file(), lines.subList(0, left));
+        for (int lineCount = 0; lineCount < lines.size(); lineCount++) {
+            Files.write(file(), lines.subList(0, lineCount));
             assertThatThrownBy(() -> BackupFile.read(file(), KEY))
-                    .as("%d of %d lines", left, lines.size())
+                    .as("%d of %d lines", lineCount, lines.size())
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("truncated");
         }
@@ -63,7 +63,7 @@ class BackupFileTest {
 
     @Test
     void rejects_reordered_records_a_wrong_key_and_other_file_kinds() throws Exception {
-        backup(whole()).write(file(), KEY);
+        backup(completeArchive()).write(file(), KEY);
         List<String> lines = Files.readAllLines(file());
 
         assertThatThrownBy(() -> BackupFile.read(file(), StateEncryption.with(new Passphrase("another passphrase"))))
@@ -71,7 +71,7 @@ class BackupFileTest {
         assertThatThrownBy(() -> BackupFile.read(file(), StateEncryption.NONE)).hasMessageContaining("is encrypted");
         Files.write(file(), List.of(lines.get(0), lines.get(1), lines.get(3), lines.get(2)));
         assertThatThrownBy(() -> BackupFile.read(file(), KEY)).hasMessageContaining("record 2");
-        Files.write(file(), KEY.sealed(new EncryptionContext("state", "x", 1), "{}".getBytes(StandardCharsets.UTF_8)));
+        Files.write(file(), KEY.encrypt(new EncryptionContext("state", "x", 1), "{}".getBytes(StandardCharsets.UTF_8)));
         assertThatThrownBy(() -> BackupFile.read(file(), KEY)).hasMessageContaining("is not a swarm backup. It is a state file");
     }
 
@@ -80,7 +80,7 @@ class BackupFileTest {
         assertThatThrownBy(() -> BackupFile.read(file(), KEY))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("shop.backup cannot be read");
-        Path binary = folder.resolve("binary.backup");
+        Path binary = directory.resolve("binary.backup");
         Files.write(binary, new byte[] {(byte) 0xff, (byte) 0xfe, 10, (byte) 0xc0, 10});
         assertThatThrownBy(() -> BackupFile.read(binary, KEY))
                 .isInstanceOf(UserError.class)
@@ -89,7 +89,7 @@ class BackupFileTest {
 
     @Test
     void never_overwrites_an_existing_file() throws Exception {
-        BackupFile backup = backup(whole());
+        BackupFile backup = backup(completeArchive());
         backup.write(file(), KEY);
 
         assertThatThrownBy(() -> backup.write(file(), KEY))
@@ -99,20 +99,20 @@ class BackupFileTest {
 
     @Test
     void rejects_an_archive_that_is_missing_a_required_file() throws Exception {
-        for (String member : List.of(
+        for (String entry : List.of(
                 "docker-state.json", "state.json", "certificates/swarm-node.key", "raft/wal-v3-encrypted/0-0.wal")) {
-            whole();
-            Files.delete(folder.resolve("swarm").resolve(member));
-            assertThatThrownBy(() -> backup(packed()).check("It")).isInstanceOf(UserError.class);
+            completeArchive();
+            Files.delete(directory.resolve("swarm").resolve(entry));
+            assertThatThrownBy(() -> backup(createArchive()).validate("It")).isInstanceOf(UserError.class);
         }
     }
 
     @Test
     void rejects_a_truncated_archive() throws Exception {
-        byte[] archive = whole();
-        backup(archive).check("It");
+        byte[] archive = completeArchive();
+        backup(archive).validate("It");
         for (int length : List.of(0, 10, archive.length / 2, archive.length - 1)) {
-            assertThatThrownBy(() -> backup(Arrays.copyOf(archive, length)).check("It"))
+            assertThatThrownBy(() -> backup(Arrays.copyOf(archive, length)).validate("It"))
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("cannot be read to the end");
         }
@@ -130,7 +130,7 @@ class BackupFileTest {
                         "28.5.2",
                         Instant.parse("2026-11-22T02:00:00Z"),
                         true,
-                        UNLOCK,
+                        UNLOCK_KEY,
                         List.of("a (manager)", "b (manager)"),
                         Sha256.hex(archive),
                         archive.length),
@@ -138,10 +138,10 @@ class BackupFileTest {
     }
 
     /** Creates a complete archive that spans more than one record. */
-    private byte[] whole() throws IOException, InterruptedException {
+    private byte[] completeArchive() throws IOException, InterruptedException {
         byte[] log = new byte[600_000];
         new Random(1).nextBytes(log);
-        Path swarm = folder.resolve("swarm");
+        Path swarm = directory.resolve("swarm");
         Files.createDirectories(swarm.resolve("certificates"));
         Files.createDirectories(swarm.resolve("raft/wal-v3-encrypted"));
         for (String name : List.of("docker-state.json", "state.json")) {
@@ -151,11 +151,11 @@ class BackupFileTest {
             Files.writeString(swarm.resolve("certificates").resolve(name), name);
         }
         Files.write(swarm.resolve("raft/wal-v3-encrypted/0-0.wal"), log);
-        return packed();
+        return createArchive();
     }
 
-    private byte[] packed() throws IOException, InterruptedException {
-        Path archive = folder.resolve("archive.tar.gz");
+    private byte[] createArchive() throws IOException, InterruptedException {
+        Path archive = directory.resolve("archive.tar.gz");
         Process tar = new ProcessBuilder(
                         "tar",
                         "--create",
@@ -163,7 +163,7 @@ class BackupFileTest {
                         "--file",
                         archive.toString(),
                         "--directory",
-                        folder.toString(),
+                        directory.toString(),
                         "swarm")
                 .start();
         assertThat(tar.waitFor()).isZero();

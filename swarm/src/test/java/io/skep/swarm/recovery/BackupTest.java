@@ -13,7 +13,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.Replan;
+import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
 import java.time.Instant;
@@ -25,145 +25,145 @@ import org.junit.jupiter.api.Test;
 /** Tests backing up a manager that the swarm can spare, and restoring the swarm on another host. */
 class BackupTest {
 
-    private static final String ROOT = "/var/lib/docker";
-    private static final Instant AT = Instant.parse("2026-11-22T02:00:00Z");
+    private static final String DATA_ROOT = "/var/lib/docker";
+    private static final Instant BACKUP_TIME = Instant.parse("2026-11-22T02:00:00Z");
 
-    private static Fleet three() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
+    private static Fleet threeManagers() throws Exception {
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=manager", "c=manager");
         for (String name : List.of("a", "b", "c")) {
-            fleet.engine(name).answers(RaftCommands.pack(ROOT), new CommandResult(0, "", ""));
-            fleet.engine(name).answers(RaftCommands.forget(ROOT), new CommandResult(0, "", ""));
+            fleet.engine(name).answers(RaftCommands.pack(DATA_ROOT), new CommandResult(0, "", ""));
+            fleet.engine(name).answers(RaftCommands.removeArchive(DATA_ROOT), new CommandResult(0, "", ""));
         }
         return fleet;
     }
 
     @Test
     void selects_a_non_leader_unless_a_manager_is_specified() throws Exception {
-        Fleet fleet = three();
+        Fleet fleet = threeManagers();
 
-        BackupSource source = BackupSource.of(fleet.world, Optional.empty(), AT);
+        BackupSource source = BackupSource.select(fleet.context, Optional.empty(), BACKUP_TIME);
 
         assertThat(source.address()).isEqualTo(Fleet.node("b"));
-        assertThat(source.managers()).isEqualTo(3);
-        assertThat(source.facts().nodes()).contains("a (manager)", "c (manager)");
-        assertThat(source.facts().autolocked()).isFalse();
-        assertThat(BackupSource.of(fleet.world, Optional.of("c"), AT).address()).isEqualTo(Fleet.node("c"));
-        assertThatThrownBy(() -> BackupSource.of(fleet.world, Optional.of("x"), AT))
+        assertThat(source.managerCount()).isEqualTo(3);
+        assertThat(source.metadata().nodes()).contains("a (manager)", "c (manager)");
+        assertThat(source.metadata().autolocked()).isFalse();
+        assertThat(BackupSource.select(fleet.context, Optional.of("c"), BACKUP_TIME).address()).isEqualTo(Fleet.node("c"));
+        assertThatThrownBy(() -> BackupSource.select(fleet.context, Optional.of("x"), BACKUP_TIME))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("x is none of the managers that answer");
     }
 
     @Test
     void restarts_and_unlocks_the_manager_of_an_autolocked_swarm() throws Exception {
-        Fleet fleet = three();
-        new Replan(fleet.world, fleet.swarm, Cluster.ADDRESS, Entries.NONE)
-                .to(Entries.NONE.with("autolock", Values.bool(true)));
-        BackupSource source = BackupSource.of(fleet.world, Optional.empty(), AT);
-        assertThat(source.facts().unlockKey()).startsWith("SWMKEY");
+        Fleet fleet = threeManagers();
+        new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE)
+                .apply(Entries.NONE.with("autolock", Values.bool(true)));
+        BackupSource source = BackupSource.select(fleet.context, Optional.empty(), BACKUP_TIME);
+        assertThat(source.metadata().unlockKey()).startsWith("SWMKEY");
 
-        fleet.world.run(List.of(new PackRaft(source.address(), source.facts().node(), "now", PackRaft.KEPT)));
+        fleet.context.run(List.of(new PackRaft(source.address(), source.metadata().nodeId(), "now", PackRaft.KEEP_QUORUM)));
         fleet.engine("b").restart();
         assertThat(fleet.engine("b").member().state()).isEqualTo("locked");
-        fleet.world.run(List.of(new AwaitManager(source.address()), new RemoveRemoteArchive(source.address())));
+        fleet.context.run(List.of(new AwaitManagerReturn(source.address()), new RemoveRemoteArchive(source.address())));
 
         assertThat(fleet.engine("b").member().state()).isEqualTo("active");
         assertThat(fleet.engine("b").commands())
-                .contains(RaftCommands.pack(ROOT).line())
+                .contains(RaftCommands.pack(DATA_ROOT).line())
                 .last()
                 .isEqualTo("rm -f /var/lib/docker/skep-backup.tar.gz");
-        assertThat(fleet.world.lines() + fleet.world.outputs("node").toString()).doesNotContain("SWMKEY");
+        assertThat(fleet.context.lines() + fleet.context.outputs("node").toString()).doesNotContain("SWMKEY");
     }
 
     @Test
     void does_not_stop_a_manager_needed_for_quorum_unless_allowed() throws Exception {
-        Fleet fleet = three();
+        Fleet fleet = threeManagers();
         String id =
-                Values.textOf(fleet.world.outputs(Fleet.node("b")), "node_id").orElseThrow();
+                Values.textOf(fleet.context.outputs(Fleet.node("b")), "node_id").orElseThrow();
         fleet.engine("c").silence();
-        fleet.world.silence("c");
+        fleet.context.makeUnreachable("c");
 
-        assertThatThrownBy(() -> fleet.world.run(RecoveryOperations.backup(Fleet.node("b"), id, "now", false)))
+        assertThatThrownBy(() -> fleet.context.run(RecoveryOperations.backupSteps(Fleet.node("b"), id, "now", false)))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("only 1 of 3 managers would remain reachable");
         assertThat(fleet.engine("b").commands()).isEmpty();
-        fleet.world.run(RecoveryOperations.backup(Fleet.node("b"), id, "now", true));
+        fleet.context.run(RecoveryOperations.backupSteps(Fleet.node("b"), id, "now", true));
         assertThat(fleet.engine("b").commands())
-                .containsExactly(RaftCommands.pack(ROOT).line());
+                .containsExactly(RaftCommands.pack(DATA_ROOT).line());
     }
 
     @Test
     void restores_a_swarm_on_a_host_with_a_different_address() throws Exception {
-        Fleet fleet = three();
-        String old =
-                Values.textOf(fleet.world.outputs(Fleet.node("b")), "node_id").orElseThrow();
-        FleetLost lost = new FleetLost(fleet);
-        Address host = lost.newHost("n", "10.9.0.1");
-        lost.unpacks("n", "now", old);
+        Fleet fleet = threeManagers();
+        String originalNodeId =
+                Values.textOf(fleet.context.outputs(Fleet.node("b")), "node_id").orElseThrow();
+        LostFleet lost = new LostFleet(fleet);
+        Address host = lost.addHost("n", "10.9.0.1");
+        lost.stubRestore("n", "now", originalNodeId);
 
-        List<Step> steps = RecoveryOperations.restoration(state(), host, facts(old), "now");
-        fleet.world.run(steps.subList(0, steps.size() - 1));
-        fleet.world.run(steps);
+        List<Step> steps = RecoveryOperations.restoreSteps(state(), host, metadata(originalNodeId), "now");
+        fleet.context.run(steps.subList(0, steps.size() - 1));
+        fleet.context.run(steps);
 
         assertThat(lost.swarm().objects("nodes")).singleElement().satisfies(node -> {
-            assertThat(node.path("ID").asString("")).isEqualTo(old);
+            assertThat(node.path("ID").asString("")).isEqualTo(originalNodeId);
             assertThat(node.path("ManagerStatus").path("Addr").asString("")).isEqualTo("10.0.0.11:2377");
         });
-        assertThat(Values.textOf(fleet.world.outputs(host.as("node")), "node_id"))
-                .hasValue(old);
-        assertThat(Values.textOf(fleet.world.outputs(Cluster.ADDRESS), "manager"))
+        assertThat(Values.textOf(fleet.context.outputs(host.as("node")), "node_id"))
+                .hasValue(originalNodeId);
+        assertThat(Values.textOf(fleet.context.outputs(Cluster.ADDRESS), "manager"))
                 .hasValue("host.n");
-        assertThat(fleet.look(Fleet.node("a"), "manager")).isInstanceOf(Observed.Absent.class);
+        assertThat(fleet.readNode(Fleet.node("a"), "manager")).isInstanceOf(Observed.Absent.class);
     }
 
     @Test
     void rejects_a_second_restore_after_the_first_has_completed() throws Exception {
-        Fleet fleet = three();
-        Address host = restored(fleet);
+        Fleet fleet = threeManagers();
+        Address host = restoreOnNewHost(fleet);
 
-        assertThatThrownBy(() -> RestoreTarget.of(fleet.world, "n", "sum")).hasMessageContaining("The swarm is still running");
-        assertThatThrownBy(() -> fleet.world.run(RecoveryOperations.restoration(state(), host, facts("node"), "later")))
+        assertThatThrownBy(() -> RestoreTarget.resolve(fleet.context, "n", "sum")).hasMessageContaining("The swarm is still running");
+        assertThatThrownBy(() -> fleet.context.run(RecoveryOperations.restoreSteps(state(), host, metadata("node"), "later")))
                 .hasMessageContaining("n is in a swarm");
     }
 
     @Test
     void next_plan_finds_a_restored_swarm_whose_node_is_not_in_the_state() throws Exception {
-        Fleet fleet = three();
-        Address host = restored(fleet);
+        Fleet fleet = threeManagers();
+        Address host = restoreOnNewHost(fleet);
         // An operation discards the outputs of a resource that is not in the state.
-        fleet.world.forget(host.as("node"));
+        fleet.context.forget(host.as("node"));
 
-        assertThat(Managers.find(fleet.world))
+        assertThat(Managers.find(fleet.context))
                 .isInstanceOfSatisfying(
-                        Managers.Found.Reached.class,
+                        Managers.SearchResult.Reached.class,
                         reached -> assertThat(reached.host()).isEqualTo(host));
-        assertThat(fleet.world.look(fleet.swarm, Cluster.ADDRESS, Optional.of(Entries.NONE)))
+        assertThat(fleet.context.connectReadOnly(fleet.swarm, Cluster.ADDRESS, Optional.of(Entries.NONE)))
                 .isInstanceOf(Observed.Present.class);
-        assertThat(fleet.look(host.as("node"), "manager")).isInstanceOf(Observed.Present.class);
-        fleet.world.forget(host.as("node"));
-        fleet.world.run(fleet.join(host.as("node"), "manager"));
+        assertThat(fleet.readNode(host.as("node"), "manager")).isInstanceOf(Observed.Present.class);
+        fleet.context.forget(host.as("node"));
+        fleet.context.run(fleet.joinSteps(host.as("node"), "manager"));
         assertThat(fleet.engine("n").requests()).noneMatch(request -> request.contains("/swarm/leave"));
     }
 
     @Test
     void does_not_force_a_new_cluster_on_a_node_that_does_not_match_the_backup() throws Exception {
-        Fleet fleet = three();
-        String other =
-                Values.textOf(fleet.world.outputs(Fleet.node("c")), "node_id").orElseThrow();
-        FleetLost lost = new FleetLost(fleet);
-        Address host = lost.newHost("n", "10.9.0.1");
-        lost.unpacks("n", "now", other);
+        Fleet fleet = threeManagers();
+        String otherNodeId =
+                Values.textOf(fleet.context.outputs(Fleet.node("c")), "node_id").orElseThrow();
+        LostFleet lost = new LostFleet(fleet);
+        Address host = lost.addHost("n", "10.9.0.1");
+        lost.stubRestore("n", "now", otherNodeId);
 
-        assertThatThrownBy(() -> fleet.world.run(RecoveryOperations.restoration(state(), host, facts("node"), "now")))
-                .hasMessageContaining("n is the node " + other + " of some swarm");
+        assertThatThrownBy(() -> fleet.context.run(RecoveryOperations.restoreSteps(state(), host, metadata("node"), "now")))
+                .hasMessageContaining("n is the node " + otherNodeId + " of some swarm");
     }
 
-    private static Address restored(Fleet fleet) throws Exception {
-        String old =
-                Values.textOf(fleet.world.outputs(Fleet.node("b")), "node_id").orElseThrow();
-        FleetLost lost = new FleetLost(fleet);
-        Address host = lost.newHost("n", "10.9.0.1");
-        lost.unpacks("n", "now", old);
-        fleet.world.run(RecoveryOperations.restoration(state(), host, facts(old), "now"));
+    private static Address restoreOnNewHost(Fleet fleet) throws Exception {
+        String originalNodeId =
+                Values.textOf(fleet.context.outputs(Fleet.node("b")), "node_id").orElseThrow();
+        LostFleet lost = new LostFleet(fleet);
+        Address host = lost.addHost("n", "10.9.0.1");
+        lost.stubRestore("n", "now", originalNodeId);
+        fleet.context.run(RecoveryOperations.restoreSteps(state(), host, metadata(originalNodeId), "now"));
         return host;
     }
 
@@ -171,22 +171,22 @@ class BackupTest {
         return new State("lineage", 1, "shop", new TreeMap<>(), new TreeMap<>());
     }
 
-    static BackupMetadata facts(String node) {
+    static BackupMetadata metadata(String node) {
         return new BackupMetadata(
-                "shop", "lineage", "cluster1", "b", node, "10.0.0.11", "28.5.2", AT, false, "", List.of(), "sum", 3);
+                "shop", "lineage", "cluster1", "b", node, "10.0.0.11", "28.5.2", BACKUP_TIME, false, "", List.of(), "sum", 3);
     }
 
     @Test
     void rejects_a_restore_on_a_swarm_member_or_while_the_swarm_is_reachable() throws Exception {
-        Fleet fleet = three();
+        Fleet fleet = threeManagers();
         Address host = Address.of("host", "a");
 
-        assertThatThrownBy(() -> fleet.world.run(List.of(new UnpackRaft(Cluster.ADDRESS, host, "sum", "now"))))
+        assertThatThrownBy(() -> fleet.context.run(List.of(new UnpackRaft(Cluster.ADDRESS, host, "sum", "now"))))
                 .hasMessageContaining("a is in a swarm");
-        assertThatThrownBy(() -> RestoreTarget.of(fleet.world, "a", "sum"))
+        assertThatThrownBy(() -> RestoreTarget.resolve(fleet.context, "a", "sum"))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("The swarm is still running");
-        assertThatThrownBy(() -> RestoreTarget.of(fleet.world, "x", "sum"))
+        assertThatThrownBy(() -> RestoreTarget.resolve(fleet.context, "x", "sum"))
                 .hasMessageContaining("skep apply -target='engine.x'");
     }
 }

@@ -29,10 +29,10 @@ class RaftCommandsTest {
         Files.createDirectories(root.resolve("swarm/raft"));
         Files.writeString(root.resolve("swarm/docker-state.json"), "{}");
         Files.createDirectories(root.resolve("bin"));
-        standIn("systemctl", "echo \"$@\" >> " + root + "/told\n");
+        stubCommand("systemctl", "echo \"$@\" >> " + root + "/told\n");
     }
 
-    private void standIn(String name, String script) throws IOException {
+    private void stubCommand(String name, String script) throws IOException {
         Path file = root.resolve("bin").resolve(name);
         Files.writeString(file, "#!/bin/sh\n" + script);
         assertThat(file.toFile().setExecutable(true)).isTrue();
@@ -47,34 +47,34 @@ class RaftCommandsTest {
                         + " lease is not expired (remaining ticks: 3)",
                 "5c [logterm: 2, index: 40] sent MsgVote request to 1b at term 8"
             })
-    void reads_the_engines_own_position_and_not_the_candidates(String last) throws Exception {
+    void reads_the_engines_own_position_and_not_the_candidates(String lastVote) throws Exception {
         Files.writeString(root.resolve("journal"), """
                 time="2026-01-01T00:00:00Z" level=info msg="5c [logterm: 1, index: 30] sent MsgVote request to 1b at term 2"
                 time="2026-01-01T00:00:01Z" level=info msg="%s" module=raft node=5c
                 time="2026-01-01T00:00:02Z" level=debug msg="5c [logterm: 1, index: 7] rejected MsgApp [logterm: 2, index: 7] from 1b"
                 time="2026-01-01T00:00:03Z" level=error msg="agent: session failed"
-                """.formatted(last));
-        standIn("journalctl", "cat " + root + "/journal\n");
+                """.formatted(lastVote));
+        stubCommand("journalctl", "cat " + root + "/journal\n");
 
-        String line = output(RaftCommands.position());
+        String line = output(RaftCommands.readLastVote());
 
-        assertThat(RaftPosition.told(line)).hasValue(new RaftPosition(2, 40));
+        assertThat(RaftPosition.parseLogLine(line)).hasValue(new RaftPosition(2, 40));
     }
 
     @Test
     void builds_the_expected_command_lines() {
-        assertThat(RaftCommands.position().line())
+        assertThat(RaftCommands.readLastVote().line())
                 .isEqualTo("journalctl -u docker -n 20000 --no-pager -o cat | grep -E 'logterm: [0-9]+, index:"
                         + " [0-9]+[^]]*\\] (sent|cast|ignored|rejected) Msg(Pre)?Vote' | tail -n 1");
-        assertThat(RaftCommands.position().changes()).isFalse();
-        assertThat(RaftCommands.files("/data").line())
+        assertThat(RaftCommands.readLastVote().mutates()).isFalse();
+        assertThat(RaftCommands.listLogFiles("/data").line())
                 .isEqualTo("ls /data/swarm/raft/snap-v3-encrypted /data/swarm/raft/wal-v3-encrypted");
-        assertThat(RaftCommands.locks("/data").line())
+        assertThat(RaftCommands.testKeyEncrypted("/data").line())
                 .isEqualTo("grep -q ENCRYPTED /data/swarm/certificates/swarm-node.key");
-        assertThat(RaftCommands.unmark("/data", "abc").line()).isEqualTo("rm -f /data/swarm/skep-restored-abc");
-        assertThat(RaftCommands.copies("/data").line()).isEqualTo("find /data -maxdepth 1 -name 'swarm-before-*'");
-        assertThat(RaftCommands.forget("/data").line()).isEqualTo("rm -f /data/skep-backup.tar.gz");
-        assertThat(RaftCommands.keep("/data", "now").line())
+        assertThat(RaftCommands.removeRestoreMarker("/data", "abc").line()).isEqualTo("rm -f /data/swarm/skep-restored-abc");
+        assertThat(RaftCommands.listCopies("/data").line()).isEqualTo("find /data -maxdepth 1 -name 'swarm-before-*'");
+        assertThat(RaftCommands.removeArchive("/data").line()).isEqualTo("rm -f /data/skep-backup.tar.gz");
+        assertThat(RaftCommands.copy("/data", "now").line())
                 .startsWith("sh -c '[ -e \"$2\" ] && exit 0\n")
                 .endsWith("' sh /data /data/swarm-before-now");
         assertThat(RaftCommands.pack("/data").line())
@@ -86,9 +86,9 @@ class RaftCommandsTest {
 
     @Test
     void copy_does_not_overwrite_an_existing_copy() throws Exception {
-        assertThat(run(RaftCommands.keep(root.toString(), "now"))).isZero();
+        assertThat(run(RaftCommands.copy(root.toString(), "now"))).isZero();
         Files.writeString(root.resolve("swarm/docker-state.json"), "changed");
-        assertThat(run(RaftCommands.keep(root.toString(), "now"))).isZero();
+        assertThat(run(RaftCommands.copy(root.toString(), "now"))).isZero();
 
         assertThat(root.resolve("swarm-before-now/docker-state.json")).hasContent("{}");
         assertThat(root.resolve("swarm-before-now.part")).doesNotExist();
@@ -99,8 +99,8 @@ class RaftCommandsTest {
     void pack_stops_and_restarts_the_engine() throws Exception {
         assertThat(run(RaftCommands.pack(root.toString()))).isZero();
 
-        assertThat(told()).containsExactly("stop docker.socket docker.service", "start docker.service");
-        assertThat(TarNames.in(Files.readAllBytes(root.resolve("skep-backup.tar.gz"))))
+        assertThat(systemctlCalls()).containsExactly("stop docker.socket docker.service", "start docker.service");
+        assertThat(TarNames.list(Files.readAllBytes(root.resolve("skep-backup.tar.gz"))))
                 .contains("swarm/docker-state.json");
         assertThat(Files.getPosixFilePermissions(root.resolve("skep-backup.tar.gz")))
                 .hasSize(2);
@@ -111,7 +111,7 @@ class RaftCommandsTest {
         run(new Command("rm -r " + root.resolve("swarm"), true, java.util.Optional.empty(), java.time.Duration.ZERO));
 
         assertThat(run(RaftCommands.pack(root.toString()))).isNotZero();
-        assertThat(told()).last().isEqualTo("start docker.service");
+        assertThat(systemctlCalls()).last().isEqualTo("start docker.service");
         assertThat(root.resolve("skep-backup.tar.gz")).doesNotExist();
     }
 
@@ -130,9 +130,9 @@ class RaftCommandsTest {
         assertThat(root.resolve("swarm-before-now/docker-state.json")).hasContent("other");
         assertThat(root.resolve("swarm-before-later")).doesNotExist();
         assertThat(root.resolve("skep-restore.tar.gz")).doesNotExist();
-        assertThat(run(RaftCommands.unpacked(root.toString(), sha256))).isZero();
-        assertThat(told()).filteredOn(each -> each.startsWith("stop")).hasSize(2);
-        assertThat(told()).last().isEqualTo("start docker.service");
+        assertThat(run(RaftCommands.testRestoreMarker(root.toString(), sha256))).isZero();
+        assertThat(systemctlCalls()).filteredOn(each -> each.startsWith("stop")).hasSize(2);
+        assertThat(systemctlCalls()).last().isEqualTo("start docker.service");
     }
 
     @Test
@@ -143,24 +143,24 @@ class RaftCommandsTest {
                 .isNotZero();
 
         assertThat(root.resolve("swarm/docker-state.json")).hasContent("{}");
-        assertThat(told()).containsExactly("start docker.service");
+        assertThat(systemctlCalls()).containsExactly("start docker.service");
     }
 
     @Test
     void restore_marker_is_excluded_from_archives_and_can_be_removed() throws Exception {
         String data = root.toString();
-        Path mark = root.resolve("swarm/skep-restored-old");
-        Files.writeString(mark, "");
+        Path marker = root.resolve("swarm/skep-restored-old");
+        Files.writeString(marker, "");
         run(RaftCommands.pack(data));
         byte[] archive = Files.readAllBytes(root.resolve("skep-backup.tar.gz"));
-        assertThat(TarNames.in(archive)).contains("swarm/docker-state.json").doesNotContain("swarm/skep-restored-old");
+        assertThat(TarNames.list(archive)).contains("swarm/docker-state.json").doesNotContain("swarm/skep-restored-old");
 
-        assertThat(run(RaftCommands.unpacked(data, "old"))).isZero();
-        assertThat(run(RaftCommands.unmark(data, "old"))).isZero();
-        assertThat(run(RaftCommands.unpacked(data, "old"))).isNotZero();
-        assertThat(output(RaftCommands.copies(data))).isEmpty();
-        run(RaftCommands.keep(data, "now"));
-        assertThat(output(RaftCommands.copies(data))).isEqualTo(data + "/swarm-before-now\n");
+        assertThat(run(RaftCommands.testRestoreMarker(data, "old"))).isZero();
+        assertThat(run(RaftCommands.removeRestoreMarker(data, "old"))).isZero();
+        assertThat(run(RaftCommands.testRestoreMarker(data, "old"))).isNotZero();
+        assertThat(output(RaftCommands.listCopies(data))).isEmpty();
+        run(RaftCommands.copy(data, "now"));
+        assertThat(output(RaftCommands.listCopies(data))).isEqualTo(data + "/swarm-before-now\n");
     }
 
     @Test
@@ -168,7 +168,7 @@ class RaftCommandsTest {
         run(RaftCommands.pack(root.toString()));
         byte[] archive = Files.readAllBytes(root.resolve("skep-backup.tar.gz"));
         Files.write(root.resolve("skep-restore.tar.gz"), archive);
-        standIn("systemctl", "[ \"$1\" = stop ]\n");
+        stubCommand("systemctl", "[ \"$1\" = stop ]\n");
 
         assertThat(run(RaftCommands.pack(root.toString()))).isNotZero();
         assertThat(run(RaftCommands.unpack(root.toString(), Sha256.hex(archive), "now")))
@@ -182,33 +182,33 @@ class RaftCommandsTest {
 
         assertThat(run(RaftCommands.pack(root.toString()))).isNotZero();
         assertThat(root.resolve("skep-backup.tar.gz.part")).doesNotExist();
-        assertThat(told()).last().isEqualTo("start docker.service");
+        assertThat(systemctlCalls()).last().isEqualTo("start docker.service");
     }
 
-    private List<String> told() throws IOException {
+    private List<String> systemctlCalls() throws IOException {
         return Files.readAllLines(root.resolve("told"));
     }
 
     private int run(Command command) throws IOException, InterruptedException {
-        Process process = started(command);
-        assertThat(text(process)).doesNotContain("syntax error");
+        Process process = start(command);
+        assertThat(readOutput(process)).doesNotContain("syntax error");
         return process.waitFor();
     }
 
     private String output(Command command) throws IOException, InterruptedException {
-        Process process = started(command);
-        String said = text(process);
+        Process process = start(command);
+        String output = readOutput(process);
         assertThat(process.waitFor()).isZero();
-        return said;
+        return output;
     }
 
-    private static String text(Process process) throws IOException {
+    private static String readOutput(Process process) throws IOException {
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    private Process started(Command command) throws IOException {
+    private Process start(Command command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", command.line()).redirectErrorStream(true);
-        builder.environment().merge("PATH", root.resolve("bin").toString(), (path, own) -> own + ":" + path);
+        builder.environment().merge("PATH", root.resolve("bin").toString(), (path, stubDirectory) -> stubDirectory + ":" + path);
         Process process = builder.start();
         process.getOutputStream().close();
         return process;

@@ -19,8 +19,8 @@ class RaftPositionTest {
 
     @Test
     void parses_term_and_index_from_the_engine_log() {
-        assertThat(RaftPosition.told(vote(4, 1207, 5, 3))).hasValue(new RaftPosition(4, 1207));
-        assertThat(RaftPosition.told("")).isEmpty();
+        assertThat(RaftPosition.parseLogLine(vote(4, 1207, 5, 3))).hasValue(new RaftPosition(4, 1207));
+        assertThat(RaftPosition.parseLogLine("")).isEmpty();
         assertThat(List.of(new RaftPosition(4, 1207), new RaftPosition(4, 1208), new RaftPosition(5, 3)))
                 .isSortedAccordingTo(RaftPosition.BY_TERM);
     }
@@ -37,34 +37,34 @@ class RaftPositionTest {
                 0.tmp
                 """;
 
-        assertThat(RaftPosition.ofFiles(names)).isEqualTo(new RaftPosition(0, 0x2719));
-        assertThat(RaftPosition.ofFiles("")).isEqualTo(RaftPosition.UNKNOWN);
+        assertThat(RaftPosition.fromFileNames(names)).isEqualTo(new RaftPosition(0, 0x2719));
+        assertThat(RaftPosition.fromFileNames("")).isEqualTo(RaftPosition.UNKNOWN);
     }
 
     @Test
     void selects_the_most_up_to_date_manager_and_describes_each() throws Exception {
-        SurvivingManagers survivors = compared(vote(4, 900, 4, 950), vote(4, 950, 4, 900));
+        SurvivingManagers survivors = compare(vote(4, 900, 4, 950), vote(4, 950, 4, 900));
 
         assertThat(survivors.best()).isEqualTo(B);
-        assertThat(survivors.reasons())
+        assertThat(survivors.positionDescriptions())
                 .containsExactly("a: its log ends at index 900 of term 4", "b: its log ends at index 950 of term 4");
-        assertThat(compared(vote(4, 900, 4, 950), vote(4, 900, 4, 950)).best()).isEqualTo(A);
+        assertThat(compare(vote(4, 900, 4, 950), vote(4, 900, 4, 950)).best()).isEqualTo(A);
     }
 
     @Test
     void reports_an_unknown_position() throws Exception {
-        assertThat(compared("", "").reasons()).contains("a: its log position is unknown");
+        assertThat(compare("", "").positionDescriptions()).contains("a: its log position is unknown");
     }
 
     @Test
     void selects_a_lower_bound_only_if_it_exceeds_the_exact_position() throws Exception {
-        String told = vote(4, 900, 4, 950);
+        String voteLine = vote(4, 900, 4, 950);
 
-        assertThat(compared(told, "", "0000000000000001-0000000000000385.wal").best())
+        assertThat(compare(voteLine, "", "0000000000000001-0000000000000385.wal").best())
                 .isEqualTo(B);
-        assertThat(compared(told, "", "0000000000000001-0000000000000384.wal").best())
+        assertThat(compare(voteLine, "", "0000000000000001-0000000000000384.wal").best())
                 .isEqualTo(A);
-        assertThat(compared(told, "", "0000000000000001-0000000000000385.wal").reasons())
+        assertThat(compare(voteLine, "", "0000000000000001-0000000000000385.wal").positionDescriptions())
                 .contains("b: its log reaches at least index 901");
     }
 
@@ -75,15 +75,15 @@ class RaftPositionTest {
                 + "] at term 7\" module=raft\n";
     }
 
-    private static SurvivingManagers compared(String a, String b) throws Exception {
-        return compared(a, b, "");
+    private static SurvivingManagers compare(String logOfA, String logOfB) throws Exception {
+        return compare(logOfA, logOfB, "");
     }
 
-    private static SurvivingManagers compared(String a, String b, String filesOfB) throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=manager");
-        fleet.engine("b").answers(RaftCommands.files("/var/lib/docker"), new CommandResult(0, filesOfB, ""));
-        fleet.engine("a").answers(RaftCommands.position(), new CommandResult(0, a, ""));
-        fleet.engine("b").answers(RaftCommands.position(), new CommandResult(0, b, ""));
-        return SurvivingManagers.of(fleet.world, new LeaderlessSwarm(new TreeSet<>(List.of(A, B)), new TreeMap<>()));
+    private static SurvivingManagers compare(String logOfA, String logOfB, String filesOfB) throws Exception {
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=manager");
+        fleet.engine("b").answers(RaftCommands.listLogFiles("/var/lib/docker"), new CommandResult(0, filesOfB, ""));
+        fleet.engine("a").answers(RaftCommands.readLastVote(), new CommandResult(0, logOfA, ""));
+        fleet.engine("b").answers(RaftCommands.readLastVote(), new CommandResult(0, logOfB, ""));
+        return SurvivingManagers.compare(fleet.context, new LeaderlessSwarm(new TreeSet<>(List.of(A, B)), new TreeMap<>()));
     }
 }

@@ -28,15 +28,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecoveryTest {
 
     private static final Address A = Address.of("host", "a");
-    private static final String STAMP = "2026-11-22T020000Z";
+    private static final String TIMESTAMP = "2026-11-22T020000Z";
 
-    private static Fleet lost() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c", "w").formed("a=manager", "b=manager", "c=manager", "w=worker");
+    private static Fleet fleetWithLostQuorum() throws Exception {
+        Fleet fleet = new Fleet("a", "b", "c", "w").formSwarm("a=manager", "b=manager", "c=manager", "w=worker");
         for (String name : List.of("b", "c")) {
             fleet.engine(name).silence();
-            fleet.world.silence(name);
+            fleet.context.makeUnreachable(name);
         }
-        fleet.engine("a").answers(RaftCommands.keep("/var/lib/docker", STAMP), new CommandResult(0, "", ""));
+        fleet.engine("a").answers(RaftCommands.copy("/var/lib/docker", TIMESTAMP), new CommandResult(0, "", ""));
         return fleet;
     }
 
@@ -44,58 +44,58 @@ class RecoveryTest {
         TreeMap<Address, ResourceState> resources = new TreeMap<>();
         Entries spec = Entries.NONE.with("data_path_port", Values.number(7777));
         Address node = A.as("node");
-        resources.put(node, ResourceState.settled(node, Entries.NONE, fleet.world.outputs(node), new TreeSet<>()));
+        resources.put(node, ResourceState.settled(node, Entries.NONE, fleet.context.outputs(node), new TreeSet<>()));
         resources.put(Cluster.ADDRESS, ResourceState.settled(Cluster.ADDRESS, spec, Entries.NONE, new TreeSet<>()));
         return new State("lineage", 1, "shop", resources, new TreeMap<>());
     }
 
-    private static List<Step> recovery(Fleet fleet) {
-        return RecoveryOperations.recovery(state(fleet), A, STAMP);
+    private static List<Step> recoverySteps(Fleet fleet) {
+        return RecoveryOperations.recoverySteps(state(fleet), A, TIMESTAMP);
     }
 
     @Test
     void reports_a_lost_quorum_with_each_managers_status_and_the_recovery_command() throws Exception {
-        Fleet fleet = lost();
+        Fleet fleet = fleetWithLostQuorum();
 
-        assertThat(Managers.find(fleet.world)).isInstanceOfSatisfying(Managers.Found.Silent.class, silent -> {
-            assertThat(silent.headless()).hasValueSatisfying(headless -> {
-                assertThat(headless.lost()).isTrue();
-                assertThat(headless.answering()).containsExactly(A);
+        assertThat(Managers.find(fleet.context)).isInstanceOfSatisfying(Managers.SearchResult.Unavailable.class, silent -> {
+            assertThat(silent.leaderless()).hasValueSatisfying(leaderless -> {
+                assertThat(leaderless.hasLostQuorum()).isTrue();
+                assertThat(leaderless.responding()).containsExactly(A);
             });
-            assertThat(silent.why())
+            assertThat(silent.reason())
                     .isEqualTo("the swarm has lost its majority: of its 3 managers only 1 answers (a) and 2 are needed,"
                             + " so nothing can be changed (b: no route to host; c: no route to host). Bring one of"
                             + " the others back, or, where they are lost for good, type: skep swarm recover");
         });
         for (Address address : List.of(Fleet.node("a"), Fleet.node("w"))) {
-            assertThat(fleet.look(address, "manager")).isInstanceOf(Observed.Unreachable.class);
+            assertThat(fleet.readNode(address, "manager")).isInstanceOf(Observed.Unreachable.class);
         }
-        assertThat(fleet.world.look(fleet.swarm, Cluster.ADDRESS, Optional.of(Entries.NONE)))
+        assertThat(fleet.context.connectReadOnly(fleet.swarm, Cluster.ADDRESS, Optional.of(Entries.NONE)))
                 .isInstanceOf(Observed.Unreachable.class);
     }
 
     @Test
     void does_not_report_a_lost_quorum_during_a_leader_election() {
-        LeaderlessSwarm choosing = new LeaderlessSwarm(new TreeSet<>(List.of(A, Address.of("host", "b"))), new TreeMap<>());
+        LeaderlessSwarm electing = new LeaderlessSwarm(new TreeSet<>(List.of(A, Address.of("host", "b"))), new TreeMap<>());
 
-        assertThat(choosing.lost()).isFalse();
-        assertThat(choosing.words())
+        assertThat(electing.hasLostQuorum()).isFalse();
+        assertThat(electing.describe())
                 .contains("has no leader at the moment", "port 2377")
                 .doesNotContain("recover");
     }
 
     @Test
     void keeps_the_cluster_on_the_best_manager_and_removes_the_other_managers() throws Exception {
-        Fleet fleet = lost();
-        String cluster = Values.textOf(fleet.world.outputs(Cluster.ADDRESS), "cluster_id")
+        Fleet fleet = fleetWithLostQuorum();
+        String cluster = Values.textOf(fleet.context.outputs(Cluster.ADDRESS), "cluster_id")
                 .orElseThrow();
 
-        fleet.world.run(recovery(fleet));
+        fleet.context.run(recoverySteps(fleet));
 
         assertThat(fleet.swarmOf("a").objects("nodes"))
                 .extracting(node -> node.path("Description").path("Hostname").asString(""))
                 .containsExactlyInAnyOrder("a", "w");
-        assertThat(Values.textOf(fleet.world.outputs(Cluster.ADDRESS), "cluster_id"))
+        assertThat(Values.textOf(fleet.context.outputs(Cluster.ADDRESS), "cluster_id"))
                 .hasValue(cluster);
         assertThat(fleet.engine("a").requests())
                 .filteredOn(request -> request.contains("ForceNewCluster"))
@@ -104,17 +104,17 @@ class RecoveryTest {
                 .contains("\"ForceNewCluster\":true", "\"DataPathPort\":7777", "\"AdvertiseAddr\":\"10.0.0.10\"")
                 .doesNotContain("AutoLock");
         assertThat(fleet.engine("a").commands().getFirst())
-                .isEqualTo(RaftCommands.keep("/var/lib/docker", STAMP).line());
-        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("Removed manager b"));
+                .isEqualTo(RaftCommands.copy("/var/lib/docker", TIMESTAMP).line());
+        assertThat(fleet.context.lines()).anyMatch(line -> line.contains("Removed manager b"));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void gives_the_same_result_when_rerun_after_an_interruption_at_any_step(int done) throws Exception {
-        Fleet fleet = lost();
-        fleet.world.run(recovery(fleet).subList(0, done));
+    void gives_the_same_result_when_rerun_after_an_interruption_at_any_step(int completedSteps) throws Exception {
+        Fleet fleet = fleetWithLostQuorum();
+        fleet.context.run(recoverySteps(fleet).subList(0, completedSteps));
 
-        fleet.world.run(recovery(fleet));
+        fleet.context.run(recoverySteps(fleet));
 
         assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(2);
         assertThat(fleet.engine("a").requests())
@@ -124,49 +124,49 @@ class RecoveryTest {
 
     @Test
     void detects_an_interrupted_recovery() throws Exception {
-        Fleet fleet = lost();
-        fleet.world.run(recovery(fleet).subList(0, 2));
+        Fleet fleet = fleetWithLostQuorum();
+        fleet.context.run(recoverySteps(fleet).subList(0, 2));
 
-        assertThat(unfinished(fleet)).isEmpty();
+        assertThat(detectInterrupted(fleet)).isEmpty();
         fleet.engine("a")
                 .answers(
-                        RaftCommands.copies("/var/lib/docker"),
+                        RaftCommands.listCopies("/var/lib/docker"),
                         new CommandResult(0, "/var/lib/docker/swarm-before-now\n", ""));
-        assertThat(unfinished(fleet)).hasValueSatisfying(unfinished -> {
-            assertThat(unfinished.host()).isEqualTo(A);
-            assertThat(unfinished.left()).hasSize(2).first().asString().startsWith("b (");
+        assertThat(detectInterrupted(fleet)).hasValueSatisfying(interrupted -> {
+            assertThat(interrupted.host()).isEqualTo(A);
+            assertThat(interrupted.staleManagers()).hasSize(2).first().asString().startsWith("b (");
         });
-        fleet.world.run(recovery(fleet));
-        assertThat(unfinished(fleet)).isEmpty();
+        fleet.context.run(recoverySteps(fleet));
+        assertThat(detectInterrupted(fleet)).isEmpty();
     }
 
-    private static Optional<InterruptedRecovery> unfinished(Fleet fleet) throws Exception {
-        return InterruptedRecovery.on(fleet.world, (Managers.Found.Reached) Managers.find(fleet.world));
+    private static Optional<InterruptedRecovery> detectInterrupted(Fleet fleet) throws Exception {
+        return InterruptedRecovery.detect(fleet.context, (Managers.SearchResult.Reached) Managers.find(fleet.context));
     }
 
     @Test
     void does_not_force_a_new_cluster_if_the_node_id_differs_from_the_state() throws Exception {
-        Fleet fleet = lost();
-        List<Step> steps = recovery(fleet);
-        String other =
-                Values.textOf(fleet.world.outputs(Fleet.node("b")), "node_id").orElseThrow();
-        fleet.engine("a").member().become("active", other, fleet.swarmOf("a"));
+        Fleet fleet = fleetWithLostQuorum();
+        List<Step> steps = recoverySteps(fleet);
+        String otherNodeId =
+                Values.textOf(fleet.context.outputs(Fleet.node("b")), "node_id").orElseThrow();
+        fleet.engine("a").member().setMembership("active", otherNodeId, fleet.swarmOf("a"));
 
-        assertThatThrownBy(() -> fleet.world.run(steps))
+        assertThatThrownBy(() -> fleet.context.run(steps))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("a is the node " + other + " of some swarm")
+                .hasMessageContaining("a is the node " + otherNodeId + " of some swarm")
                 .hasMessageContaining("it was left as it is");
         assertThat(fleet.engine("a").requests()).noneMatch(request -> request.contains("ForceNewCluster"));
     }
 
     @Test
     void does_not_treat_an_unreadable_key_as_unencrypted() throws Exception {
-        Fleet fleet = lost();
+        Fleet fleet = fleetWithLostQuorum();
         fleet.engine("a")
                 .answers(
-                        RaftCommands.locks("/var/lib/docker"), new CommandResult(2, "", "grep: swarm-node.key: No such file"));
+                        RaftCommands.testKeyEncrypted("/var/lib/docker"), new CommandResult(2, "", "grep: swarm-node.key: No such file"));
 
-        assertThatThrownBy(() -> fleet.world.run(recovery(fleet)))
+        assertThatThrownBy(() -> fleet.context.run(recoverySteps(fleet)))
                 .hasMessageContaining("whether it is autolocked cannot be seen")
                 .hasMessageContaining("No such file");
         assertThat(fleet.engine("a").requests()).noneMatch(request -> request.contains("ForceNewCluster"));
@@ -174,16 +174,16 @@ class RecoveryTest {
 
     @Test
     void lost_managers_that_return_empty_rejoin_through_a_normal_plan() throws Exception {
-        Fleet fleet = lost();
-        fleet.world.run(recovery(fleet));
+        Fleet fleet = fleetWithLostQuorum();
+        fleet.context.run(recoverySteps(fleet));
         for (String name : List.of("b", "c")) {
-            fleet.engine(name).member().become("inactive", "", null);
+            fleet.engine(name).member().setMembership("inactive", "", null);
             fleet.engine(name).wake();
-            fleet.world.with(name, fleet.engine(name).address(), fleet.engine(name));
+            fleet.context.withHost(name, fleet.engine(name).address(), fleet.engine(name));
 
-            assertThat(fleet.look(Fleet.node(name), "manager")).isInstanceOf(Observed.Absent.class);
-            fleet.world.forget(Fleet.node(name));
-            fleet.world.run(fleet.join(Fleet.node(name), "manager"));
+            assertThat(fleet.readNode(Fleet.node(name), "manager")).isInstanceOf(Observed.Absent.class);
+            fleet.context.forget(Fleet.node(name));
+            fleet.context.run(fleet.joinSteps(Fleet.node(name), "manager"));
         }
 
         assertThat(fleet.swarmOf("a").objects("nodes"))
@@ -193,10 +193,10 @@ class RecoveryTest {
 
     @Test
     void does_not_force_a_new_cluster_if_the_quorum_has_returned() throws Exception {
-        Fleet fleet = lost();
+        Fleet fleet = fleetWithLostQuorum();
         fleet.engine("b").wake();
 
-        assertThatThrownBy(() -> fleet.world.run(recovery(fleet)))
+        assertThatThrownBy(() -> fleet.context.run(recoverySteps(fleet)))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("nothing to recover from");
         assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(4);
@@ -204,24 +204,24 @@ class RecoveryTest {
 
     @Test
     void rejects_an_autolocked_manager_before_changing_it() throws Exception {
-        Fleet fleet = lost();
-        fleet.engine("a").answers(RaftCommands.locks("/var/lib/docker"), new CommandResult(0, "", ""));
+        Fleet fleet = fleetWithLostQuorum();
+        fleet.engine("a").answers(RaftCommands.testKeyEncrypted("/var/lib/docker"), new CommandResult(0, "", ""));
         int before = fleet.engine("a").writes().size();
 
-        assertThatThrownBy(() -> fleet.world.run(recovery(fleet))).hasMessageContaining("autolocked");
-        fleet.engine("a").member().inTrouble("locked", "locked");
-        assertThatThrownBy(() -> fleet.world.run(recovery(fleet))).hasMessageContaining("autolocked");
+        assertThatThrownBy(() -> fleet.context.run(recoverySteps(fleet))).hasMessageContaining("autolocked");
+        fleet.engine("a").member().setStateAndError("locked", "locked");
+        assertThatThrownBy(() -> fleet.context.run(recoverySteps(fleet))).hasMessageContaining("autolocked");
 
         assertThat(fleet.engine("a").writes()).hasSize(before);
     }
 
     @Test
     void stops_before_any_change_if_the_raft_log_cannot_be_copied() throws Exception {
-        Fleet fleet = lost();
+        Fleet fleet = fleetWithLostQuorum();
         fleet.engine("a")
-                .answers(RaftCommands.keep("/var/lib/docker", STAMP), new CommandResult(1, "", "cp: No space left on device"));
+                .answers(RaftCommands.copy("/var/lib/docker", TIMESTAMP), new CommandResult(1, "", "cp: No space left on device"));
 
-        assertThatThrownBy(() -> fleet.world.run(recovery(fleet)))
+        assertThatThrownBy(() -> fleet.context.run(recoverySteps(fleet)))
                 .hasMessageContaining("No space left on device")
                 .hasMessageContaining("nothing was changed");
         assertThat(fleet.engine("a").requests()).noneMatch(request -> request.contains("ForceNewCluster"));

@@ -27,60 +27,60 @@ class RestoredElsewhereTest {
     private static final Address RESTORED = Fleet.node("n");
 
     private Fleet fleet;
-    private FleetLost lost;
+    private LostFleet lost;
 
     @BeforeEach
     void restore_b_on_n() throws Exception {
-        fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
+        fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=manager", "c=manager");
         String id =
-                Values.textOf(fleet.world.outputs(Fleet.node("b")), "node_id").orElseThrow();
-        lost = new FleetLost(fleet);
-        Address host = lost.newHost("n", "10.9.0.1");
-        lost.unpacks("n", "now", id);
-        fleet.world.run(RecoveryOperations.restoration(BackupTest.state(), host, BackupTest.facts(id), "now"));
-        for (String gone : List.of("a", "b", "c")) {
-            fleet.world.forget(Fleet.node(gone));
+                Values.textOf(fleet.context.outputs(Fleet.node("b")), "node_id").orElseThrow();
+        lost = new LostFleet(fleet);
+        Address host = lost.addHost("n", "10.9.0.1");
+        lost.stubRestore("n", "now", id);
+        fleet.context.run(RecoveryOperations.restoreSteps(BackupTest.state(), host, BackupTest.metadata(id), "now"));
+        for (String lostHost : List.of("a", "b", "c")) {
+            fleet.context.forget(Fleet.node(lostHost));
         }
-        lost.newHost("o", "10.9.0.2");
-        lost.newHost("p", "10.9.0.3");
+        lost.addHost("o", "10.9.0.2");
+        lost.addHost("p", "10.9.0.3");
     }
 
-    private FakePlanContext planned(String o, String p) throws Exception {
-        fleet.look(RESTORED, "manager");
+    private FakePlanContext planContext(String roleOfO, String roleOfP) throws Exception {
+        fleet.readNode(RESTORED, "manager");
         Entries swarm = Entries.NONE.with("manager", Values.text("host.n"));
-        FakePlanContext planned = new FakePlanContext()
-                .wants(RESTORED, Fleet.spec("manager"))
-                .saw(RESTORED, fleet.world.seen(RESTORED))
-                .saw(Cluster.ADDRESS, new Observed.Present(Entries.NONE, swarm));
-        for (String joining : List.of("o=" + o, "p=" + p)) {
-            Entries spec = Fleet.spec(joining.substring(2));
-            planned.wants(Fleet.node(joining), spec).changes(new Change.Create(Fleet.node(joining), spec, false));
+        FakePlanContext context = new FakePlanContext()
+                .withDesired(RESTORED, Fleet.spec("manager"))
+                .withObserved(RESTORED, fleet.context.observed(RESTORED))
+                .withObserved(Cluster.ADDRESS, new Observed.Present(Entries.NONE, swarm));
+        for (String nameAndRole : List.of("o=" + roleOfO, "p=" + roleOfP)) {
+            Entries spec = Fleet.spec(nameAndRole.substring(2));
+            context.withDesired(Fleet.node(nameAndRole), spec).withChange(new Change.Create(Fleet.node(nameAndRole), spec, false));
         }
-        return planned;
+        return context;
     }
 
-    private List<Step> joining(FakePlanContext planned) {
+    private List<Step> joinSteps(FakePlanContext context) {
         List<Step> steps = new ArrayList<>();
         for (String name : List.of("o", "p")) {
             Address node = Fleet.node(name);
             steps.addAll(
-                    fleet.node.steps(new Change.Create(node, planned.spec(node).orElseThrow(), false), planned));
+                    fleet.node.planSteps(new Change.Create(node, context.spec(node).orElseThrow(), false), context));
         }
         return steps;
     }
 
-    private List<String> raft() {
+    private List<String> raftAddresses() {
         return lost.swarm().objects("nodes").stream()
                 .filter(node -> node.has("ManagerStatus"))
                 .map(node -> node.path("ManagerStatus").path("Addr").asString(""))
                 .toList();
     }
 
-    private void nothingIsLed() throws Exception {
+    private void assertNoRedirects() throws Exception {
         for (String host : List.of("n", "o", "p")) {
             assertThat(fleet.engine(host)
-                            .run(Command.reading("iptables", "-w", "10", "-t", "nat", "-S", "OUTPUT"))
-                            .out())
+                            .run(Command.readOnly("iptables", "-w", "10", "-t", "nat", "-S", "OUTPUT"))
+                            .stdout())
                     .as(host)
                     .doesNotContain("DNAT");
         }
@@ -88,52 +88,52 @@ class RestoredElsewhereTest {
 
     @Test
     void nodes_join_through_a_redirect_and_the_restored_manager_gets_its_new_address() throws Exception {
-        FakePlanContext planned = planned("manager", "manager");
-        assertThat(raft()).containsExactly("10.0.0.11:2377");
+        FakePlanContext context = planContext("manager", "manager");
+        assertThat(raftAddresses()).containsExactly("10.0.0.11:2377");
 
-        fleet.world.run(joining(planned));
+        fleet.context.run(joinSteps(context));
 
-        assertThat(raft()).containsExactlyInAnyOrder("10.9.0.1:2377", "10.9.0.2:2377", "10.9.0.3:2377");
+        assertThat(raftAddresses()).containsExactlyInAnyOrder("10.9.0.1:2377", "10.9.0.2:2377", "10.9.0.3:2377");
         assertThat(fleet.engine("o").commands()).anyMatch(line -> line.contains("-I OUTPUT -p tcp -d 10.0.0.11"));
         assertThat(fleet.engine("p").commands()).noneMatch(line -> line.contains("-I OUTPUT"));
-        nothingIsLed();
+        assertNoRedirects();
     }
 
     @Test
     void a_worker_temporarily_replaces_the_only_manager() throws Exception {
-        FakePlanContext planned = planned("worker", "worker");
+        FakePlanContext context = planContext("worker", "worker");
 
-        fleet.world.run(joining(planned));
+        fleet.context.run(joinSteps(context));
 
-        assertThat(raft()).containsExactly("10.9.0.1:2377");
+        assertThat(raftAddresses()).containsExactly("10.9.0.1:2377");
         assertThat(lost.swarm().objects("nodes")).hasSize(3);
-        nothingIsLed();
+        assertNoRedirects();
     }
 
     @Test
     void next_run_completes_the_address_renewal_after_an_interruption() throws Exception {
-        FakePlanContext planned = planned("manager", "manager");
-        fleet.world.run(joining(planned).subList(0, 2));
-        assertThat(raft()).contains("10.0.0.11:2377", "10.9.0.2:2377");
+        FakePlanContext context = planContext("manager", "manager");
+        fleet.context.run(joinSteps(context).subList(0, 2));
+        assertThat(raftAddresses()).contains("10.0.0.11:2377", "10.9.0.2:2377");
 
-        FakePlanContext next = planned("manager", "manager")
-                .saw(Fleet.node("o"), fleet.look(Fleet.node("o"), "manager"))
-                .began(Fleet.node("o"));
-        fleet.world.run(joining(next));
+        FakePlanContext next = planContext("manager", "manager")
+                .withObserved(Fleet.node("o"), fleet.readNode(Fleet.node("o"), "manager"))
+                .withInterrupted(Fleet.node("o"));
+        fleet.context.run(joinSteps(next));
 
-        assertThat(raft()).containsExactlyInAnyOrder("10.9.0.1:2377", "10.9.0.2:2377", "10.9.0.3:2377");
-        nothingIsLed();
+        assertThat(raftAddresses()).containsExactlyInAnyOrder("10.9.0.1:2377", "10.9.0.2:2377", "10.9.0.3:2377");
+        assertNoRedirects();
     }
 
     @Test
     void renews_addresses_through_the_first_joining_manager_and_only_if_one_is_stale() throws Exception {
-        FakePlanContext planned = planned("worker", "manager");
-        assertThat(joining(planned))
+        FakePlanContext context = planContext("worker", "manager");
+        assertThat(joinSteps(context))
                 .filteredOn(RenewAddresses.class::isInstance)
                 .containsExactly(new RenewAddresses(Fleet.node("p")));
 
-        fleet.world.run(joining(planned));
+        fleet.context.run(joinSteps(context));
 
-        assertThat(joining(planned("worker", "manager"))).noneMatch(RenewAddresses.class::isInstance);
+        assertThat(joinSteps(planContext("worker", "manager"))).noneMatch(RenewAddresses.class::isInstance);
     }
 }

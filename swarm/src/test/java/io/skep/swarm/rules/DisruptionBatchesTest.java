@@ -26,109 +26,109 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DisruptionBatchesTest {
 
     private static final NodeType TYPE = new NodeType(_ -> List.of());
-    private final HandGraph graph = new HandGraph();
-    private final FakePlanContext planned = new FakePlanContext();
+    private final TestStepGraph graph = new TestStepGraph();
+    private final FakePlanContext plan = new FakePlanContext();
 
     @Test
     void upgrades_workers_one_at_a_time_and_then_managers() {
-        upgrades("a=manager", "b=manager", "c=manager", "d=worker", "e=worker");
+        planUpgrades("a=manager", "b=manager", "c=manager", "d=worker", "e=worker");
 
-        assertThat(ruled()).isEmpty();
+        assertThat(applyRules()).isEmpty();
 
-        assertThat(turns()).containsExactly("d", "e", "a", "b", "c");
-        assertThat(graph.ordered("node.d:CheckUpgraded", "node.e:MakeWay")).isTrue();
-        assertThat(graph.ordered("node.e:CheckUpgraded", "node.a:MakeWay")).isTrue();
-        assertThat(graph.ordered("node.a:CheckUpgraded", "node.b:MakeWay")).isTrue();
+        assertThat(drainOrder()).containsExactly("d", "e", "a", "b", "c");
+        assertThat(graph.isOrdered("node.d:CheckUpgraded", "node.e:MakeWay")).isTrue();
+        assertThat(graph.isOrdered("node.e:CheckUpgraded", "node.a:MakeWay")).isTrue();
+        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.b:MakeWay")).isTrue();
     }
 
     @Test
     void upgrades_the_manager_that_initialized_the_swarm_last() {
-        upgrades("a=manager", "b=manager", "c=manager");
-        planned.saw(
+        planUpgrades("a=manager", "b=manager", "c=manager");
+        plan.withObserved(
                 Cluster.ADDRESS, new Observed.Present(Entries.NONE, Entries.NONE.with("manager", Values.text("host.a"))));
 
-        ruled();
+        applyRules();
 
-        assertThat(turns()).containsExactly("b", "c", "a");
+        assertThat(drainOrder()).containsExactly("b", "c", "a");
     }
 
     @Test
     void upgrades_canaries_first_in_order_and_the_rest_in_batches() {
-        upgrades("a=manager", "b=worker", "c=worker", "d=worker", "e=worker", "f=worker");
-        asks(Entries.NONE.with("canary", Values.texts(List.of("f", "c"))).with("batch", Values.number(2)));
+        planUpgrades("a=manager", "b=worker", "c=worker", "d=worker", "e=worker", "f=worker");
+        setUpgradeSettings(Entries.NONE.with("canary", Values.texts(List.of("f", "c"))).with("batch", Values.number(2)));
 
-        ruled();
+        applyRules();
 
-        assertThat(turns()).containsExactly("f", "c", "b", "d", "e", "a");
-        assertThat(graph.ordered("node.f:CheckUpgraded", "node.c:MakeWay")).isTrue();
-        assertThat(graph.ordered("node.c:CheckUpgraded", "node.b:MakeWay")).isTrue();
-        assertThat(graph.ordered("node.b:CheckUpgraded", "node.d:MakeWay")).isFalse();
-        assertThat(graph.ordered("node.b:NoteServices", "node.d:MakeWay")).isTrue();
-        assertThat(graph.ordered("node.d:NoteServices", "node.b:MakeWay")).isTrue();
-        assertThat(graph.ordered("node.c:CheckUpgraded", "node.b:NoteServices")).isTrue();
-        assertThat(graph.ordered("node.b:CheckUpgraded", "node.e:MakeWay")).isTrue();
-        assertThat(graph.ordered("node.d:CheckUpgraded", "node.e:MakeWay")).isTrue();
+        assertThat(drainOrder()).containsExactly("f", "c", "b", "d", "e", "a");
+        assertThat(graph.isOrdered("node.f:CheckUpgraded", "node.c:MakeWay")).isTrue();
+        assertThat(graph.isOrdered("node.c:CheckUpgraded", "node.b:MakeWay")).isTrue();
+        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.d:MakeWay")).isFalse();
+        assertThat(graph.isOrdered("node.b:NoteServices", "node.d:MakeWay")).isTrue();
+        assertThat(graph.isOrdered("node.d:NoteServices", "node.b:MakeWay")).isTrue();
+        assertThat(graph.isOrdered("node.c:CheckUpgraded", "node.b:NoteServices")).isTrue();
+        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.e:MakeWay")).isTrue();
+        assertThat(graph.isOrdered("node.d:CheckUpgraded", "node.e:MakeWay")).isTrue();
     }
 
     @Test
     void a_manager_may_be_the_canary() {
-        upgrades("a=manager", "b=manager", "c=manager", "d=worker");
-        asks(Entries.NONE.with("canary", Values.texts(List.of("b"))));
+        planUpgrades("a=manager", "b=manager", "c=manager", "d=worker");
+        setUpgradeSettings(Entries.NONE.with("canary", Values.texts(List.of("b"))));
 
-        ruled();
+        applyRules();
 
-        assertThat(turns()).containsExactly("b", "d", "a", "c");
-        assertThat(graph.ordered("node.a:CheckUpgraded", "node.c:MakeWay")).isTrue();
+        assertThat(drainOrder()).containsExactly("b", "d", "a", "c");
+        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.c:MakeWay")).isTrue();
     }
 
     @Test
     void checks_a_node_from_an_interrupted_run_before_draining_any_other() {
-        Address left = Fleet.node("z");
-        planned.wants(left, Fleet.spec("worker"));
-        graph.with(List.of(new CheckUpgraded(left, "")));
-        upgrades("a=manager", "b=worker");
+        Address interrupted = Fleet.node("z");
+        plan.withDesired(interrupted, Fleet.spec("worker"));
+        graph.with(List.of(new CheckUpgraded(interrupted, "")));
+        planUpgrades("a=manager", "b=worker");
 
-        ruled();
+        applyRules();
 
-        assertThat(graph.ordered("node.z:CheckUpgraded", "node.b:MakeWay")).isTrue();
+        assertThat(graph.isOrdered("node.z:CheckUpgraded", "node.b:MakeWay")).isTrue();
     }
 
     @Test
     void an_ambiguous_canary_name_must_be_given_as_an_address() {
         Address web = Address.each("node", "web", "one");
         Address data = Address.each("node", "data", "one");
-        upgrade(web, "worker");
-        upgrade(data, "worker");
-        asks(Entries.NONE.with("canary", Values.texts(List.of("one"))));
+        planUpgrade(web, "worker");
+        planUpgrade(data, "worker");
+        setUpgradeSettings(Entries.NONE.with("canary", Values.texts(List.of("one"))));
 
-        assertThat(new HandGraph().ruledBy(planned, new DisruptionBatches()))
+        assertThat(new TestStepGraph().applyRules(plan, new DisruptionBatches()))
                 .singleElement()
-                .satisfies(said -> {
-                    assertThat(said.summary()).isEqualTo("More than one canary of this name");
-                    assertThat(said.detail()).contains("host.data[\"one\"] and host.web[\"one\"]");
+                .satisfies(diagnostic -> {
+                    assertThat(diagnostic.summary()).isEqualTo("More than one canary of this name");
+                    assertThat(diagnostic.detail()).contains("host.data[\"one\"] and host.web[\"one\"]");
                 });
 
-        asks(Entries.NONE.with("canary", Values.texts(List.of("host.web[\"one\"]"))));
-        assertThat(new HandGraph().ruledBy(planned, new DisruptionBatches())).isEmpty();
+        setUpgradeSettings(Entries.NONE.with("canary", Values.texts(List.of("host.web[\"one\"]"))));
+        assertThat(new TestStepGraph().applyRules(plan, new DisruptionBatches())).isEmpty();
     }
 
     @Test
     void upgrades_a_canary_given_by_address_first() {
-        upgrades("a=manager", "b=worker", "c=worker");
-        asks(Entries.NONE.with("canary", Values.texts(List.of("host.c"))));
+        planUpgrades("a=manager", "b=worker", "c=worker");
+        setUpgradeSettings(Entries.NONE.with("canary", Values.texts(List.of("host.c"))));
 
-        assertThat(ruled()).isEmpty();
-        assertThat(turns()).containsExactly("c", "b", "a");
+        assertThat(applyRules()).isEmpty();
+        assertThat(drainOrder()).containsExactly("c", "b", "a");
     }
 
     @Test
     void rejects_an_unknown_canary() {
-        upgrades("a=manager");
-        asks(Entries.NONE.with("canary", Values.texts(List.of("zeta"))));
+        planUpgrades("a=manager");
+        setUpgradeSettings(Entries.NONE.with("canary", Values.texts(List.of("zeta"))));
 
-        assertThat(new HandGraph().ruledBy(planned, new DisruptionBatches()))
+        assertThat(new TestStepGraph().applyRules(plan, new DisruptionBatches()))
                 .singleElement()
-                .satisfies(said -> assertThat(said.detail()).contains("\"zeta\"", "no host of the swarm"));
+                .satisfies(diagnostic -> assertThat(diagnostic.detail()).contains("\"zeta\"", "no host of the swarm"));
     }
 
     @ParameterizedTest
@@ -141,17 +141,17 @@ class DisruptionBatchesTest {
     })
     void warns_about_encrypted_networks_that_the_upgrade_disrupts(
             String before, String after, boolean encrypted, int warnings) {
-        planned.wants(Address.of("network", "front"), Entries.NONE.with("encrypted", Values.bool(encrypted)))
-                .wants(Fleet.node("a"), Fleet.spec("worker"))
-                .changes(new Change.Update(
+        plan.withDesired(Address.of("network", "front"), Entries.NONE.with("encrypted", Values.bool(encrypted)))
+                .withDesired(Fleet.node("a"), Fleet.spec("worker"))
+                .withChange(new Change.Update(
                         Address.of("engine", "a"),
                         Entries.NONE.with("version", Values.text(before)),
                         Entries.NONE.with("version", Values.text(after)),
-                        List.of(version())));
+                        List.of(versionDifference())));
 
-        assertThat(graph.ruledBy(planned, new EncryptedOverlayCompatibility()))
+        assertThat(graph.applyRules(plan, new EncryptedOverlayCompatibility()))
                 .hasSize(warnings)
-                .allSatisfy(said -> assertThat(said.detail()).contains("network.front", "Docker Engine 29", "a is"));
+                .allSatisfy(diagnostic -> assertThat(diagnostic.detail()).contains("network.front", "Docker Engine 29", "a is"));
     }
 
     @ParameterizedTest
@@ -169,45 +169,45 @@ class DisruptionBatchesTest {
         Change engine =
                 update(Address.of("engine", "a"), new Difference(path, Values.text("1"), Values.text("2"), false));
 
-        assertThat(TYPE.following(Fleet.spec("worker"), engine)).hasSize(drained ? 1 : 0);
-        assertThat(TYPE.before(nodeUpdate(Fleet.node("a"), "worker"), engine, planned))
+        assertThat(TYPE.inducedDifferences(Fleet.spec("worker"), engine)).hasSize(drained ? 1 : 0);
+        assertThat(TYPE.stepsBeforeDependencyChange(nodeUpdate(Fleet.node("a"), "worker"), engine, plan))
                 .hasSize(drained ? 2 : 0);
     }
 
-    private List<Diagnostic> ruled() {
-        return graph.ruledBy(planned, new KeepQuorum(), new DisruptionBatches(), new OneManagerEngineAtATime()).stream()
+    private List<Diagnostic> applyRules() {
+        return graph.applyRules(plan, new KeepQuorum(), new DisruptionBatches(), new OneManagerEngineAtATime()).stream()
                 .filter(each -> !each.summary().startsWith("An even number")
                         && !each.summary().startsWith("The only manager"))
                 .toList();
     }
 
     /** Returns the nodes in the order in which they are drained when steps run sequentially. */
-    private List<String> turns() {
-        return graph.oneByOne().stream()
+    private List<String> drainOrder() {
+        return graph.sequentialOrder().stream()
                 .filter(id -> id.endsWith(":MakeWay"))
                 .map(id -> id.substring("node.".length(), id.indexOf(':')))
                 .toList();
     }
 
-    private void asks(Entries upgrade) {
-        planned.wants(Cluster.ADDRESS, Entries.NONE.with("upgrade", upgrade));
+    private void setUpgradeSettings(Entries upgrade) {
+        plan.withDesired(Cluster.ADDRESS, Entries.NONE.with("upgrade", upgrade));
     }
 
-    private void upgrades(String... members) {
+    private void planUpgrades(String... members) {
         for (String member : members) {
-            upgrade(Fleet.node(member), member.split("=", 2)[1]);
+            planUpgrade(Fleet.node(member), member.split("=", 2)[1]);
         }
     }
 
-    private void upgrade(Address node, String role) {
-        planned.wants(node, Fleet.spec(role))
-                .saw(node, new Observed.Present(Fleet.spec(role), Entries.NONE))
-                .saw(node.as("host"), new Observed.Present(Entries.NONE, Entries.NONE))
-                .changes(update(node.as("engine"), version()));
+    private void planUpgrade(Address node, String role) {
+        plan.withDesired(node, Fleet.spec(role))
+                .withObserved(node, new Observed.Present(Fleet.spec(role), Entries.NONE))
+                .withObserved(node.as("host"), new Observed.Present(Entries.NONE, Entries.NONE))
+                .withChange(update(node.as("engine"), versionDifference()));
         List<Step> steps =
-                new ArrayList<>(TYPE.before(nodeUpdate(node, role), planned.change(node.as("engine")), planned));
+                new ArrayList<>(TYPE.stepsBeforeDependencyChange(nodeUpdate(node, role), plan.change(node.as("engine")), plan));
         steps.add(new Install(node.as("engine")));
-        steps.addAll(TYPE.steps(nodeUpdate(node, role), planned));
+        steps.addAll(TYPE.planSteps(nodeUpdate(node, role), plan));
         graph.with(steps);
     }
 
@@ -219,7 +219,7 @@ class DisruptionBatchesTest {
         return new Change.Update(address, Entries.NONE, Entries.NONE, List.of(difference));
     }
 
-    private static Difference version() {
+    private static Difference versionDifference() {
         return new Difference("version", Values.text("26.1.5"), Values.text("28.5"), false);
     }
 
@@ -236,7 +236,7 @@ class DisruptionBatchesTest {
         }
 
         @Override
-        public Entries run(ApplyContext world) {
+        public Entries run(ApplyContext context) {
             return Entries.NONE;
         }
     }

@@ -44,85 +44,85 @@ class LockedManagersTest {
         }
 
         @Override
-        public Entries run(ApplyContext world) {
+        public Entries run(ApplyContext context) {
             return Entries.NONE;
         }
     }
 
     @Test
     void unlocks_a_restarted_manager_before_the_next_engine_restarts() {
-        FakePlanContext planned = new FakePlanContext();
-        HandGraph graph = new HandGraph();
+        FakePlanContext plan = new FakePlanContext();
+        TestStepGraph graph = new TestStepGraph();
         for (String name : List.of("a", "b", "c")) {
             Address engine = Address.of("engine", name);
-            planned.wants(Fleet.node(name), MANAGER)
-                    .changes(new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()));
+            plan.withDesired(Fleet.node(name), MANAGER)
+                    .withChange(new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()));
             graph.with(List.of(new Restart(engine))).with(List.of(new UnlockNode(Fleet.node(name))));
         }
-        graph.ruledBy(planned, new OneManagerEngineAtATime(), new KeepQuorum());
+        graph.applyRules(plan, new OneManagerEngineAtATime(), new KeepQuorum());
 
-        assertThat(graph.ordered("node.a:UnlockNode", "engine.b:Restart")).isTrue();
-        assertThat(graph.ordered("node.b:UnlockNode", "engine.c:Restart")).isTrue();
+        assertThat(graph.isOrdered("node.a:UnlockNode", "engine.b:Restart")).isTrue();
+        assertThat(graph.isOrdered("node.b:UnlockNode", "engine.c:Restart")).isTrue();
     }
 
     @Test
     void a_locked_manager_does_not_count_toward_quorum_and_unlocking_precedes_demotion() {
         Observed.Present locked = new Observed.Present(MANAGER.with("locked", Values.bool(true)), Entries.NONE);
-        FakePlanContext planned = new FakePlanContext()
-                .saw(Fleet.node("a"), locked)
-                .saw(Address.of("host", "a"), new Observed.Present(Entries.NONE, Entries.NONE));
-        HandGraph graph = new HandGraph()
+        FakePlanContext plan = new FakePlanContext()
+                .withObserved(Fleet.node("a"), locked)
+                .withObserved(Address.of("host", "a"), new Observed.Present(Entries.NONE, Entries.NONE));
+        TestStepGraph graph = new TestStepGraph()
                 .with(List.of(new UnlockNode(Fleet.node("b"))))
                 .with(List.of(
                         new DemoteNode(Fleet.node("a"), DemoteNode.SWARM_STAYS), new RemoveNode(Fleet.node("a"))));
-        graph.ruledBy(planned, new KeepQuorum());
+        graph.applyRules(plan, new KeepQuorum());
 
-        assertThat(PlannedQuorum.answers(planned, Fleet.node("a"))).isFalse();
-        assertThat(graph.ordered("node.b:UnlockNode", "node.a:DemoteNode")).isTrue();
+        assertThat(PlannedQuorum.isReachable(plan, Fleet.node("a"))).isFalse();
+        assertThat(graph.isOrdered("node.b:UnlockNode", "node.a:DemoteNode")).isTrue();
     }
 
     @Test
     void rotates_tokens_after_all_joins() {
-        HandGraph graph = new HandGraph()
+        TestStepGraph graph = new TestStepGraph()
                 .with(List.of(new JoinNode(Fleet.node("b"), MANAGER)))
                 .with(List.of(new JoinNode(Fleet.node("c"), MANAGER), new RotateJoinTokens(Fleet.node("c"))));
-        graph.ruledBy(new FakePlanContext(), new TokensAfterJoins());
+        graph.applyRules(new FakePlanContext(), new TokensAfterJoins());
 
-        assertThat(graph.ordered("node.b:JoinNode", "node.c:RotateJoinTokens")).isTrue();
+        assertThat(graph.isOrdered("node.b:JoinNode", "node.c:RotateJoinTokens")).isTrue();
     }
 
     @Test
     void replaces_managers_with_changed_addresses_one_at_a_time() {
         NodeType type = new NodeType(_ -> List.of());
-        HandGraph graph = new HandGraph();
-        FakePlanContext planned = Fleet.staying();
+        TestStepGraph graph = new TestStepGraph();
+        FakePlanContext plan = Fleet.planKeepingSwarm();
         for (String name : List.of("a", "b", "c")) {
             Change replaced = new Change.Replace(Fleet.node(name), MANAGER, MANAGER, List.of());
-            planned.wants(Fleet.node(name), MANAGER).changes(replaced);
-            graph.with(type.steps(replaced, planned));
+            plan.withDesired(Fleet.node(name), MANAGER).withChange(replaced);
+            graph.with(type.planSteps(replaced, plan));
         }
-        graph.ruledBy(planned, new KeepQuorum());
+        graph.applyRules(plan, new KeepQuorum());
 
-        assertThat(graph.ordered("node.a:ApplyNodeSettings", "node.b:DemoteNode"))
+        assertThat(graph.isOrdered("node.a:ApplyNodeSettings", "node.b:DemoteNode"))
                 .isTrue();
-        assertThat(graph.ordered("node.b:ApplyNodeSettings", "node.c:DemoteNode"))
+        assertThat(graph.isOrdered("node.b:ApplyNodeSettings", "node.c:DemoteNode"))
                 .isTrue();
     }
 
     @Test
     void only_managers_get_the_locked_attribute_even_when_autolock_is_false() {
-        assertThat(locked(true, "manager")).isTrue();
-        assertThat(locked(true, "worker")).isFalse();
-        assertThat(locked(false, "manager")).isTrue();
+        assertThat(hasLockedAttribute(true, "manager")).isTrue();
+        assertThat(hasLockedAttribute(true, "worker")).isFalse();
+        assertThat(hasLockedAttribute(false, "manager")).isTrue();
     }
 
-    private static boolean locked(boolean autolock, String role) {
+    private static boolean hasLockedAttribute(boolean autolock, String role) {
         TreeMap<Address, Resource> resources = new TreeMap<>();
         Resource node = NodeType.resource(Address.of("host", "a"), Fleet.spec(role), "");
         resources.put(node.address(), node);
         Entries swarm = Entries.NONE.with("autolock", Values.bool(autolock));
         resources.put(Cluster.ADDRESS, new Resource(Cluster.ADDRESS, swarm, new TreeSet<>(), ""));
-        return Objects.requireNonNull(SwarmTypes.completed(resources).get(node.address()))
+        return Objects.requireNonNull(SwarmTypes.withDefaults(resources).get(node.address()))
                 .spec()
                 .entries()
                 .containsKey("locked");

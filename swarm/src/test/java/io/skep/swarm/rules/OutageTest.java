@@ -30,62 +30,62 @@ class OutageTest {
             new Difference("log_opts[\"max-size\"]", Values.text("1m"), Values.text("5m"), false);
     private static final Difference MEMORY =
             new Difference("access[\"memory\"]", Values.text("1g"), Values.text("2g"), false);
-    private static final Entries RUNS = Entries.NONE.with("restarted_by", Values.texts(List.of("memory")));
+    private static final Entries RUNNING_HOST = Entries.NONE.with("restarted_by", Values.texts(List.of("memory")));
 
-    private final HandGraph graph = new HandGraph();
-    private final FakePlanContext planned = new FakePlanContext();
+    private final TestStepGraph graph = new TestStepGraph();
+    private final FakePlanContext plan = new FakePlanContext();
 
     @Test
     void batches_worker_engines_even_if_their_nodes_are_not_in_the_plan() {
-        planned.wants(Cluster.ADDRESS, Entries.NONE.with("upgrade", Entries.NONE.with("batch", Values.number(2))));
+        plan.withDesired(Cluster.ADDRESS, Entries.NONE.with("upgrade", Entries.NONE.with("batch", Values.number(2))));
         for (String name : List.of("a", "b", "c")) {
-            there(name, "worker");
-            planned.changes(new Change.Update(engine(name), Entries.NONE, Entries.NONE, List.of(LOGS)));
+            addExistingNode(name, "worker");
+            plan.withChange(new Change.Update(engine(name), Entries.NONE, Entries.NONE, List.of(LOGS)));
             graph.with(List.of(new Configure(engine(name))));
         }
 
-        assertThat(graph.ruledBy(planned, new DisruptionBatches())).isEmpty();
+        assertThat(graph.applyRules(plan, new DisruptionBatches())).isEmpty();
 
-        assertThat(graph.ordered("engine.a:Configure", "engine.b:Configure")).isFalse();
-        assertThat(graph.ordered("engine.a:Configure", "engine.c:Configure")).isTrue();
-        assertThat(graph.ordered("engine.b:Configure", "engine.c:Configure")).isTrue();
+        assertThat(graph.isOrdered("engine.a:Configure", "engine.b:Configure")).isFalse();
+        assertThat(graph.isOrdered("engine.a:Configure", "engine.c:Configure")).isTrue();
+        assertThat(graph.isOrdered("engine.b:Configure", "engine.c:Configure")).isTrue();
     }
 
     @Test
     void drains_and_restarts_manager_hosts_one_at_a_time() {
         for (String name : List.of("a", "b", "c")) {
-            there(name, "manager");
-            Change host = new Change.Update(host(name), RUNS, Entries.NONE, List.of(MEMORY));
-            planned.changes(host);
+            addExistingNode(name, "manager");
+            Change host = new Change.Update(host(name), RUNNING_HOST, Entries.NONE, List.of(MEMORY));
+            plan.withChange(host);
             Change.Update node = update(name);
-            assertThat(TYPE.following(Fleet.spec("manager"), host)).hasSize(1);
-            List<Step> steps = new ArrayList<>(TYPE.before(node, host, planned));
+            assertThat(TYPE.inducedDifferences(Fleet.spec("manager"), host)).hasSize(1);
+            List<Step> steps = new ArrayList<>(TYPE.stepsBeforeDependencyChange(node, host, plan));
             steps.addAll(List.of(new CreateHost(host(name)), new ReachHost(host(name))));
-            steps.addAll(TYPE.steps(node, planned));
+            steps.addAll(TYPE.planSteps(node, plan));
             graph.with(steps);
         }
 
-        assertThat(graph.ruledBy(planned, new DisruptionBatches(), new OneManagerEngineAtATime()))
+        assertThat(graph.applyRules(plan, new DisruptionBatches(), new OneManagerEngineAtATime()))
                 .isEmpty();
 
-        assertThat(graph.ordered("node.a:MakeWay", "host.a:CreateHost")).isTrue();
-        assertThat(graph.ordered("node.a:CheckUpgraded", "node.b:NoteServices")).isTrue();
-        assertThat(graph.ordered("node.b:CheckUpgraded", "node.c:NoteServices")).isTrue();
+        assertThat(graph.isOrdered("node.a:MakeWay", "host.a:CreateHost")).isTrue();
+        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.b:NoteServices")).isTrue();
+        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.c:NoteServices")).isTrue();
     }
 
     @Test
     void refuses_to_restart_several_manager_hosts_without_their_nodes() {
         for (String name : List.of("a", "b", "c")) {
-            there(name, "manager");
-            planned.changes(new Change.Update(host(name), Entries.NONE, Entries.NONE, List.of(MEMORY)));
+            addExistingNode(name, "manager");
+            plan.withChange(new Change.Update(host(name), Entries.NONE, Entries.NONE, List.of(MEMORY)));
             graph.with(List.of(new CreateHost(host(name)), new ReachHost(host(name))));
         }
 
-        assertThat(graph.ruledBy(planned, new OneManagerEngineAtATime()))
+        assertThat(graph.applyRules(plan, new OneManagerEngineAtATime()))
                 .singleElement()
-                .satisfies(said -> {
-                    assertThat(said.detail()).contains("host.a, host.b, host.c");
-                    assertThat(said.hint().orElseThrow())
+                .satisfies(diagnostic -> {
+                    assertThat(diagnostic.detail()).contains("host.a, host.b, host.c");
+                    assertThat(diagnostic.hint().orElseThrow())
                             .endsWith("-target='node.a' -target='node.b' -target='node.c'");
                 });
     }
@@ -94,43 +94,43 @@ class OutageTest {
     void hosts_that_were_already_down_are_not_serialized() {
         Difference down = new Difference("ready", Values.bool(false), Values.bool(true), false);
         for (String name : List.of("a", "b", "c")) {
-            there(name, "manager");
-            planned.changes(new Change.Update(
-                    host(name), RUNS.with("ready", Values.bool(false)), Entries.NONE, List.of(down, MEMORY)));
+            addExistingNode(name, "manager");
+            plan.withChange(new Change.Update(
+                    host(name), RUNNING_HOST.with("ready", Values.bool(false)), Entries.NONE, List.of(down, MEMORY)));
             graph.with(List.of(new CreateHost(host(name)), new ReachHost(host(name))));
         }
 
-        assertThat(graph.ruledBy(planned, new DisruptionBatches(), new OneManagerEngineAtATime()))
+        assertThat(graph.applyRules(plan, new DisruptionBatches(), new OneManagerEngineAtATime()))
                 .isEmpty();
 
-        assertThat(graph.ordered("host.a:ReachHost", "host.b:CreateHost")).isFalse();
+        assertThat(graph.isOrdered("host.a:ReachHost", "host.b:CreateHost")).isFalse();
     }
 
     @Test
     void updates_swarm_settings_after_returning_nodes_and_before_joining_nodes() {
-        there("a", "manager");
+        addExistingNode("a", "manager");
         Change engine = new Change.Update(engine("a"), Entries.NONE, Entries.NONE, List.of(LOGS));
         Change swarm = new Change.Update(Cluster.ADDRESS, Entries.NONE, Entries.NONE, List.of());
-        planned.changes(engine).changes(swarm);
-        graph.with(TYPE.steps(update("a"), planned))
-                .with(TYPE.steps(new Change.Create(Fleet.node("b"), Fleet.spec("worker"), false), planned))
-                .with(new SwarmType().steps(swarm, planned));
+        plan.withChange(engine).withChange(swarm);
+        graph.with(TYPE.planSteps(update("a"), plan))
+                .with(TYPE.planSteps(new Change.Create(Fleet.node("b"), Fleet.spec("worker"), false), plan))
+                .with(new SwarmType().planSteps(swarm, plan));
 
-        graph.ruledBy(planned, new SettingsAfterNodes());
+        graph.applyRules(plan, new SettingsAfterNodes());
 
         assertThat(TYPE.waitsFor(engine)).isTrue();
         assertThat(TYPE.waitsFor(swarm)).isFalse();
-        assertThat(graph.ordered("node.a:CheckUpgraded", "swarm.cluster:UpdateSwarm"))
+        assertThat(graph.isOrdered("node.a:CheckUpgraded", "swarm.cluster:UpdateSwarm"))
                 .isTrue();
-        assertThat(graph.ordered("swarm.cluster:UpdateSwarm", "node.b:JoinNode"))
+        assertThat(graph.isOrdered("swarm.cluster:UpdateSwarm", "node.b:JoinNode"))
                 .isTrue();
     }
 
-    private void there(String name, String role) {
-        Observed.Present there = new Observed.Present(Fleet.spec(role), Entries.NONE);
-        planned.wants(Fleet.node(name), Fleet.spec(role))
-                .saw(Fleet.node(name), there)
-                .saw(host(name), there);
+    private void addExistingNode(String name, String role) {
+        Observed.Present present = new Observed.Present(Fleet.spec(role), Entries.NONE);
+        plan.withDesired(Fleet.node(name), Fleet.spec(role))
+                .withObserved(Fleet.node(name), present)
+                .withObserved(host(name), present);
     }
 
     private static Change.Update update(String name) {
@@ -146,7 +146,7 @@ class OutageTest {
     }
 
     /** A stand-in for steps from other modules. The rules use only their address and name. */
-    private interface Elsewhere extends Step {
+    private interface ExternalStep extends Step {
         @Override
         default Address target() {
             return address();
@@ -158,14 +158,14 @@ class OutageTest {
         }
 
         @Override
-        default Entries run(ApplyContext world) {
+        default Entries run(ApplyContext context) {
             return Entries.NONE;
         }
     }
 
-    private record Configure(Address address) implements Elsewhere {}
+    private record Configure(Address address) implements ExternalStep {}
 
-    private record CreateHost(Address address) implements Elsewhere {}
+    private record CreateHost(Address address) implements ExternalStep {}
 
-    private record ReachHost(Address address) implements Elsewhere {}
+    private record ReachHost(Address address) implements ExternalStep {}
 }

@@ -18,26 +18,26 @@ import org.junit.jupiter.api.Test;
 /** Tests which plans are rejected when manager hosts are missing. */
 class RequireQuorumTest {
 
-    private static final Observed SILENT = new Observed.Unreachable("no leader");
+    private static final Observed UNREACHABLE = new Observed.Unreachable("no leader");
 
-    private static List<Diagnostic> ruled(Observed swarm, Set<String> gone) {
-        FakePlanContext planned = new FakePlanContext().saw(Cluster.ADDRESS, swarm);
+    private static List<Diagnostic> applyRule(Observed swarm, Set<String> lostHosts) {
+        FakePlanContext context = new FakePlanContext().withObserved(Cluster.ADDRESS, swarm);
         for (String name : List.of("a", "b", "c")) {
             Address node = Fleet.node(name);
-            planned.wants(node, Fleet.spec("manager")).saw(node, swarm);
-            if (!gone.contains(name)) {
-                planned.saw(node.as("host"), new Observed.Present(Entries.NONE, Entries.NONE));
+            context.withDesired(node, Fleet.spec("manager")).withObserved(node, swarm);
+            if (!lostHosts.contains(name)) {
+                context.withObserved(node.as("host"), new Observed.Present(Entries.NONE, Entries.NONE));
             }
         }
-        planned.wants(Fleet.node("w"), Fleet.spec("worker")).saw(Fleet.node("w"), swarm);
-        return new HandGraph()
+        context.withDesired(Fleet.node("w"), Fleet.spec("worker")).withObserved(Fleet.node("w"), swarm);
+        return new TestStepGraph()
                 .with(List.of(new RotateJoinTokens(Fleet.node("a"))))
-                .ruledBy(planned, new RequireQuorum());
+                .applyRules(context, new RequireQuorum());
     }
 
     @Test
     void rejects_a_plan_when_two_of_three_managers_are_lost() {
-        assertThat(ruled(SILENT, Set.of("b", "c"))).singleElement().satisfies(error -> {
+        assertThat(applyRule(UNREACHABLE, Set.of("b", "c"))).singleElement().satisfies(error -> {
             assertThat(error.severity()).isEqualTo(Severity.ERROR);
             assertThat(error.detail()).contains("The hosts of 2 of 3 managers are missing or being replaced (b, c)");
             assertThat(error.hint()).hasValueSatisfying(hint -> assertThat(hint).contains("skep swarm recover"));
@@ -46,15 +46,15 @@ class RequireQuorumTest {
 
     @Test
     void allows_a_plan_when_one_or_all_managers_are_lost_or_the_swarm_is_reachable() {
-        assertThat(ruled(SILENT, Set.of("b"))).isEmpty();
-        assertThat(ruled(SILENT, Set.of("a", "b", "c"))).isEmpty();
-        assertThat(ruled(new Observed.Present(Entries.NONE, Entries.NONE), Set.of("b", "c")))
+        assertThat(applyRule(UNREACHABLE, Set.of("b"))).isEmpty();
+        assertThat(applyRule(UNREACHABLE, Set.of("a", "b", "c"))).isEmpty();
+        assertThat(applyRule(new Observed.Present(Entries.NONE, Entries.NONE), Set.of("b", "c")))
                 .isEmpty();
     }
 
     @Test
     void allows_a_plan_without_steps() {
-        FakePlanContext planned = new FakePlanContext().saw(Cluster.ADDRESS, SILENT);
-        assertThat(new HandGraph().ruledBy(planned, new RequireQuorum())).isEmpty();
+        FakePlanContext context = new FakePlanContext().withObserved(Cluster.ADDRESS, UNREACHABLE);
+        assertThat(new TestStepGraph().applyRules(context, new RequireQuorum())).isEmpty();
     }
 }

@@ -38,136 +38,136 @@ class SubnetRulesTest {
         "'',          400, Subnet too small"
     })
     void warns_about_a_nearly_full_subnet_and_rejects_one_that_is_too_small(String subnet, long replicas, String summary) {
-        FakePlanContext planned = planned(replicas).wants(FRONT, network(subnet));
+        FakePlanContext context = planContext(replicas).withDesired(FRONT, network(subnet));
 
-        List<Diagnostic> said = new HandGraph().ruledBy(planned, new SubnetCapacity());
+        List<Diagnostic> diagnostics = new TestStepGraph().applyRules(context, new SubnetCapacity());
 
-        assertThat(said.stream().map(Diagnostic::summary))
+        assertThat(diagnostics.stream().map(Diagnostic::summary))
                 .isEqualTo(summary.equals("OK") ? List.of() : List.of(summary));
-        assertThat(said).allMatch(each -> (each.severity() == Severity.ERROR) == summary.endsWith("small"));
+        assertThat(diagnostics).allMatch(diagnostic -> (diagnostic.severity() == Severity.ERROR) == summary.endsWith("small"));
     }
 
     @Test
     void message_itemizes_the_addresses_and_suggests_a_subnet_size() {
-        FakePlanContext planned = planned(250).wants(FRONT, network("10.7.0.0/24"));
+        FakePlanContext context = planContext(250).withDesired(FRONT, network("10.7.0.0/24"));
         Entries update = Entries.NONE.with("order", Values.text("start-first")).with("parallelism", Values.number(20));
-        planned.wants(WEB, service(250).with("update", update));
+        context.withDesired(WEB, service(250).with("update", update));
 
-        assertThat(new HandGraph().ruledBy(planned, new SubnetCapacity()))
+        assertThat(new TestStepGraph().applyRules(context, new SubnetCapacity()))
                 .singleElement()
-                .satisfies(each -> {
-                    assertThat(each.detail())
+                .satisfies(diagnostic -> {
+                    assertThat(diagnostic.detail())
                             .isEqualTo("network.front needs 274 addresses, and its subnet 10.7.0.0/24 has 254 usable addresses. " + "Required: 250 tasks, 20 extra tasks during start-first updates, 1 virtual IPs, " + "2 load balancers (one per node), 1 gateway.");
-                    assertThat(each.hint().orElseThrow()).startsWith("Use a subnet of /23 or larger");
+                    assertThat(diagnostic.hint().orElseThrow()).startsWith("Use a subnet of /23 or larger");
                 });
     }
 
     @Test
     void checks_subnets_that_the_swarm_allocates() {
         Entries swarm = Entries.NONE.with("subnet_size", Values.number(28));
-        FakePlanContext planned = planned(13).wants(FRONT, network("")).wants(Cluster.ADDRESS, swarm);
-        assertThat(new HandGraph().ruledBy(planned, new SubnetCapacity()))
+        FakePlanContext context = planContext(13).withDesired(FRONT, network("")).withDesired(Cluster.ADDRESS, swarm);
+        assertThat(new TestStepGraph().applyRules(context, new SubnetCapacity()))
                 .singleElement()
-                .satisfies(each -> assertThat(each.detail()).contains("the /28 subnet that the swarm allocates"));
+                .satisfies(diagnostic -> assertThat(diagnostic.detail()).contains("the /28 subnet that the swarm allocates"));
 
-        planned.saw(FRONT, new Observed.Present(network("10.0.1.0/24"), Entries.NONE));
-        assertThat(new HandGraph().ruledBy(planned, new SubnetCapacity())).isEmpty();
+        context.withObserved(FRONT, new Observed.Present(network("10.0.1.0/24"), Entries.NONE));
+        assertThat(new TestStepGraph().applyRules(context, new SubnetCapacity())).isEmpty();
     }
 
     @Test
     void counts_one_task_per_node_and_no_virtual_ip_for_a_global_dnsrr_service() {
-        Entries everywhere = Entries.NONE
+        Entries globalService = Entries.NONE
                 .with("mode", Values.text("global"))
                 .with("endpoint_mode", Values.text("dnsrr"))
                 .with("networks", Values.texts(List.of("front")));
-        FakePlanContext planned = planned(1).wants(WEB, everywhere).wants(FRONT, network("10.7.0.0/29"));
+        FakePlanContext context = planContext(1).withDesired(WEB, globalService).withDesired(FRONT, network("10.7.0.0/29"));
 
-        assertThat(new HandGraph().ruledBy(planned, new SubnetCapacity()))
+        assertThat(new TestStepGraph().applyRules(context, new SubnetCapacity()))
                 .singleElement()
-                .satisfies(each -> assertThat(each.detail()).contains("needs 5 addresses", "has 6 usable addresses. Required: 2 tasks"));
+                .satisfies(diagnostic -> assertThat(diagnostic.detail()).contains("needs 5 addresses", "has 6 usable addresses. Required: 2 tasks"));
     }
 
     @Test
     void counts_the_ip_range_instead_of_the_subnet_and_sums_multiple_pools() {
         Entries ranged = network("10.7.0.0/24").with("ip_range", Values.text("10.7.0.128/25"));
-        assertThat(new HandGraph().ruledBy(planned(120).wants(FRONT, ranged), new SubnetCapacity()))
+        assertThat(new TestStepGraph().applyRules(planContext(120).withDesired(FRONT, ranged), new SubnetCapacity()))
                 .singleElement()
-                .satisfies(each -> assertThat(each.detail()).contains("has 127 usable addresses"));
-        Entries two = network("")
+                .satisfies(diagnostic -> assertThat(diagnostic.detail()).contains("has 127 usable addresses"));
+        Entries twoPools = network("")
                 .with(
                         "pool",
                         new Items(List.of(
                                 Values.textEntries(Map.of("subnet", "10.7.0.0/24")),
                                 Values.textEntries(Map.of("subnet", "10.8.0.0/24")))));
-        assertThat(new HandGraph().ruledBy(planned(250).wants(FRONT, two), new SubnetCapacity()))
+        assertThat(new TestStepGraph().applyRules(planContext(250).withDesired(FRONT, twoPools), new SubnetCapacity()))
                 .isEmpty();
     }
 
     @Test
     void rejects_overlapping_subnets() {
-        FakePlanContext planned = planned(1)
-                .wants(FRONT, network("10.7.0.0/16"))
-                .wants(BACK, network("10.7.3.0/24"))
-                .wants(Address.of("network", "other"), network("10.8.0.0/24"));
+        FakePlanContext context = planContext(1)
+                .withDesired(FRONT, network("10.7.0.0/16"))
+                .withDesired(BACK, network("10.7.3.0/24"))
+                .withDesired(Address.of("network", "other"), network("10.8.0.0/24"));
 
-        assertThat(new HandGraph().ruledBy(planned, new DistinctSubnets()))
+        assertThat(new TestStepGraph().applyRules(context, new DistinctSubnets()))
                 .singleElement()
-                .satisfies(each -> assertThat(each.detail())
+                .satisfies(diagnostic -> assertThat(diagnostic.detail())
                         .isEqualTo("network.front and network.back have addresses in common: "
                                 + "10.7.0.0/16 and 10.7.3.0/24."));
     }
 
     @Test
     void rejects_a_subnet_that_the_swarm_allocated_to_another_network() {
-        FakePlanContext planned = planned(1).wants(FRONT, network("")).wants(BACK, network("10.0.1.0/24"));
-        assertThat(new HandGraph().ruledBy(planned, new DistinctSubnets())).isEmpty();
+        FakePlanContext context = planContext(1).withDesired(FRONT, network("")).withDesired(BACK, network("10.0.1.0/24"));
+        assertThat(new TestStepGraph().applyRules(context, new DistinctSubnets())).isEmpty();
 
-        planned.saw(FRONT, new Observed.Present(network("10.0.1.0/24"), Entries.NONE));
-        assertThat(new HandGraph().ruledBy(planned, new DistinctSubnets())).hasSize(1);
+        context.withObserved(FRONT, new Observed.Present(network("10.0.1.0/24"), Entries.NONE));
+        assertThat(new TestStepGraph().applyRules(context, new DistinctSubnets())).hasSize(1);
     }
 
     @Test
     void warns_about_a_subnet_inside_the_default_address_pool() {
         Entries swarm = Entries.NONE.with("default_addr_pool", Values.texts(List.of("10.0.0.0/8")));
-        FakePlanContext planned = planned(1).wants(FRONT, network("10.7.0.0/24")).wants(Cluster.ADDRESS, swarm);
+        FakePlanContext context = planContext(1).withDesired(FRONT, network("10.7.0.0/24")).withDesired(Cluster.ADDRESS, swarm);
 
-        assertThat(new HandGraph().ruledBy(planned, new DistinctSubnets()))
+        assertThat(new TestStepGraph().applyRules(context, new DistinctSubnets()))
                 .singleElement()
-                .satisfies(each -> {
-                    assertThat(each.severity()).isEqualTo(Severity.WARNING);
-                    assertThat(each.detail()).contains("a network without a subnet may get it first");
+                .satisfies(diagnostic -> {
+                    assertThat(diagnostic.severity()).isEqualTo(Severity.WARNING);
+                    assertThat(diagnostic.detail()).contains("a network without a subnet may get it first");
                 });
     }
 
     @Test
     void creates_the_ingress_network_before_services_and_rejects_changes_while_in_use() {
-        Entries mesh = network("").with("ingress", Values.bool(true));
+        Entries ingress = network("").with("ingress", Values.bool(true));
         Entries published = service(1).with("port", new Items(List.of(Values.textEntries(Map.of("target", "80")))));
-        Change.Create made = new Change.Create(FRONT, mesh, false);
-        FakePlanContext planned =
-                planned(1).wants(FRONT, mesh).wants(WEB, published).changes(made);
-        planned.changes(new Change.Create(WEB, published, false));
-        HandGraph graph = new HandGraph()
-                .with(new NetworkType().steps(made, planned))
-                .with(new ServiceType().steps(new Change.Create(WEB, published, false), planned));
+        Change.Create create = new Change.Create(FRONT, ingress, false);
+        FakePlanContext context =
+                planContext(1).withDesired(FRONT, ingress).withDesired(WEB, published).withChange(create);
+        context.withChange(new Change.Create(WEB, published, false));
+        TestStepGraph graph = new TestStepGraph()
+                .with(new NetworkType().planSteps(create, context))
+                .with(new ServiceType().planSteps(new Change.Create(WEB, published, false), context));
 
-        assertThat(graph.ruledBy(planned, new ProtectIngress())).isEmpty();
-        assertThat(graph.ordered("network.front:CreateNetwork", "service.web:CreateService"))
+        assertThat(graph.applyRules(context, new ProtectIngress())).isEmpty();
+        assertThat(graph.isOrdered("network.front:CreateNetwork", "service.web:CreateService"))
                 .isTrue();
 
-        FakePlanContext standing =
-                planned(1).wants(FRONT, mesh).wants(WEB, published).changes(made);
-        standing.saw(WEB, new Observed.Present(published, Entries.NONE));
-        assertThat(graph.ruledBy(standing, new ProtectIngress()))
+        FakePlanContext withRunningService =
+                planContext(1).withDesired(FRONT, ingress).withDesired(WEB, published).withChange(create);
+        withRunningService.withObserved(WEB, new Observed.Present(published, Entries.NONE));
+        assertThat(graph.applyRules(withRunningService, new ProtectIngress()))
                 .singleElement()
-                .satisfies(each -> assertThat(each.detail()).endsWith("while service.web publishes ports through it."));
+                .satisfies(diagnostic -> assertThat(diagnostic.detail()).endsWith("while service.web publishes ports through it."));
     }
 
-    private static FakePlanContext planned(long replicas) {
+    private static FakePlanContext planContext(long replicas) {
         return new FakePlanContext()
-                .wants(Fleet.node("a"), Fleet.spec("manager"))
-                .wants(Fleet.node("b"), Fleet.spec("worker"))
-                .wants(WEB, service(replicas));
+                .withDesired(Fleet.node("a"), Fleet.spec("manager"))
+                .withDesired(Fleet.node("b"), Fleet.spec("worker"))
+                .withDesired(WEB, service(replicas));
     }
 
     private static Entries service(long replicas) {

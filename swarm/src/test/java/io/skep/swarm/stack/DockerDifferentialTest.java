@@ -64,7 +64,7 @@ class DockerDifferentialTest {
     @TempDir
     private Path directory;
 
-    private final List<String> unnamed = new ArrayList<>();
+    private final List<String> unreportedDifferences = new ArrayList<>();
     private int compared;
     private int excused;
 
@@ -74,7 +74,7 @@ class DockerDifferentialTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             compare(seed);
         }
-        assertThat(unnamed).isEmpty();
+        assertThat(unreportedDifferences).isEmpty();
         assertThat(compared).isGreaterThan(SEEDS * 200);
         assertThat(excused).as("warnings must not excuse most comparisons").isLessThan(compared / 8);
     }
@@ -83,71 +83,71 @@ class DockerDifferentialTest {
         GeneratedStack generated = new GeneratedStack(seed);
         JsonNode config = dockerStackConfig(generated, seed);
 
-        Stacked original = Stacked.of("").put("compose", Values.texts(generated.composeFiles()));
-        generated.files().forEach(original.beside::with);
-        GeneratedStack.ENVIRONMENT.forEach(original.beside::set);
-        Map<String, Resource> ours = original.byAddress();
-        assertThat(original.problems().hasErrors())
-                .as("seed %d: %s", seed, original.said())
+        StackFixture original = StackFixture.of("").put("compose", Values.texts(generated.composeFiles()));
+        generated.files().forEach(original.files::withFile);
+        GeneratedStack.ENVIRONMENT.forEach(original.files::withVariable);
+        Map<String, Resource> fromSkep = original.byAddress();
+        assertThat(original.diagnostics().hasErrors())
+                .as("seed %d: %s", seed, original.messages())
                 .isFalse();
 
-        Stacked resolved = Stacked.of(withoutRepeats(config).toString().replace("$", "$$"));
+        StackFixture resolved = StackFixture.of(withoutRepeats(config).toString().replace("$", "$$"));
         generated
                 .files()
                 .forEach((name, text) ->
-                        resolved.beside.with(directory.resolve(name).toString(), text));
-        Map<String, Resource> theirs = resolved.byAddress();
-        assertThat(resolved.problems().hasErrors())
-                .as("seed %d, as Docker prints it: %s", seed, resolved.said())
+                        resolved.files.withFile(directory.resolve(name).toString(), text));
+        Map<String, Resource> fromDocker = resolved.byAddress();
+        assertThat(resolved.diagnostics().hasErrors())
+                .as("seed %d, as Docker prints it: %s", seed, resolved.messages())
                 .isFalse();
 
-        List<Setting> warned = original.problems().list().stream()
+        List<Setting> warned = original.diagnostics().list().stream()
                 .filter(warning -> warning.summary().contains("docker stack deploy"))
                 .map(Diagnostic::subject)
-                .<SourceRange>map(place -> place.orElseThrow())
-                .map(place -> generated.settingAt(place.file(), place.start().line()))
+                .<SourceRange>map(location -> location.orElseThrow())
+                .map(location -> generated.settingAt(location.file(), location.start().line()))
                 .toList();
         config.path("services").properties().forEach(service -> {
             String address = "service.shop_" + service.getKey();
-            Entries spec = Objects.requireNonNull(ours.get(address), address).spec();
+            Entries spec = Objects.requireNonNull(fromSkep.get(address), address).spec();
             Entries expected = expected(
-                    Objects.requireNonNull(theirs.get(address), address).spec(), service.getValue());
-            Set<String> named = warned.stream()
+                    Objects.requireNonNull(fromDocker.get(address), address).spec(), service.getValue());
+            Set<String> warnedAttributes = warned.stream()
                     .filter(setting ->
                             setting.service().isEmpty() || setting.service().equals(service.getKey()))
                     .flatMap(setting -> ATTRIBUTES.getOrDefault(setting.key(), Set.of(setting.key())).stream())
                     .collect(Collectors.toSet());
-            compare("seed " + seed + ", " + service.getKey(), spec, expected, named);
+            compare("seed " + seed + ", " + service.getKey(), spec, expected, warnedAttributes);
         });
     }
 
-    private void compare(String where, Entries ours, Entries theirs, Set<String> named) {
+    private void compare(String label, Entries fromSkep, Entries fromDocker, Set<String> warnedAttributes) {
         for (String attribute :
-                new TreeSet<>(ours.overlaidWith(theirs).entries().keySet())) {
-            String actual = shown(ours.get(attribute));
-            String expected = shown(theirs.get(attribute));
+                new TreeSet<>(fromSkep.overlaidWith(fromDocker).entries().keySet())) {
+            String actual = render(fromSkep.get(attribute));
+            String expected = render(fromDocker.get(attribute));
             compared++;
-            if (named.contains(attribute)) {
+            if (warnedAttributes.contains(attribute)) {
                 excused++;
             } else if (!actual.equals(expected)) {
-                unnamed.add("%n%s, %s: skep has %s, Docker has %s".formatted(where, attribute, actual, expected));
+                unreportedDifferences.add("%n%s, %s: skep has %s, Docker has %s".formatted(label, attribute, actual, expected));
             }
         }
     }
 
     /** Docker prints nothing for false, zero and empty settings, so those compare as absent. */
-    private static String shown(Value value) {
+    private static String render(Value value) {
         return switch (value) {
             case Entries(var entries) ->
                 entries.entrySet().stream()
-                        .filter(entry -> !shown(entry.getValue()).isEmpty()
+                        .filter(entry -> !render(entry.getValue()).isEmpty()
                                 || entry.getValue().equals(Values.text("")))
-                        .map(entry -> entry.getKey() + "=(" + shown(entry.getValue()) + ")")
+                        .map(entry -> entry.getKey() + "=(" + render(entry.getValue()) + ")")
                         .collect(Collectors.joining(" "));
             case Value.Items(var items) ->
-                items.stream().map(item -> "[" + shown(item) + "]").collect(Collectors.joining());
+                items.stream().map(item -> "[" + render(item) + "]").collect(Collectors.joining());
             default ->
-                Set.of("false", "0", "null", "\"\"").contains(ValuePrinter.line(value)) ? "" : ValuePrinter.line(value);
+                Set.of("false", "0", "null", "\"\"").contains(ValuePrinter.print(value)) ? "" : ValuePrinter.print(value);
         };
     }
 

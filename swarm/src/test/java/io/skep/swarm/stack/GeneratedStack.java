@@ -210,12 +210,12 @@ final class GeneratedStack {
                         values.computeIfAbsent(pair[0], _ -> new ArrayList<>()).add(pair[1]));
         files.put("plain.env", "A=plain\nH=also plain\n");
         for (int index = 0; index < SERVICES; index++) {
-            String end = pick(List.of("\n", "\r\n"));
-            files.put(index + ".env", pick(List.of("", "\uFEFF")) + pick(ENV_LINES) + end + pick(ENV_LINES));
+            String lineEnding = pick(List.of("\n", "\r\n"));
+            files.put(index + ".env", pick(List.of("", "\uFEFF")) + pick(ENV_LINES) + lineEnding + pick(ENV_LINES));
         }
-        compose("compose.yaml");
+        generateComposeFile("compose.yaml");
         if (seed % 3 != 0) {
-            compose("later.yaml");
+            generateComposeFile("later.yaml");
         }
     }
 
@@ -231,7 +231,7 @@ final class GeneratedStack {
         return settings.getOrDefault(file + ":" + line, new Setting("", ""));
     }
 
-    private void compose(String file) {
+    private void generateComposeFile(String file) {
         List<String> lines = new ArrayList<>(List.of("services:"));
         for (int index = 0; index < SERVICES; index++) {
             String service = (index % 4 != 0 ? "web" : "web.app") + index;

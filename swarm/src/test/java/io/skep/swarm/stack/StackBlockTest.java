@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StackBlockTest {
 
-    private static final String WHOLE = """
+    private static final String FULL_STACK = """
             services:
               web: { image: nginx, networks: [front], secrets: [db], configs: [page] }
               db: { image: postgres }
@@ -30,10 +30,10 @@ class StackBlockTest {
 
     @Test
     void names_resources_as_docker_stack_deploy_does() {
-        Stacked stacked = Stacked.of(WHOLE);
-        stacked.beside.set("DB", "swordfish");
+        StackFixture stack = StackFixture.of(FULL_STACK);
+        stack.files.withVariable("DB", "swordfish");
 
-        assertThat(stacked.byAddress())
+        assertThat(stack.byAddress())
                 .containsOnlyKeys(
                         "config.shop_page",
                         "network.shop_default",
@@ -41,40 +41,40 @@ class StackBlockTest {
                         "secret.shop_db",
                         "service.shop_db",
                         "service.shop_web");
-        assertThat(stacked.resource("service.shop_web").needs())
+        assertThat(stack.resource("service.shop_web").dependencies())
                 .extracting(Object::toString)
                 .containsExactly("config.shop_page", "network.shop_front", "secret.shop_db", "swarm.cluster");
-        assertThat(stacked.said()).isEmpty();
+        assertThat(stack.messages()).isEmpty();
     }
 
     @Test
     void every_resource_has_the_stack_label_and_its_source_location() {
-        Stacked stacked = Stacked.of(WHOLE);
-        stacked.beside.set("DB", "swordfish");
+        StackFixture stack = StackFixture.of(FULL_STACK);
+        stack.files.withVariable("DB", "swordfish");
 
-        assertThat(stacked.resources()).allSatisfy(each -> {
+        assertThat(stack.resources()).allSatisfy(each -> {
             assertThat(Values.textMapOf(each.spec(), "labels")).containsEntry("com.docker.stack.namespace", "shop");
-            assertThat(each.place()).startsWith("compose.yaml:");
+            assertThat(each.location()).startsWith("compose.yaml:");
         });
-        assertThat(stacked.resource("service.shop_db").place()).isEqualTo("compose.yaml:3:3");
+        assertThat(stack.resource("service.shop_db").location()).isEqualTo("compose.yaml:3:3");
     }
 
     @Test
     void prefixes_names_for_instances_and_modules() {
-        Stacked each = Stacked.service("").at("stack.shop[\"a\"]");
+        StackFixture each = StackFixture.service("").withAddress("stack.shop[\"a\"]");
         assertThat(each.byAddress()).containsOnlyKeys("network.shop-a_default", "service.shop-a_web");
 
-        Stacked inner = Stacked.service("").at("module.eu.stack.shop");
-        Map<String, Resource> resources = inner.byAddress();
+        StackFixture inModule = StackFixture.service("").withAddress("module.eu.stack.shop");
+        Map<String, Resource> resources = inModule.byAddress();
         assertThat(resources).containsOnlyKeys("module.eu.network.shop_default", "module.eu.service.shop_web");
-        Resource web = inner.resource("module.eu.service.shop_web");
-        assertThat(ValuePrinter.line(web.spec().get("network"))).contains("source = \"module.eu.network.shop_default\"");
+        Resource web = inModule.resource("module.eu.service.shop_web");
+        assertThat(ValuePrinter.print(web.spec().get("network"))).contains("source = \"module.eu.network.shop_default\"");
         assertThat(Values.textMapOf(web.spec(), "labels")).containsEntry("com.docker.stack.namespace", "eu-shop");
     }
 
     @Test
     void secret_content_is_sensitive_and_records_its_source() {
-        Stacked stacked = Stacked.of("""
+        StackFixture stack = StackFixture.of("""
                 services: { web: { image: nginx } }
                 secrets:
                   file: { file: "a\\"b.txt" }
@@ -82,14 +82,14 @@ class StackBlockTest {
                   block: { environment: B }
                 """);
         Source source = new Source("var.b", Entries.NONE);
-        stacked.beside.with("a\"b.txt", "x").set("P", "p");
-        stacked.put("environment", Entries.NONE.with("B", new Secret(Values.text("b"), source)));
+        stack.files.withFile("a\"b.txt", "x").withVariable("P", "p");
+        stack.put("environment", Entries.NONE.with("B", new Secret(Values.text("b"), source)));
 
-        assertThat(sourceOf(stacked.resource("secret.shop_file").spec().get("base64")))
+        assertThat(sourceOf(stack.resource("secret.shop_file").spec().get("base64")))
                 .isEqualTo("sensitive(filebase64(\"a\\\"b.txt\"))");
-        assertThat(sourceOf(stacked.resource("secret.shop_process").spec().get("value")))
+        assertThat(sourceOf(stack.resource("secret.shop_process").spec().get("value")))
                 .isEqualTo("environment(\"P\")");
-        assertThat(sourceOf(stacked.resource("secret.shop_block").spec().get("value")))
+        assertThat(sourceOf(stack.resource("secret.shop_block").spec().get("value")))
                 .isEqualTo("var.b");
     }
 
@@ -106,15 +106,15 @@ class StackBlockTest {
     }
 
     private static String sourceOfSecret(String line) {
-        Stacked stacked = Stacked.of("""
+        StackFixture stack = StackFixture.of("""
                 services: { web: { image: nginx } }
                 secrets: { own: { environment: P } }
                 """);
-        stacked.beside.with(".env", line);
-        return sourceOf(stacked.resource("secret.shop_own").spec().get("value"));
+        stack.files.withFile(".env", line);
+        return sourceOf(stack.resource("secret.shop_own").spec().get("value"));
     }
 
-    private static Resource in(Map<String, Resource> resources, String address) {
+    private static Resource resourceAt(Map<String, Resource> resources, String address) {
         return Objects.requireNonNull(resources.get(address), address);
     }
 
@@ -124,14 +124,14 @@ class StackBlockTest {
 
     @Test
     void refuses_to_interpolate_a_sensitive_variable() {
-        Stacked stacked = Stacked.service("environment: { URL: \"http://${P}@x\" }");
-        stacked.put(
+        StackFixture stack = StackFixture.service("environment: { URL: \"http://${P}@x\" }");
+        stack.put(
                 "environment",
                 Entries.NONE.with("P", new Secret(Values.text("hunter2"), new Source("var.p", Entries.NONE))));
 
-        stacked.resources();
+        stack.resources();
 
-        assertThat(stacked.said())
+        assertThat(stack.messages())
                 .singleElement()
                 .asString()
                 .startsWith("compose.yaml:4:25: Sensitive variable in a string;")
@@ -140,61 +140,61 @@ class StackBlockTest {
 
     @Test
     void block_variables_override_the_environment_which_overrides_dotenv() {
-        Stacked stacked = Stacked.of("services: { web: { image: \"$A-$B-$C\" } }");
-        stacked.beside
-                .with(".env", "A=file\nB=file\nC=file\n")
-                .set("A", "process")
-                .set("B", "process");
-        stacked.put("environment", Entries.NONE.with("A", Values.text("block")));
+        StackFixture stack = StackFixture.of("services: { web: { image: \"$A-$B-$C\" } }");
+        stack.files
+                .withFile(".env", "A=file\nB=file\nC=file\n")
+                .withVariable("A", "process")
+                .withVariable("B", "process");
+        stack.put("environment", Entries.NONE.with("A", Values.text("block")));
 
-        assertThat(stacked.web("image")).isEqualTo("\"block-process-file\"");
+        assertThat(stack.webAttribute("image")).isEqualTo("\"block-process-file\"");
     }
 
     @Test
     void unsupported_keys_are_warnings_or_errors_in_a_strict_stack() {
         String keys = "build: .\ncontainer_name: shop-web\nprivileged: false\nrestart: always";
-        Stacked usual = Stacked.service(keys);
-        Stacked strict = Stacked.service(keys).put("strict", Values.bool(true));
+        StackFixture lenient = StackFixture.service(keys);
+        StackFixture strict = StackFixture.service(keys).put("strict", Values.bool(true));
 
-        assertThat(usual.resources()).as(usual.said().toString()).isNotEmpty();
-        assertThat(usual.problems().hasErrors()).isFalse();
-        assertThat(usual.said())
+        assertThat(lenient.resources()).as(lenient.messages().toString()).isNotEmpty();
+        assertThat(lenient.diagnostics().hasErrors()).isFalse();
+        assertThat(lenient.messages())
                 .containsExactly(
                         "compose.yaml:4:5: Ignored in a swarm; \"services.web.build\": A swarm does not build images. Build and push the image first, then set \"image\".",
                         "compose.yaml:5:5: Ignored in a swarm; \"services.web.container_name\": The swarm names the containers of a service's tasks.",
                         "compose.yaml:7:5: Ignored in a swarm; \"services.web.restart\": A swarm restarts tasks according to deploy.restart_policy.");
         strict.resources();
-        assertThat(strict.problems().hasErrors()).isTrue();
-        assertThat(strict.said()).hasSize(3).allMatch(said -> said.contains("Not supported in a swarm"));
+        assertThat(strict.diagnostics().hasErrors()).isTrue();
+        assertThat(strict.messages()).hasSize(3).allMatch(message -> message.contains("Not supported in a swarm"));
     }
 
     @Test
     void reports_schema_violations_and_misspelled_keys_at_their_location() {
-        Stacked stacked = Stacked.service("imagee: x\ndeploy: { replica: 2, mode: [1] }\nports: { a: b }");
+        StackFixture stack = StackFixture.service("imagee: x\ndeploy: { replica: 2, mode: [1] }\nports: { a: b }");
 
-        assertThat(stacked.resources()).isEmpty();
-        assertThat(stacked.said())
-                .anyMatch(said ->
-                        said.startsWith("compose.yaml:4:5: Unknown key;") && said.contains("Did you mean \"image\"?"))
-                .anyMatch(said -> said.startsWith("compose.yaml:5:15: Unknown key;") && said.contains("\"replica\""))
-                .anyMatch(said -> said.startsWith("compose.yaml:5:27: Invalid Compose file;")
-                        || said.startsWith("compose.yaml:5:33:"))
-                .anyMatch(said -> said.startsWith("compose.yaml:6:5: Invalid Compose file;"));
+        assertThat(stack.resources()).isEmpty();
+        assertThat(stack.messages())
+                .anyMatch(message ->
+                        message.startsWith("compose.yaml:4:5: Unknown key;") && message.contains("Did you mean \"image\"?"))
+                .anyMatch(message -> message.startsWith("compose.yaml:5:15: Unknown key;") && message.contains("\"replica\""))
+                .anyMatch(message -> message.startsWith("compose.yaml:5:27: Invalid Compose file;")
+                        || message.startsWith("compose.yaml:5:33:"))
+                .anyMatch(message -> message.startsWith("compose.yaml:6:5: Invalid Compose file;"));
     }
 
     @Test
     void reports_missing_inputs_where_they_are_referenced() {
-        Stacked none = new Stacked();
-        none.resources();
-        assertThat(none.said()).containsExactly("main.hcl:1:1: File cannot be read; There is no file compose.yaml.");
+        StackFixture withoutFile = new StackFixture();
+        withoutFile.resources();
+        assertThat(withoutFile.messages()).containsExactly("main.hcl:1:1: File cannot be read; There is no file compose.yaml.");
 
-        Stacked stacked = Stacked.of("""
+        StackFixture stack = StackFixture.of("""
                 services: { web: { build: . } }
                 secrets: { a: { file: a.txt }, b: { environment: B } }
                 configs: { c: {} }
                 """);
-        stacked.resources();
-        assertThat(stacked.said())
+        stack.resources();
+        assertThat(stack.messages())
                 .contains(
                         "compose.yaml:2:17: File cannot be read; There is no file a.txt.",
                         "compose.yaml:2:37: Invalid secret; \"secrets.b\" takes its content from the variable B, which is not set.",
@@ -207,8 +207,8 @@ class StackBlockTest {
         String compose =
                 "services: { a: { image: a }, b: { image: b, profiles: [x] }, c: { image: c, profiles: [y] } }";
 
-        assertThat(Stacked.of(compose).byAddress()).containsOnlyKeys("network.shop_default", "service.shop_a");
-        assertThat(Stacked.of(compose)
+        assertThat(StackFixture.of(compose).byAddress()).containsOnlyKeys("network.shop_default", "service.shop_a");
+        assertThat(StackFixture.of(compose)
                         .put("profiles", Values.texts(List.of("x")))
                         .byAddress())
                 .containsKeys("service.shop_a", "service.shop_b")
@@ -217,41 +217,41 @@ class StackBlockTest {
 
     @Test
     void reports_circular_extends_and_includes() {
-        Stacked extending = Stacked.of("services: { a: { extends: b }, b: { extends: a } }");
+        StackFixture extending = StackFixture.of("services: { a: { extends: b }, b: { extends: a } }");
         extending.resources();
-        assertThat(extending.said()).anyMatch(said -> said.contains("Circular extends"));
+        assertThat(extending.messages()).anyMatch(message -> message.contains("Circular extends"));
 
-        Stacked including = Stacked.of("include: [compose.yaml]\nservices: { a: { image: x } }");
+        StackFixture including = StackFixture.of("include: [compose.yaml]\nservices: { a: { image: x } }");
         including.resources();
-        assertThat(including.said()).anyMatch(said -> said.contains("Circular include"));
+        assertThat(including.messages()).anyMatch(message -> message.contains("Circular include"));
     }
 
     @Test
     void rejects_conflicting_included_services() {
-        Stacked stacked = Stacked.of("include: [a.yaml]\nservices: { web: { image: x } }");
-        stacked.beside.with("a.yaml", "services: { web: { image: y } }");
+        StackFixture stack = StackFixture.of("include: [a.yaml]\nservices: { web: { image: x } }");
+        stack.files.withFile("a.yaml", "services: { web: { image: y } }");
 
-        stacked.resources();
+        stack.resources();
 
-        assertThat(stacked.said()).singleElement().asString().startsWith("compose.yaml:2:13: Conflicting included definition;");
+        assertThat(stack.messages()).singleElement().asString().startsWith("compose.yaml:2:13: Conflicting included definition;");
     }
 
     @Test
     void rejects_a_variable_known_only_after_apply() {
-        Stacked stacked = Stacked.service("");
-        stacked.put(
+        StackFixture stack = StackFixture.service("");
+        stack.put(
                 "environment",
                 Entries.NONE.with(
                         "HOST", new Value.Later(new Source("host.a.address", Entries.NONE), new TreeSet<>())));
 
-        stacked.resources();
+        stack.resources();
 
-        assertThat(stacked.said()).singleElement().asString().contains("Value not known until apply");
+        assertThat(stack.messages()).singleElement().asString().contains("Value not known until apply");
     }
 
     @Test
     void converts_a_network_to_an_overlay_with_its_settings() {
-        Stacked stacked = Stacked.of("""
+        StackFixture stack = StackFixture.of("""
                 services: { web: { image: nginx, networks: [a, b] } }
                 networks:
                   a:
@@ -263,9 +263,9 @@ class StackBlockTest {
                   b: { name: backbone, internal: true }
                 """);
 
-        Map<String, Resource> resources = stacked.byAddress();
+        Map<String, Resource> resources = stack.byAddress();
 
-        assertThat(ValuePrinter.line(in(resources, "network.shop_a").spec()))
+        assertThat(ValuePrinter.print(resourceAt(resources, "network.shop_a").spec()))
                 .contains(
                         "attachable = true",
                         "driver = \"overlay\"",
@@ -274,49 +274,49 @@ class StackBlockTest {
                         "options = {\"com.example\" = \"1\"}",
                         "subnet = \"10.1.0.0/24\"",
                         "x = \"1\"");
-        assertThat(ValuePrinter.line(in(resources, "network.backbone").spec())).contains("internal = true");
-        assertThat(stacked.said())
+        assertThat(ValuePrinter.print(resourceAt(resources, "network.backbone").spec())).contains("internal = true");
+        assertThat(stack.messages())
                 .containsExactly(
                         "compose.yaml:4:5: Ignored in a swarm; \"networks.driver\": A bridge network is limited to one host. skep creates an overlay network instead.");
     }
 
     @Test
     void keeps_a_text_config_as_text() {
-        Stacked stacked = Stacked.of("services: { web: { image: a } }\nconfigs: { c: { file: sub/c.txt } }\n");
-        stacked.beside.with("sub/c.txt", "grün");
+        StackFixture stack = StackFixture.of("services: { web: { image: a } }\nconfigs: { c: { file: sub/c.txt } }\n");
+        stack.files.withFile("sub/c.txt", "grün");
 
-        assertThat(stacked.resource("config.shop_c").spec().get("value")).isEqualTo(Values.text("grün"));
+        assertThat(stack.resource("config.shop_c").spec().get("value")).isEqualTo(Values.text("grün"));
     }
 
     @Test
     void reports_an_unset_variable_once() {
-        Stacked stacked = Stacked.service("labels: { a: $NONE, b: \"${NONE}\" }");
+        StackFixture stack = StackFixture.service("labels: { a: $NONE, b: \"${NONE}\" }");
 
-        stacked.resources();
+        stack.resources();
 
-        assertThat(stacked.said())
+        assertThat(stack.messages())
                 .containsExactly(
                         "compose.yaml:4:18: Variable not set; The variable NONE is not set. skep uses an empty string.");
     }
 
     @Test
     void resolves_paths_relative_to_each_compose_file() {
-        Stacked stacked = new Stacked().put("compose", Values.texts(List.of("deploy/a.yaml", "deploy/b.yaml")));
-        stacked.beside
-                .with(
+        StackFixture stack = new StackFixture().put("compose", Values.texts(List.of("deploy/a.yaml", "deploy/b.yaml")));
+        stack.files
+                .withFile(
                         "deploy/a.yaml",
                         "services: { web: { image: \"nginx:$TAG\", env_file: web.env } }\ninclude: [sub/c.yaml]\n")
-                .with("deploy/b.yaml", "services: { web: { env_file: [more/web.env] } }\n")
-                .with("deploy/.env", "TAG=1.27\n")
-                .with("deploy/web.env", "A=1\nB=1\n")
-                .with("deploy/more/web.env", "B=2\n")
-                .with("deploy/sub/c.yaml", "services: { c: { image: \"c:$TAG\", env_file: c.env } }\n")
-                .with("deploy/sub/.env", "TAG=9\n")
-                .with("deploy/sub/c.env", "C=3\n");
+                .withFile("deploy/b.yaml", "services: { web: { env_file: [more/web.env] } }\n")
+                .withFile("deploy/.env", "TAG=1.27\n")
+                .withFile("deploy/web.env", "A=1\nB=1\n")
+                .withFile("deploy/more/web.env", "B=2\n")
+                .withFile("deploy/sub/c.yaml", "services: { c: { image: \"c:$TAG\", env_file: c.env } }\n")
+                .withFile("deploy/sub/.env", "TAG=9\n")
+                .withFile("deploy/sub/c.env", "C=3\n");
 
-        assertThat(stacked.web("env")).as(stacked.said().toString()).isEqualTo("{ A = \"1\", B = \"2\" }");
-        assertThat(stacked.web("image")).isEqualTo("\"nginx:1.27\"");
-        assertThat(ValuePrinter.line(stacked.resource("service.shop_c").spec().get("env")))
+        assertThat(stack.webAttribute("env")).as(stack.messages().toString()).isEqualTo("{ A = \"1\", B = \"2\" }");
+        assertThat(stack.webAttribute("image")).isEqualTo("\"nginx:1.27\"");
+        assertThat(ValuePrinter.print(stack.resource("service.shop_c").spec().get("env")))
                 .isEqualTo("{C = \"3\"}");
     }
 }

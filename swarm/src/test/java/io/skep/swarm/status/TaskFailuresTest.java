@@ -14,40 +14,40 @@ class TaskFailuresTest {
 
     @Test
     void a_crash_loop_shows_while_its_newest_task_runs() {
-        assertThat(at(4, task(0, 1, "failed"), task(1, 2, "failed"), task(2, 2, "running")))
+        assertThat(failuresAt(4, task(0, 1, "failed"), task(1, 2, "failed"), task(2, 2, "running")))
                 .isEqualTo(new TaskFailures(2, "exit at 2"));
     }
 
     @Test
     void a_service_recovers_after_a_quiet_period() {
         ObjectNode[] tasks = {task(0, 600, "failed"), task(600, 600, "running")};
-        assertThat(at(605, tasks).count()).isOne();
-        assertThat(at(611, tasks)).isEqualTo(TaskFailures.NONE);
+        assertThat(failuresAt(605, tasks).count()).isOne();
+        assertThat(failuresAt(611, tasks)).isEqualTo(TaskFailures.NONE);
     }
 
     @Test
     void a_slow_crash_loop_shows_between_crashes() {
         ObjectNode[] tasks = {task(0, 60, "failed"), task(60, 120, "failed"), task(120, 120, "running")};
-        assertThat(at(179, tasks).count()).isEqualTo(2);
-        assertThat(at(241, tasks)).isEqualTo(TaskFailures.NONE);
+        assertThat(failuresAt(179, tasks).count()).isEqualTo(2);
+        assertThat(failuresAt(241, tasks)).isEqualTo(TaskFailures.NONE);
     }
 
     @Test
     void failures_before_an_update_do_not_count() {
         ObjectNode fixed = task(2, 2, "running");
         fixed.putObject("Spec").put("ForceUpdate", 1);
-        assertThat(at(3, task(0, 1, "failed"), task(1, 2, "failed"), fixed)).isEqualTo(TaskFailures.NONE);
+        assertThat(failuresAt(3, task(0, 1, "failed"), task(1, 2, "failed"), fixed)).isEqualTo(TaskFailures.NONE);
     }
 
     @Test
     void exiting_with_zero_counts_only_for_a_service_that_must_keep_running() {
         ObjectNode done = task(0, 1, "complete");
-        assertThat(at(2, done).count()).isOne();
+        assertThat(failuresAt(2, done).count()).isOne();
         done.putObject("Spec").putObject("RestartPolicy").put("Condition", "on-failure");
-        assertThat(at(2, done)).isEqualTo(TaskFailures.NONE);
+        assertThat(failuresAt(2, done)).isEqualTo(TaskFailures.NONE);
     }
 
-    private static TaskFailures at(int minute, ObjectNode... tasks) {
+    private static TaskFailures failuresAt(int minute, ObjectNode... tasks) {
         return TaskFailures.of(List.of(tasks), minute(minute));
     }
 

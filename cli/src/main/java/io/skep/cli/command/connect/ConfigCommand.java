@@ -1,9 +1,9 @@
 package io.skep.cli.command.connect;
 
-import io.skep.cli.access.TlsEngine;
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.provision.tls.context.TlsEngine;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -38,13 +38,13 @@ public final class ConfigCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
-        skep.around()
+        skep.context()
                 .out()
-                .println(io.skep.plans.remote.Command.quoted(List.of(
+                .println(io.skep.plans.remote.Command.quoteAll(List.of(
                         "--tlsverify",
-                        "--tlscacert=" + engine.files().resolve("ca.pem"),
-                        "--tlscert=" + engine.files().resolve("cert.pem"),
-                        "--tlskey=" + engine.files().resolve("key.pem"),
+                        "--tlscacert=" + engine.certificateDirectory().resolve("ca.pem"),
+                        "--tlscert=" + engine.certificateDirectory().resolve("cert.pem"),
+                        "--tlskey=" + engine.certificateDirectory().resolve("key.pem"),
                         "-H=" + engine.endpoint())));
         return ExitCode.SUCCESS.number();
     }

@@ -1,11 +1,11 @@
 package io.skep.cli.command.connect;
 
-import io.skep.cli.access.TlsEngine;
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
+import io.skep.provision.tls.context.TlsEngine;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +46,11 @@ public final class ContextCreateCommand implements Callable<Integer> {
         TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
         String topology =
                 skep.state().map(State::topology).orElseThrow(() -> new UserError("No state exists yet. Run `skep apply` first."));
-        String chosen = name == null ? topology + "-" + engine.name() : name;
-        TlsEngines.contexts(skep).create(chosen, engine);
-        skep.around()
+        String contextName = name == null ? topology + "-" + engine.name() : name;
+        TlsEngines.contexts(skep).create(contextName, engine);
+        skep.context()
                 .out()
-                .println("Created Docker context \"" + chosen + "\". To use it, run:\n  docker context use " + chosen);
+                .println("Created Docker context \"" + contextName + "\". To use it, run:\n  docker context use " + contextName);
         return ExitCode.SUCCESS.number();
     }
 }

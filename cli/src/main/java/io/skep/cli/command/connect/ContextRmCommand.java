@@ -27,7 +27,7 @@ public final class ContextRmCommand implements Callable<Integer> {
     public Integer call() {
         SkepCommand skep = SkepCommand.of(spec);
         TlsEngines.contexts(skep).remove(name);
-        skep.around().out().println("Removed Docker context \"" + name + "\".");
+        skep.context().out().println("Removed Docker context \"" + name + "\".");
         return ExitCode.SUCCESS.number();
     }
 }

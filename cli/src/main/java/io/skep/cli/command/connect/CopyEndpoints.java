@@ -27,19 +27,19 @@ import java.util.function.Function;
  */
 final class CopyEndpoints implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private final State state;
     private final Function<Address, Entries> outputs;
-    private final ValueResolver resolving;
+    private final ValueResolver resolver;
     private final FileTree local;
-    private final SshConnections connections = SshConnections.ofEnvironment();
-    private final Map<String, HostFiles> opened = new TreeMap<>();
+    private final SshConnections connections = SshConnections.fromEnvironment();
+    private final Map<String, HostFiles> openHosts = new TreeMap<>();
 
-    CopyEndpoints(State state, Function<Address, Entries> outputs, ValueResolver resolving, FileTree local) {
+    CopyEndpoints(State state, Function<Address, Entries> outputs, ValueResolver resolver, FileTree local) {
         this.state = state;
         this.outputs = outputs;
-        this.resolving = resolving;
+        this.resolver = resolver;
         this.local = local;
     }
 
@@ -48,42 +48,42 @@ final class CopyEndpoints implements AutoCloseable {
      *
      * @throws UserError if the host is unreachable
      */
-    FileTree of(Optional<String> typed) {
-        if (typed.isEmpty()) {
+    FileTree treeFor(Optional<String> hostName) {
+        if (hostName.isEmpty()) {
             return local;
         }
-        SelectedHost host = SelectedHost.named(typed.get(), Optional.of(state));
-        HostFiles known = opened.get(host.name());
-        if (known == null) {
-            known = open(host);
-            opened.put(host.name(), known);
+        SelectedHost host = SelectedHost.find(hostName.get(), Optional.of(state));
+        HostFiles files = openHosts.get(host.name());
+        if (files == null) {
+            files = open(host);
+            openHosts.put(host.name(), files);
         }
-        return known;
+        return files;
     }
 
     private HostFiles open(SelectedHost host) {
         try {
-            Entries clear = new DeferredValues(resolving, outputs)
-                    .clear(new JumpResolver(outputs).to(host.recorded().address()));
-            Endpoint endpoint = Endpoint.fromOutputs(clear)
+            Entries resolved = new DeferredValues(resolver, outputs)
+                    .reveal(new JumpResolver(outputs).resolve(host.resourceState().address()));
+            Endpoint endpoint = Endpoint.fromOutputs(resolved)
                     .orElseThrow(() -> new UserError("Host " + host.name() + " has no address yet."));
-            return connections.files(host.name(), endpoint, PATIENCE);
-        } catch (RemoteException failed) {
-            throw new UserError(String.valueOf(failed.getMessage()), failed);
-        } catch (InterruptedException stopped) {
+            return connections.files(host.name(), endpoint, CONNECT_TIMEOUT);
+        } catch (RemoteException e) {
+            throw new UserError(String.valueOf(e.getMessage()), e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new UserError("Interrupted while connecting to " + host.name() + ".", stopped);
+            throw new UserError("Interrupted while connecting to " + host.name() + ".", e);
         }
     }
 
     @Override
     public void close() {
         try {
-            for (HostFiles each : opened.values()) {
+            for (HostFiles each : openHosts.values()) {
                 each.close();
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot close a connection", failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot close a connection", e);
         } finally {
             connections.close();
         }

@@ -1,11 +1,11 @@
 package io.skep.cli.command.connect;
 
-import io.skep.cli.access.TlsEngine;
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.ShellSyntax;
 import io.skep.plans.failure.UserError;
+import io.skep.provision.tls.context.TlsEngine;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -53,28 +53,28 @@ public final class EnvCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PrintWriter out = skep.around().out();
-        ShellSyntax chosen = shell();
+        PrintWriter out = skep.context().out();
+        ShellSyntax syntax = shellSyntax();
         if (unset) {
             for (String name :
                     new String[] {"DOCKER_TLS_VERIFY", "DOCKER_HOST", "DOCKER_CERT_PATH", "DOCKER_MACHINE_NAME"}) {
-                out.println(chosen.unset(name));
+                out.println(syntax.unset(name));
             }
         } else {
             TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
-            out.println(chosen.set("DOCKER_TLS_VERIFY", "1"));
-            out.println(chosen.set("DOCKER_HOST", engine.endpoint()));
-            out.println(chosen.set("DOCKER_CERT_PATH", engine.files().toString()));
-            out.println(chosen.set("DOCKER_MACHINE_NAME", engine.name()));
+            out.println(syntax.set("DOCKER_TLS_VERIFY", "1"));
+            out.println(syntax.set("DOCKER_HOST", engine.endpoint()));
+            out.println(syntax.set("DOCKER_CERT_PATH", engine.certificateDirectory().toString()));
+            out.println(syntax.set("DOCKER_MACHINE_NAME", engine.name()));
         }
-        out.println(chosen.usage(skep.typed() + " env" + (unset ? " -unset" : host == null ? "" : " " + host)));
+        out.println(syntax.usageHint(skep.invocation() + " env" + (unset ? " -unset" : host == null ? "" : " " + host)));
         return ExitCode.SUCCESS.number();
     }
 
-    private ShellSyntax shell() {
+    private ShellSyntax shellSyntax() {
         return shell == null
-                ? ShellSyntax.around(skep.around().environment())
-                : ShellSyntax.of(shell)
-                        .orElseThrow(() -> new UserError("Unsupported shell \"" + shell + "\". Supported shells: " + String.join(", ", ShellSyntax.words()) + "."));
+                ? ShellSyntax.detect(skep.context().environment())
+                : ShellSyntax.fromName(shell)
+                        .orElseThrow(() -> new UserError("Unsupported shell \"" + shell + "\". Supported shells: " + String.join(", ", ShellSyntax.names()) + "."));
     }
 }

@@ -1,10 +1,10 @@
 package io.skep.cli.command.connect;
 
-import io.skep.cli.operation.HostSelection;
 import io.skep.cli.operation.SwarmQuery;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.core.apply.ParallelExec;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
@@ -13,6 +13,7 @@ import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.MultiplexedStream.Channel;
 import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.HostSelection;
 import io.skep.swarm.task.ContainerCommand;
 import io.skep.swarm.task.TaskFilter;
 import io.skep.swarm.task.TaskInfo;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Parameters;
         footer = {"  skep exec -all -- uptime", "  skep exec -service=web -- cat /etc/hostname"})
 public final class ExecCommand implements Callable<Integer> {
     /** Effectively unlimited: the command runs until the user interrupts it. */
-    private static final Duration LIMIT = Duration.ofDays(365);
+    private static final Duration TIMEOUT = Duration.ofDays(365);
 
     @Mixin
     private final SessionOptions options = new SessionOptions();
@@ -47,7 +48,7 @@ public final class ExecCommand implements Callable<Integer> {
             names = "--host",
             paramLabel = "HOST",
             description = "Run on this host; with -service, in a task on this host. Repeatable.")
-    private final List<String> named = new ArrayList<>();
+    private final List<String> hostNames = new ArrayList<>();
 
     @Option(names = "--all", description = "Run on every host in the state.")
     private boolean all;
@@ -59,66 +60,66 @@ public final class ExecCommand implements Callable<Integer> {
     private @Nullable String service;
 
     @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "The command and its arguments, after --.")
-    private final List<String> words = new ArrayList<>();
+    private final List<String> command = new ArrayList<>();
 
     @Override
     public Integer call() throws Exception {
-        if (service != null && (all || named.size() > 1)) {
+        if (service != null && (all || hostNames.size() > 1)) {
             throw new UserError("-service runs the command in a single task, so it cannot be combined with -all or more than one -host.");
         }
-        if (service == null && all == !named.isEmpty()) {
+        if (service == null && all == !hostNames.isEmpty()) {
             throw new UserError(
                     "Specify where to run the command: -host=HOST (repeatable), -all or -service=SERVICE.");
         }
-        return SwarmQuery.doing(
-                options, (work, reach) -> service == null ? onHosts(work, reach) : inTask(work, reach, service));
+        return SwarmQuery.run(
+                options, (session, access) -> service == null ? runOnHosts(session, access) : runInTask(session, access, service));
     }
 
-    private SortedSet<Address> hosts(HostAccess reach) {
-        SortedSet<Address> known = new TreeSet<>(reach.window().outputs("host").keySet());
+    private SortedSet<Address> selectHosts(HostAccess access) {
+        SortedSet<Address> allHosts = new TreeSet<>(access.readContext().outputs("host").keySet());
         if (all) {
-            return known;
+            return allHosts;
         }
-        return HostSelection.of(reach.window(), named);
+        return HostSelection.resolve(access.readContext(), hostNames);
     }
 
-    private ExitCode onHosts(CommandSession work, HostAccess reach) throws InterruptedException {
-        ExecReporter report = ExecReporter.of(work, options.shown());
-        List<ParallelExec.Ending> endings = new ParallelExec(reach, options.planning().parallelism())
+    private ExitCode runOnHosts(CommandSession session, HostAccess access) throws InterruptedException {
+        ExecReporter reporter = ExecReporter.of(session, options.output());
+        List<ParallelExec.Result> results = new ParallelExec(access, options.planning().parallelism())
                 .run(
-                        hosts(reach),
-                        Command.changing(words.toArray(String[]::new)).within(LIMIT),
-                        (host, err, line) -> report.line(host.label(), err, line));
-        report.ended(endings);
-        return endings.stream().allMatch(ParallelExec.Ending::ok) ? ExitCode.SUCCESS : ExitCode.FAILED;
+                        selectHosts(access),
+                        Command.mutating(command.toArray(String[]::new)).withTimeout(TIMEOUT),
+                        (host, isStderr, line) -> reporter.printHostLine(host.label(), isStderr, line));
+        reporter.reportResult(results);
+        return results.stream().allMatch(ParallelExec.Result::isSuccess) ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 
-    private ExitCode inTask(CommandSession work, HostAccess reach, String typed) throws RemoteException, InterruptedException {
-        TaskInfo task = task(reach, typed);
+    private ExitCode runInTask(CommandSession session, HostAccess access, String serviceName) throws RemoteException, InterruptedException {
+        TaskInfo task = findTask(access, serviceName);
         Address host = task.host()
                 .orElseThrow(() -> new UserError("Task " + task.name() + " runs on node " + task.node() + ", which skep does not manage and cannot connect to."));
-        EngineApi engine = HostEngines.act(reach.connect(host), host);
-        ExecReporter report = ExecReporter.of(work, options.shown());
-        report.where(task.name() + " on " + host.label());
-        int exit = new ContainerCommand(task.container(), words)
-                .run(engine, (channel, line) -> report.plain(host.label(), channel != Channel.OUT, line));
-        report.ended(task.name() + " on " + host.label(), exit);
-        return exit == 0 ? ExitCode.SUCCESS : ExitCode.FAILED;
+        EngineApi engine = HostEngines.api(access.connect(host), host);
+        ExecReporter reporter = ExecReporter.of(session, options.output());
+        reporter.reportLocation(task.name() + " on " + host.label());
+        int exitCode = new ContainerCommand(task.containerId(), command)
+                .run(engine, (channel, line) -> reporter.printLine(host.label(), channel != Channel.OUT, line));
+        reporter.reportResult(task.name() + " on " + host.label(), exitCode);
+        return exitCode == 0 ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 
     /** Returns the service's first running task, on the host given with {@code -host} if there is one. */
-    private TaskInfo task(HostAccess reach, String typed) throws RemoteException, InterruptedException {
-        TaskListing survey = TaskListing.of(reach.window())
+    private TaskInfo findTask(HostAccess access, String serviceName) throws RemoteException, InterruptedException {
+        TaskListing listing = TaskListing.read(access.readContext())
                 .orElseThrow(() -> new UserError("No swarm exists, so there are no tasks."));
-        String name = TaskFilter.service(survey.services(), typed)
+        String name = TaskFilter.findService(listing.services(), serviceName)
                 .orElseThrow(() -> new UserError(
-                        "Service " + typed + " does not exist. Available services: " + String.join(", ", survey.services()) + "."));
-        SortedSet<Address> on = named.isEmpty() ? new TreeSet<>() : hosts(reach);
-        return new TaskFilter(new TreeSet<>(List.of(name)), on)
-                .among(survey.tasks()).stream()
-                        .filter(TaskInfo::running)
-                        .filter(task -> !task.container().isEmpty())
+                        "Service " + serviceName + " does not exist. Available services: " + String.join(", ", listing.services()) + "."));
+        SortedSet<Address> hostFilter = hostNames.isEmpty() ? new TreeSet<>() : selectHosts(access);
+        return new TaskFilter(new TreeSet<>(List.of(name)), hostFilter)
+                .apply(listing.tasks()).stream()
+                        .filter(TaskInfo::isRunning)
+                        .filter(task -> !task.containerId().isEmpty())
                         .findFirst()
-                        .orElseThrow(() -> new UserError("Service " + name + " has no running task" + (on.isEmpty() ? "" : " on " + on.first().label()) + ". Run `skep ps " + name + "` to see why."));
+                        .orElseThrow(() -> new UserError("Service " + name + " has no running task" + (hostFilter.isEmpty() ? "" : " on " + hostFilter.first().label()) + ". Run `skep ps " + name + "` to see why."));
     }
 }

@@ -4,6 +4,7 @@ import io.skep.cli.context.CommandContext;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.OutputOptions;
 import io.skep.cli.terminal.JsonWriter;
+import io.skep.plans.core.apply.ParallelExec;
 import java.io.PrintWriter;
 import java.util.List;
 
@@ -14,105 +15,105 @@ import java.util.List;
 interface ExecReporter {
 
     /** Returns the reporter for the selected output format. */
-    static ExecReporter of(CommandSession work, OutputOptions shown) {
-        CommandContext around = work.skep().around();
-        return shown.json() ? new ToProgram(around.out()) : new ToPerson(around.out(), around.err(), around.data());
+    static ExecReporter of(CommandSession session, OutputOptions outputOptions) {
+        CommandContext context = session.skep().context();
+        return outputOptions.json() ? new JsonOutput(context.out()) : new HumanOutput(context.out(), context.err(), context.dataOut());
     }
 
     /** Prints an output line from one of several hosts. */
-    void line(String host, boolean err, String text);
+    void printHostLine(String host, boolean isStderr, String text);
 
     /** Prints an output line of a command that runs in a single location. */
-    void plain(String host, boolean err, String text);
+    void printLine(String host, boolean isStderr, String text);
 
     /** Announces the location of a command that runs in a single location. */
-    void where(String place);
+    void reportLocation(String location);
 
     /** Reports the result on each host. */
-    void ended(List<ParallelExec.Ending> endings);
+    void reportResult(List<ParallelExec.Result> results);
 
     /** Reports the exit code of a command that ran in a single location. */
-    void ended(String place, int exit);
+    void reportResult(String location, int exitCode);
 
     /** Human-readable output. The command's standard error and skep's own status lines go to standard error. */
-    record ToPerson(PrintWriter out, PrintWriter err, PrintWriter data) implements ExecReporter {
+    record HumanOutput(PrintWriter out, PrintWriter err, PrintWriter data) implements ExecReporter {
 
         @Override
-        public synchronized void line(String host, boolean toErr, String text) {
-            print(toErr ? err : out, host + " | " + text);
+        public synchronized void printHostLine(String host, boolean isStderr, String text) {
+            print(isStderr ? err : out, host + " | " + text);
         }
 
         @Override
-        public synchronized void plain(String host, boolean toErr, String text) {
-            print(toErr ? err : data, text);
+        public synchronized void printLine(String host, boolean isStderr, String text) {
+            print(isStderr ? err : data, text);
         }
 
-        private static void print(PrintWriter where, String text) {
-            where.println(text);
-            where.flush();
+        private static void print(PrintWriter writer, String text) {
+            writer.println(text);
+            writer.flush();
         }
 
         @Override
-        public void where(String place) {
-            err.println("Running in " + place + ":");
+        public void reportLocation(String location) {
+            err.println("Running in " + location + ":");
             err.flush();
         }
 
         @Override
-        public void ended(List<ParallelExec.Ending> endings) {
-            List<ParallelExec.Ending> failed =
-                    endings.stream().filter(each -> !each.ok()).toList();
-            err.println("Succeeded on " + (endings.size() - failed.size()) + " of " + endings.size() + (endings.size() == 1 ? " host." : " hosts.") + (failed.isEmpty() ? "" : " Failed on:"));
-            failed.forEach(each -> err.println("  " + each.host().label() + ": " + each.words()));
+        public void reportResult(List<ParallelExec.Result> results) {
+            List<ParallelExec.Result> failed =
+                    results.stream().filter(each -> !each.isSuccess()).toList();
+            err.println("Succeeded on " + (results.size() - failed.size()) + " of " + results.size() + (results.size() == 1 ? " host." : " hosts.") + (failed.isEmpty() ? "" : " Failed on:"));
+            failed.forEach(each -> err.println("  " + each.host().label() + ": " + each.describe()));
             err.flush();
         }
 
         @Override
-        public void ended(String place, int exit) {
-            if (exit != 0) {
-                err.println(place + ": exit code " + exit);
+        public void reportResult(String location, int exitCode) {
+            if (exitCode != 0) {
+                err.println(location + ": exit code " + exitCode);
                 err.flush();
             }
         }
     }
 
     /** Machine-readable output: one JSON object per line. */
-    record ToProgram(PrintWriter out) implements ExecReporter {
+    record JsonOutput(PrintWriter out) implements ExecReporter {
 
         @Override
-        public void line(String host, boolean err, String text) {
-            say(JsonWriter.object()
+        public void printHostLine(String host, boolean isStderr, String text) {
+            emit(JsonWriter.object()
                     .with("type", "line")
                     .with("host", host)
-                    .with("stream", err ? "stderr" : "stdout")
+                    .with("stream", isStderr ? "stderr" : "stdout")
                     .with("text", text));
         }
 
         @Override
-        public void plain(String host, boolean err, String text) {
-            line(host, err, text);
+        public void printLine(String host, boolean isStderr, String text) {
+            printHostLine(host, isStderr, text);
         }
 
         @Override
-        public void where(String place) {}
+        public void reportLocation(String location) {}
 
         @Override
-        public void ended(List<ParallelExec.Ending> endings) {
-            endings.forEach(each -> say(JsonWriter.object()
+        public void reportResult(List<ParallelExec.Result> results) {
+            results.forEach(each -> emit(JsonWriter.object()
                     .with("type", "ended")
                     .with("host", each.host().label())
                     .with("address", each.host().toString())
-                    .with("exit", each.exit().orElse(null))
-                    .withIf(each.exit().isEmpty(), "error", each.why())));
+                    .with("exit", each.exitCode().orElse(null))
+                    .withIf(each.exitCode().isEmpty(), "error", each.reason())));
         }
 
         @Override
-        public void ended(String place, int exit) {
-            say(JsonWriter.object().with("type", "ended").with("place", place).with("exit", exit));
+        public void reportResult(String location, int exitCode) {
+            emit(JsonWriter.object().with("type", "ended").with("place", location).with("exit", exitCode));
         }
 
-        private synchronized void say(JsonWriter.Fields fields) {
-            out.println(JsonWriter.text(fields));
+        private synchronized void emit(JsonWriter.Fields fields) {
+            out.println(JsonWriter.toJson(fields));
             out.flush();
         }
     }

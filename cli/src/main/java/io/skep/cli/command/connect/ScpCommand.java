@@ -1,10 +1,7 @@
 package io.skep.cli.command.connect;
 
 import io.skep.cli.context.LoadedTopology;
-import io.skep.cli.copy.CopyLocation;
 import io.skep.cli.copy.CopyProgress;
-import io.skep.cli.copy.FileCopier;
-import io.skep.cli.copy.LocalFileTree;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
@@ -14,6 +11,9 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.copy.CopyLocation;
+import io.skep.provision.copy.FileCopier;
+import io.skep.provision.copy.LocalFileTree;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,29 +43,29 @@ public final class ScpCommand implements Callable<Integer> {
             arity = "2..*",
             paramLabel = "FILE",
             description = "The sources, then the destination. Each is HOST:PATH or a local path.")
-    private final List<String> typed = new ArrayList<>();
+    private final List<String> paths = new ArrayList<>();
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> work.withTopology((_, project) -> copied(work, project)));
+        return options.run(session -> session.withTopology((_, loaded) -> copy(session, loaded)));
     }
 
-    private ExitCode copied(CommandSession work, LoadedTopology project) throws InterruptedException {
-        List<CopyLocation> places = typed.stream().map(CopyLocation::of).toList();
-        State state = work.store()
+    private ExitCode copy(CommandSession session, LoadedTopology loaded) throws InterruptedException {
+        List<CopyLocation> locations = paths.stream().map(CopyLocation::parse).toList();
+        State state = session.store()
                 .load()
-                .orElseThrow(() -> new UserError("No state exists yet, so no hosts are known. Run `" + work.skep().typed() + " apply` to create or import the topology's hosts."));
-        Function<Address, Entries> outputs = address -> state.recorded(address)
+                .orElseThrow(() -> new UserError("No state exists yet, so no hosts are known. Run `" + session.skep().invocation() + " apply` to create or import the topology's hosts."));
+        Function<Address, Entries> outputs = address -> state.resource(address)
                 .map(ResourceState::outputs)
-                .map(new LocalPaths(work.skep().directory())::resolve)
+                .map(new LocalPaths(session.skep().directory())::resolve)
                 .orElse(Entries.NONE);
-        CopyProgress report = new CopyProgress(
-                work.skep().around().out(),
-                work.skep().around().terminal().apply(false),
-                work.skep().around().pace()::now);
-        try (CopyEndpoints trees = new CopyEndpoints(
-                state, outputs, project.resolving(), new LocalFileTree(Path.of("").toAbsolutePath()))) {
-            new FileCopier(trees::of, recursive, report).copy(places.subList(0, places.size() - 1), places.getLast());
+        CopyProgress progress = new CopyProgress(
+                session.skep().context().out(),
+                session.skep().context().terminal().apply(false),
+                session.skep().context().pace()::now);
+        try (CopyEndpoints endpoints = new CopyEndpoints(
+                state, outputs, loaded.resolver(), new LocalFileTree(Path.of("").toAbsolutePath()))) {
+            new FileCopier(endpoints::treeFor, recursive, progress).copy(locations.subList(0, locations.size() - 1), locations.getLast());
         }
         return ExitCode.SUCCESS;
     }

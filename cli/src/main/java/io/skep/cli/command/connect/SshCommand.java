@@ -1,7 +1,6 @@
 package io.skep.cli.command.connect;
 
 import io.skep.cli.access.SshConfig;
-import io.skep.cli.access.SshSyntax;
 import io.skep.cli.context.Checkout;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.VariableOptions;
@@ -10,6 +9,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.local.LocalPaths;
+import io.skep.provision.ssh.config.SshSyntax;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,42 +43,42 @@ public final class SshCommand implements Callable<Integer> {
     private String host = "";
 
     @Parameters(index = "1..*", paramLabel = "WORD", description = "A command to run, after --. Default: open a shell.")
-    private final List<String> words = new ArrayList<>();
+    private final List<String> remoteCommand = new ArrayList<>();
 
     @Mixin
     private final VariableOptions variables = new VariableOptions();
 
     @Override
     public Integer call() throws InterruptedException {
-        Optional<State> state = Checkout.state(skep, variables.given(skep.directory()));
-        SelectedHost known = SelectedHost.named(host, state);
+        Optional<State> state = Checkout.loadState(skep, variables.inputs(skep.directory()));
+        SelectedHost selected = SelectedHost.find(host, state);
         new LocalPaths(skep.directory())
-                .missingGeneratedKey(known.recorded().outputs())
+                .missingGeneratedKey(selected.resourceState().outputs())
                 .ifPresent(key -> {
-                    throw new UserError(GeneratedKeys.missing(key) + ".");
+                    throw new UserError(GeneratedKeys.missingKeyMessage(key) + ".");
                 });
         SshConfig config = new SshConfig(skep);
         state.ifPresent(config::write);
         List<String> command = new ArrayList<>(List.of(
-                program(skep.around().environment()).toString(),
+                findSsh(skep.context().environment()).toString(),
                 "-F",
                 config.file().toString(),
-                SshSyntax.alias(known.name())));
-        if (!words.isEmpty()) {
+                SshSyntax.alias(selected.name())));
+        if (!remoteCommand.isEmpty()) {
             command.add("--");
-            command.addAll(words);
+            command.addAll(remoteCommand);
         }
-        skep.around().out().flush();
+        skep.context().out().flush();
         try {
             return new ProcessBuilder(command).inheritIO().start().waitFor();
-        } catch (IOException failed) {
-            throw new UserError("Cannot start " + command.getFirst() + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UserError("Cannot start " + command.getFirst() + ": " + e.getMessage(), e);
         }
     }
 
-    private static Path program(Map<String, String> environment) {
-        for (String folder : environment.getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
-            Path program = Path.of(folder.isEmpty() ? "." : folder).resolve(PROGRAM);
+    private static Path findSsh(Map<String, String> environment) {
+        for (String directory : environment.getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
+            Path program = Path.of(directory.isEmpty() ? "." : directory).resolve(PROGRAM);
             if (Files.isExecutable(program)) {
                 return program;
             }

@@ -24,16 +24,16 @@ public final class AuditCommand implements Callable<Integer> {
     private final SessionOptions options = new SessionOptions();
 
     @Option(names = "--failed", description = "Show only failed checks.")
-    private boolean failed;
+    private boolean failedOnly;
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> work.withTopology((topology, project) -> audited(work, topology, project)));
+        return options.run(session -> session.withTopology((topology, loaded) -> audit(session, topology, loaded)));
     }
 
-    private ExitCode audited(CommandSession work, Topology topology, LoadedTopology project) throws InterruptedException {
-        AuditView text = new AuditView(HostAudits.of(work, topology, project), failed);
-        work.skep().around().out().println(options.shown().json() ? text.json() : text.text());
-        return text.passes() ? ExitCode.SUCCESS : ExitCode.FAILED;
+    private ExitCode audit(CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
+        AuditView view = new AuditView(HostAudits.run(session, topology, loaded), failedOnly);
+        session.skep().context().out().println(options.output().json() ? view.json() : view.text());
+        return view.passes() ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 }

@@ -29,16 +29,16 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> work.withTopology((topology, project) -> examined(work, topology, project)));
+        return options.run(session -> session.withTopology((topology, loaded) -> diagnose(session, topology, loaded)));
     }
 
-    private ExitCode examined(CommandSession work, Topology topology, LoadedTopology project) throws InterruptedException {
-        DoctorRun examination = DoctorRun.of(work, topology, project, !noPorts);
-        boolean json = options.shown().json();
-        work.skep()
-                .around()
+    private ExitCode diagnose(CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
+        DoctorRun run = DoctorRun.run(session, topology, loaded, !noPorts);
+        boolean json = options.output().json();
+        session.skep()
+                .context()
                 .out()
-                .println(json ? examination.text().json() : examination.text().text());
-        return examination.healthy() ? ExitCode.SUCCESS : ExitCode.FAILED;
+                .println(json ? run.view().json() : run.view().text());
+        return run.isHealthy() ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 }

@@ -20,9 +20,9 @@ import io.skep.provision.doctor.HostInspection;
 import io.skep.provision.doctor.HostInspector;
 import io.skep.provision.doctor.HostRequirements;
 import io.skep.provision.doctor.PortProbe;
+import io.skep.provision.doctor.PortProbeResult;
 import io.skep.provision.doctor.ProbeEndpoint;
 import io.skep.provision.doctor.SwarmPort;
-import io.skep.provision.doctor.Wire;
 import io.skep.provision.engine.preflight.EnginePreflight;
 import io.skep.swarm.legacy.LegacyStatus;
 import io.skep.swarm.legacy.LegacyStatusReader;
@@ -35,85 +35,85 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** The result of one {@code skep doctor} run. Hosts that do not exist yet are skipped. */
-record DoctorRun(DoctorView text) {
+record DoctorRun(DoctorView view) {
 
     /** Inspects every existing host, then probes the ports between the hosts if requested. */
-    static DoctorRun of(CommandSession work, Topology topology, LoadedTopology project, boolean ports) throws InterruptedException {
-        RefreshedHosts hosts = RefreshedHosts.of(work, topology, project);
-        ReadContext window = hosts.window();
-        HostRequirements demands = new HostRequirements(topology.resources());
-        HostChecks rules = demands.rules();
-        TreeMap<String, HostInspection> sights = new TreeMap<>();
-        List<ProbeEndpoint> ends = new ArrayList<>();
+    static DoctorRun run(CommandSession session, Topology topology, LoadedTopology loaded, boolean probePorts) throws InterruptedException {
+        RefreshedHosts hosts = RefreshedHosts.refresh(session, topology, loaded);
+        ReadContext context = hosts.context();
+        HostRequirements requirements = new HostRequirements(topology.resources());
+        HostChecks checks = requirements.checks();
+        TreeMap<String, HostInspection> inspections = new TreeMap<>();
+        List<ProbeEndpoint> endpoints = new ArrayList<>();
         List<Finding> findings = new ArrayList<>();
         List<LegacyStatus> legacy = new ArrayList<>();
         for (Address host : hosts.hosts()) {
-            String name = Values.textOf(window.outputs(host), "name").orElse(host.label());
-            if (hosts.seen().get(host) instanceof Observed.Absent) {
+            String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
+            if (hosts.observed().get(host) instanceof Observed.Absent) {
                 continue;
             }
             try {
-                ReadOnlyConnection looking = window.look(host);
-                HostInspection sight = HostInspector.at(looking, work.skep().around().pace()::now);
-                sights.put(name, sight);
-                findings.addAll(rules.of(name, sight));
+                ReadOnlyConnection connection = context.connectReadOnly(host);
+                HostInspection inspection = HostInspector.inspect(connection, session.skep().context().pace()::now);
+                inspections.put(name, inspection);
+                findings.addAll(checks.of(name, inspection));
                 Optional<Resource> engine =
                         Optional.ofNullable(topology.resources().get(host.as("engine")));
                 if (engine.isPresent()) {
-                    CertificateChecks.of(window, engine.get(), name).ifPresent(findings::add);
-                    boolean member = topology.resources().containsKey(host.as("node"));
-                    EnginePreflight.ofCurrentSettings(name, looking, member)
+                    CertificateChecks.check(context, engine.get(), name).ifPresent(findings::add);
+                    boolean isSwarmMember = topology.resources().containsKey(host.as("node"));
+                    EnginePreflight.checkCurrentSettings(name, connection, isSwarmMember)
                             .forEach(problem -> findings.add(Finding.of(problem)));
                 }
-                if (!sight.engine().isBlank()) {
-                    List<LegacyStatus> there = LegacyStatusReader.on(window, host);
-                    legacy.addAll(there);
-                    foreign(name, there).ifPresent(findings::add);
+                if (!inspection.engineVersion().isBlank()) {
+                    List<LegacyStatus> hostLegacy = LegacyStatusReader.read(context, host);
+                    legacy.addAll(hostLegacy);
+                    checkUnmanagedLegacySwarm(name, hostLegacy).ifPresent(findings::add);
                 }
-                ends.add(ProbeEndpoint.of(name, looking, sight, window.outputs(host), demands.manager(host)));
-            } catch (RemoteException silent) {
+                endpoints.add(ProbeEndpoint.of(name, connection, inspection, context.outputs(host), requirements.isManager(host)));
+            } catch (RemoteException e) {
                 findings.add(new Finding(
                         true,
                         "reach",
                         name,
-                        "the host is unreachable: " + silent.getMessage(),
+                        "the host is unreachable: " + e.getMessage(),
                         "Fix the connection. All other checks of this host were skipped"));
             }
         }
-        Set<String> unreached = findings.stream()
+        Set<String> unreachable = findings.stream()
                 .filter(each -> each.check().equals("reach"))
                 .map(Finding::host)
                 .collect(Collectors.toSet());
-        new ClusterHealth(hosts.state(), window)
+        new ClusterHealth(hosts.state(), context)
                 .findings().stream()
-                        .filter(each -> !unreached.contains(each.host()))
+                        .filter(each -> !unreachable.contains(each.host()))
                         .forEach(findings::add);
-        findings.addAll(rules.ofAll(sights));
-        List<SwarmPort> needed = demands.ports();
-        List<Wire> wires = ports && ends.size() > 1
-                ? PortProbe.between(ends, needed, UUID.randomUUID().toString().substring(0, 8))
+        findings.addAll(checks.compareHosts(inspections));
+        List<SwarmPort> requiredPorts = requirements.ports();
+        List<PortProbeResult> probes = probePorts && endpoints.size() > 1
+                ? PortProbe.probeAll(endpoints, requiredPorts, UUID.randomUUID().toString().substring(0, 8))
                 : List.of();
-        wires.forEach(wire -> wire.finding().ifPresent(findings::add));
-        return new DoctorRun(new DoctorView(sights, needed, wires, findings, legacy));
+        probes.forEach(probe -> probe.finding().ifPresent(findings::add));
+        return new DoctorRun(new DoctorView(inspections, requiredPorts, probes, findings, legacy));
     }
 
-    boolean healthy() {
-        return text.findings().stream().noneMatch(Finding::fatal);
+    boolean isHealthy() {
+        return view.findings().stream().noneMatch(Finding::fatal);
     }
 
-    private static Optional<Finding> foreign(String name, List<LegacyStatus> legacy) {
-        List<String> foreign = legacy.stream()
-                .filter(each -> !each.ours())
+    private static Optional<Finding> checkUnmanagedLegacySwarm(String name, List<LegacyStatus> legacy) {
+        List<String> unmanaged = legacy.stream()
+                .filter(each -> !each.managed())
                 .map(LegacyStatus::container)
                 .toList();
-        return foreign.isEmpty()
+        return unmanaged.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new Finding(
                                 false,
                                 "legacy",
                                 name,
-                                "the host is in a legacy swarm that skep did not create: " + String.join(", ", foreign),
+                                "the host is in a legacy swarm that skep did not create: " + String.join(", ", unmanaged),
                                 "Import it with `skep adopt`, then replace legacy_swarm with swarm { role } to migrate it to swarm mode"));
     }
 }

@@ -5,12 +5,12 @@ import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.VariableOptions;
-import io.skep.cli.graph.DependencyGraph;
 import io.skep.cli.graph.DotRenderer;
 import io.skep.cli.graph.MermaidRenderer;
 import io.skep.cli.graph.SvgRenderer;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.graph.DependencyGraph;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ public final class GraphCommand implements Callable<Integer> {
     private final VariableOptions variables = new VariableOptions();
 
     /** The output formats. */
-    enum Form {
+    enum Format {
         dot,
         mermaid,
         svg
@@ -48,38 +48,38 @@ public final class GraphCommand implements Callable<Integer> {
             paramLabel = "dot|mermaid|svg",
             description = "The output format. Default: dot.")
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private Form type;
+    private Format type;
 
     @Option(names = "--plan", paramLabel = "FILE", description = "Draw the steps of a saved plan.")
     private @Nullable Path plan;
 
     @Override
     public Integer call() {
-        Optional<DependencyGraph> drawing = plan == null
-                ? topology().map(topology -> DependencyGraph.of(topology.resources()))
+        Optional<DependencyGraph> graph = plan == null
+                ? loadTopology().map(topology -> DependencyGraph.of(topology.resources()))
                 : Optional.of(DependencyGraph.of(PlanFile.read(
                         skep.directory().resolve(plan),
-                        skep.around().rooms().get().types())));
-        drawing.ifPresent(drawn -> skep.around().out().print(text(drawn)));
-        skep.around().out().flush();
-        return (drawing.isPresent() ? ExitCode.SUCCESS : ExitCode.FAILED).number();
+                        skep.context().components().get().types())));
+        graph.ifPresent(found -> skep.context().out().print(render(found)));
+        skep.context().out().flush();
+        return (graph.isPresent() ? ExitCode.SUCCESS : ExitCode.FAILED).number();
     }
 
-    private String text(DependencyGraph drawing) {
+    private String render(DependencyGraph graph) {
         return switch (type) {
-            case dot -> DotRenderer.of(drawing);
-            case mermaid -> MermaidRenderer.of(drawing);
-            case svg -> SvgRenderer.of(drawing);
+            case dot -> DotRenderer.render(graph);
+            case mermaid -> MermaidRenderer.render(graph);
+            case svg -> SvgRenderer.render(graph);
         };
     }
 
-    private Optional<Topology> topology() {
-        CommandContext around = skep.around();
-        Components rooms = around.rooms().get();
-        LoadedTopology project = LoadedTopology.read(skep, rooms, variables);
-        DiagnosticRenderer text = new DiagnosticRenderer(
-                project.sources(), around.terminal().apply(false).paint().ofDiagnostics(), 78);
-        project.problems().forEach(each -> around.err().println(text.render(each)));
-        return project.topology();
+    private Optional<Topology> loadTopology() {
+        CommandContext context = skep.context();
+        Components components = context.components().get();
+        LoadedTopology loaded = LoadedTopology.read(skep, components, variables);
+        DiagnosticRenderer renderer = new DiagnosticRenderer(
+                loaded.sources(), context.terminal().apply(false).style().diagnosticStyle(), 78);
+        loaded.problems().forEach(each -> context.err().println(renderer.render(each)));
+        return loaded.topology();
     }
 }

@@ -3,7 +3,7 @@ package io.skep.cli.command.inspect;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.operation.RefreshedHosts;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.view.AuditView.Audited;
+import io.skep.cli.view.AuditView.HostResult;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
@@ -29,37 +29,37 @@ final class HostAudits {
 
     private HostAudits() {}
 
-    static List<Audited> of(CommandSession work, Topology topology, LoadedTopology project) throws InterruptedException {
-        RefreshedHosts hosts = RefreshedHosts.of(work, topology, project);
-        List<Callable<Audited>> looks = new ArrayList<>();
+    static List<HostResult> run(CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
+        RefreshedHosts hosts = RefreshedHosts.refresh(session, topology, loaded);
+        List<Callable<HostResult>> tasks = new ArrayList<>();
         for (Address host : hosts.hosts()) {
-            if (!(hosts.seen().get(host) instanceof Observed.Absent)) {
-                Entries engine = Optional.ofNullable(topology.resources().get(host.as("engine")))
+            if (!(hosts.observed().get(host) instanceof Observed.Absent)) {
+                Entries engineSpec = Optional.ofNullable(topology.resources().get(host.as("engine")))
                         .map(Resource::spec)
                         .orElse(Entries.NONE);
-                looks.add(() -> one(hosts.window(), host, engine));
+                tasks.add(() -> auditHost(hosts.context(), host, engineSpec));
             }
         }
-        List<Audited> audited = new ArrayList<>();
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        List<HostResult> results = new ArrayList<>();
+        ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            for (Future<Audited> answer : threads.invokeAll(looks)) {
-                audited.add(answer.get());
+            for (Future<HostResult> future : executor.invokeAll(tasks)) {
+                results.add(future.get());
             }
-        } catch (ExecutionException fault) {
-            throw new IllegalStateException("a host audit failed", fault.getCause());
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a host audit failed", e.getCause());
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
-        return audited;
+        return results;
     }
 
-    private static Audited one(ReadContext window, Address host, Entries engine) throws InterruptedException {
-        String name = Values.textOf(window.outputs(host), "name").orElse(host.label());
+    private static HostResult auditHost(ReadContext context, Address host, Entries engineSpec) throws InterruptedException {
+        String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
         try {
-            return new Audited(name, Optional.of(HostAudit.of(AuditProbe.at(window.look(host)), engine)), "");
-        } catch (RemoteException | UserError silent) {
-            return new Audited(name, Optional.empty(), String.valueOf(silent.getMessage()));
+            return new HostResult(name, Optional.of(HostAudit.of(AuditProbe.collect(context.connectReadOnly(host)), engineSpec)), "");
+        } catch (RemoteException | UserError e) {
+            return new HostResult(name, Optional.empty(), String.valueOf(e.getMessage()));
         }
     }
 }

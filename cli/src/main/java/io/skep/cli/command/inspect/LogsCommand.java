@@ -59,60 +59,60 @@ public final class LogsCommand implements Callable<Integer> {
         if (tail != null && tail < 0) {
             throw new UserError("Invalid value -tail=" + tail + ": the number of lines must not be negative.");
         }
-        return SwarmQuery.doing(options, this::tell);
+        return SwarmQuery.run(options, this::printLogs);
     }
 
-    private ExitCode tell(CommandSession work, HostAccess reach) throws RemoteException, InterruptedException {
-        Pace pace = work.skep().around().pace();
-        Optional<Instant> start = Optional.ofNullable(since).map(typed -> TimeArgument.parse("-since", typed, pace.now()));
-        String name = service.startsWith("service.") ? ObjectNames.docker(Address.parse(service)) : service;
-        String last = tail == null ? "all" : tail.toString();
-        PrintWriter out = work.skep().around().out();
-        PrintWriter err = work.skep().around().err();
+    private ExitCode printLogs(CommandSession session, HostAccess access) throws RemoteException, InterruptedException {
+        Pace pace = session.skep().context().pace();
+        Optional<Instant> start = Optional.ofNullable(since).map(value -> TimeArgument.parse("-since", value, pace.now()));
+        String name = service.startsWith("service.") ? ObjectNames.dockerName(Address.parse(service)) : service;
+        String tailLimit = tail == null ? "all" : tail.toString();
+        PrintWriter out = session.skep().context().out();
+        PrintWriter err = session.skep().context().err();
         new ServiceLogs(
-                        reach.window(),
+                        access.readContext(),
                         pace,
-                        new ServiceLogs.Asked(name, follow, last, start),
-                        options.shown().json() ? new ToProgram(out) : new ToPerson(out, err, timestamps))
-                .tell();
+                        new ServiceLogs.Request(name, follow, tailLimit, start),
+                        options.output().json() ? new JsonOutput(out) : new HumanOutput(out, err, timestamps))
+                .stream();
         return ExitCode.SUCCESS;
     }
 
-    private record ToPerson(PrintWriter out, PrintWriter err, boolean timestamps) implements ServiceLogs.Listener {
+    private record HumanOutput(PrintWriter out, PrintWriter err, boolean timestamps) implements ServiceLogs.Listener {
         @Override
-        public void line(String name, Instant at, boolean toErr, String text) {
-            PrintWriter where = toErr ? err : out;
-            where.println(name + " | " + (timestamps ? at + " " : "") + text);
-            where.flush();
+        public void onLine(String name, Instant timestamp, boolean isStderr, String text) {
+            PrintWriter writer = isStderr ? err : out;
+            writer.println(name + " | " + (timestamps ? timestamp + " " : "") + text);
+            writer.flush();
         }
 
         @Override
-        public void remark(String text) {
+        public void onNotice(String text) {
             err.println("Warning: " + text);
             err.flush();
         }
     }
 
-    private record ToProgram(PrintWriter out) implements ServiceLogs.Listener {
+    private record JsonOutput(PrintWriter out) implements ServiceLogs.Listener {
         @Override
-        public void line(String name, Instant at, boolean toErr, String text) {
+        public void onLine(String name, Instant timestamp, boolean isStderr, String text) {
             String[] parts = name.split("@", 2);
-            say(JsonWriter.object()
+            emit(JsonWriter.object()
                     .with("type", "log")
                     .with("task", parts[0])
                     .with("host", parts.length > 1 ? parts[1] : "")
-                    .with("at", at.toString())
-                    .with("stream", toErr ? "stderr" : "stdout")
+                    .with("at", timestamp.toString())
+                    .with("stream", isStderr ? "stderr" : "stdout")
                     .with("text", text));
         }
 
         @Override
-        public void remark(String text) {
-            say(JsonWriter.object().with("type", "remark").with("text", text));
+        public void onNotice(String text) {
+            emit(JsonWriter.object().with("type", "remark").with("text", text));
         }
 
-        private void say(JsonWriter.Fields fields) {
-            out.println(JsonWriter.text(fields));
+        private void emit(JsonWriter.Fields fields) {
+            out.println(JsonWriter.toJson(fields));
             out.flush();
         }
     }

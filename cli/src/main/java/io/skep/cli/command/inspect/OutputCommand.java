@@ -47,43 +47,43 @@ public final class OutputCommand implements Callable<Integer> {
             if (raw) {
                 throw new UserError("-raw requires the name of a single output. Run `skep output -raw NAME`.");
             }
-            skep.around().out().println(all(outputs).stripTrailing());
+            skep.context().out().println(renderAll(outputs).stripTrailing());
         } else {
-            print(name, one(name, outputs));
+            print(name, find(name, outputs));
         }
         return ExitCode.SUCCESS.number();
     }
 
-    private String all(SortedMap<String, Value> outputs) {
+    private String renderAll(SortedMap<String, Value> outputs) {
         if (json) {
-            return JsonWriter.text(PlanJson.outputs(outputs));
+            return JsonWriter.toJson(PlanJson.outputs(outputs));
         }
         return outputs.isEmpty()
                 ? "No outputs found. Define an output block in the topology, then run `skep apply`."
-                : OutputView.all(outputs);
+                : OutputView.renderAll(outputs);
     }
 
-    private void print(String wanted, Value value) {
+    private void print(String outputName, Value value) {
         if ((raw || json) && value instanceof Value.Masked) {
             throw new UserError(
-                    "Output \"" + wanted + "\" is sensitive, so its value is not stored. To compute it, run" + " `skep console` and enter nonsensitive(VALUE), where VALUE is the output block's expression.");
+                    "Output \"" + outputName + "\" is sensitive, so its value is not stored. To compute it, run" + " `skep console` and enter nonsensitive(VALUE), where VALUE is the output block's expression.");
         }
         if (raw) {
-            skep.around()
-                    .data()
-                    .print(Values.textOf(new Entries(new TreeMap<>()).with(wanted, value), wanted)
+            skep.context()
+                    .dataOut()
+                    .print(Values.textOf(new Entries(new TreeMap<>()).with(outputName, value), outputName)
                             .orElseThrow(() ->
-                                    new UserError("Output \"" + wanted + "\" is not a string, number or bool." + " For a list or map, run `skep output -json " + wanted + "`.")));
-            skep.around().out().flush();
+                                    new UserError("Output \"" + outputName + "\" is not a string, number or bool." + " For a list or map, run `skep output -json " + outputName + "`.")));
+            skep.context().out().flush();
         } else {
-            skep.around().out().println(json ? JsonWriter.text(PlanJsonValues.known(value)) : OutputView.one(value));
+            skep.context().out().println(json ? JsonWriter.toJson(PlanJsonValues.known(value)) : OutputView.renderValue(value));
         }
     }
 
-    private static Value one(String wanted, SortedMap<String, Value> outputs) {
-        Value value = outputs.get(wanted);
+    private static Value find(String outputName, SortedMap<String, Value> outputs) {
+        Value value = outputs.get(outputName);
         if (value == null) {
-            throw new UserError("Output \"" + wanted + "\" not found." + NameSuggester.closest(wanted, outputs.keySet()).map(close -> " Did you mean \"" + close + "\"?").orElse(" Run `skep output` to see all outputs."));
+            throw new UserError("Output \"" + outputName + "\" not found." + NameSuggester.closest(outputName, outputs.keySet()).map(suggestion -> " Did you mean \"" + suggestion + "\"?").orElse(" Run `skep output` to see all outputs."));
         }
         return value;
     }

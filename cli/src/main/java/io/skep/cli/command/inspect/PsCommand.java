@@ -37,7 +37,7 @@ public final class PsCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "SERVICE|HOST",
             description = "List only the tasks of these services or on these hosts.")
-    private final List<String> words = new ArrayList<>();
+    private final List<String> filters = new ArrayList<>();
 
     @Option(names = "--all", description = "Include finished tasks from the swarm's task history.")
     private boolean all;
@@ -51,25 +51,25 @@ public final class PsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return SwarmQuery.doing(options, this::tell);
+        return SwarmQuery.run(options, this::listTasks);
     }
 
-    private ExitCode tell(CommandSession work, HostAccess reach) throws RemoteException, InterruptedException {
-        TaskListing survey = TaskListing.of(reach.window())
+    private ExitCode listTasks(CommandSession session, HostAccess access) throws RemoteException, InterruptedException {
+        TaskListing listing = TaskListing.read(access.readContext())
                 .orElseThrow(() -> new UserError("No swarm exists, so there are no tasks."));
-        TaskFilter choice = TaskFilter.of(survey, reach.window(), words);
-        List<TaskInfo> shown = states.isEmpty()
-                ? choice.among(all ? survey.tasks() : survey.present())
-                : choice.among(survey.tasks()).stream()
+        TaskFilter filter = TaskFilter.parse(listing, access.readContext(), filters);
+        List<TaskInfo> tasks = states.isEmpty()
+                ? filter.apply(all ? listing.tasks() : listing.currentTasks())
+                : filter.apply(listing.tasks()).stream()
                         .filter(task -> states.contains(task.state()))
                         .toList();
-        work.skep()
-                .around()
+        session.skep()
+                .context()
                 .out()
                 .println(
-                        options.shown().json()
-                                ? JsonWriter.text(TasksJson.of(shown))
-                                : new TasksView(work.skep().around().pace().now()).text(shown));
+                        options.output().json()
+                                ? JsonWriter.toJson(TasksJson.of(tasks))
+                                : new TasksView(session.skep().context().pace().now()).render(tasks));
         return ExitCode.SUCCESS;
     }
 }

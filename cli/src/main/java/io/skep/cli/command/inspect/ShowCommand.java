@@ -3,8 +3,6 @@ package io.skep.cli.command.inspect;
 import io.skep.cli.components.Components;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.SkepVersion;
-import io.skep.cli.price.FleetCost;
-import io.skep.cli.price.PriceFile;
 import io.skep.cli.session.PlanningOptions;
 import io.skep.cli.session.ViewOptions;
 import io.skep.cli.terminal.AnsiStyle;
@@ -15,6 +13,8 @@ import io.skep.cli.view.plan.CostView;
 import io.skep.cli.view.plan.PlanJson;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.cli.view.plan.StateView;
+import io.skep.drivers.price.FleetCost;
+import io.skep.drivers.price.PriceFile;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.state.State;
@@ -46,14 +46,14 @@ public final class ShowCommand implements Callable<Integer> {
     @Mixin
     private final ViewOptions view = new ViewOptions();
 
-    @Option(names = "--prices", paramLabel = "FILE", description = PlanningOptions.PRICES)
+    @Option(names = "--prices", paramLabel = "FILE", description = PlanningOptions.PRICES_DESCRIPTION)
     private @Nullable Path prices;
 
     @Option(names = "--json", description = "Print one JSON document.")
     private boolean json;
 
     @Option(names = "--no-color", description = "Disable colored output.")
-    private boolean noColour;
+    private boolean noColor;
 
     @Override
     public Integer call() {
@@ -62,42 +62,42 @@ public final class ShowCommand implements Callable<Integer> {
                     "-prices requires a plan. Specify a saved plan file, or run `skep plan -prices=" + prices + "`.");
         }
         Optional<State> state = skep.state();
-        String text = file == null ? stateText(state) : planText(file, state);
-        skep.around().out().println(text.stripTrailing());
+        String text = file == null ? renderState(state) : renderPlan(file, state);
+        skep.context().out().println(text.stripTrailing());
         return ExitCode.SUCCESS.number();
     }
 
-    private String stateText(Optional<State> state) {
+    private String renderState(Optional<State> state) {
         if (json) {
-            return new PlanJson(SkepVersion.NUMBER).state(state.orElseGet(ShowCommand::nothing));
+            return new PlanJson(SkepVersion.NUMBER).renderState(state.orElseGet(ShowCommand::emptyState));
         }
-        return state.map(known -> StateView.of(known, paint())).orElse("No state exists yet.");
+        return state.map(current -> StateView.render(current, style())).orElse("No state exists yet.");
     }
 
-    private String planText(Path typed, Optional<State> state) {
-        Components rooms = skep.around().rooms().get();
+    private String renderPlan(Path planFile, Optional<State> state) {
+        Components components = skep.context().components().get();
         Plan plan = PlanFile.read(
-                skep.directory().resolve(typed), rooms.types(), skep.keeping().sealing());
-        Optional<State> same = state.filter(known -> known.lineage().equals(plan.lineage()));
-        Optional<State> prior = same.filter(known -> known.serial() == plan.serial());
+                skep.directory().resolve(planFile), components.types(), skep.backend().encryption());
+        Optional<State> sameLineage = state.filter(current -> current.lineage().equals(plan.lineage()));
+        Optional<State> prior = sameLineage.filter(current -> current.serial() == plan.serial());
         // Hosts that the plan does not touch cost the same after it is applied, so any state of the same lineage will
         // do.
         Optional<FleetCost> cost = Optional.ofNullable(prices)
-                .map(list -> FleetCost.of(plan, same, PriceFile.read(skep.directory(), list)));
+                .map(priceFile -> FleetCost.of(plan, sameLineage, PriceFile.read(skep.directory(), priceFile)));
         if (json) {
             JsonWriter.Fields document = new PlanJson(SkepVersion.NUMBER).planDocument(plan, prior);
             cost.ifPresent(each -> document.with("costs", CostJson.of(each)));
-            return JsonWriter.text(document);
+            return JsonWriter.toJson(document);
         }
-        return PlanView.of(plan, prior.map(State::outputs).orElseGet(TreeMap::new), paint(), view.view())
-                + cost.map(each -> CostView.of(each, paint())).orElse("");
+        return PlanView.render(plan, prior.map(State::outputs).orElseGet(TreeMap::new), style(), view.planDetail())
+                + cost.map(each -> CostView.render(each, style())).orElse("");
     }
 
-    private AnsiStyle paint() {
-        return skep.around().terminal().apply(noColour).paint();
+    private AnsiStyle style() {
+        return skep.context().terminal().apply(noColor).style();
     }
 
-    private static State nothing() {
+    private static State emptyState() {
         return new State("", 0, "", new TreeMap<>(), new TreeMap<>());
     }
 }

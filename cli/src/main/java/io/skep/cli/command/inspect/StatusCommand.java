@@ -45,48 +45,48 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> work.withTopology((_, project) -> tell(work, project)));
+        return options.run(session -> session.withTopology((_, loaded) -> showStatus(session, loaded)));
     }
 
-    private ExitCode tell(CommandSession work, LoadedTopology project) throws InterruptedException {
-        Optional<State> state = work.store().load();
+    private ExitCode showStatus(CommandSession session, LoadedTopology loaded) throws InterruptedException {
+        Optional<State> state = session.store().load();
         if (state.isEmpty() || state.get().resources().isEmpty()) {
-            say(
-                    options.shown().json()
-                            ? JsonWriter.text(StatusJson.nothing())
-                            : "No resources are in the state. Run `" + work.skep().typed() + " apply` to create the topology's resources.");
+            print(
+                    options.output().json()
+                            ? JsonWriter.toJson(StatusJson.empty())
+                            : "No resources are in the state. Run `" + session.skep().invocation() + " apply` to create the topology's resources.");
             return ExitCode.SUCCESS;
         }
-        RefreshResult survey =
-                new RefreshOperation(work.setting(project.resolving(), work.report().screen())).tell(state.get());
+        RefreshResult refresh =
+                new RefreshOperation(session.operationContext(loaded.resolver(), session.reporter().display())).run(state.get());
         Optional<SwarmStatus> swarm = Optional.empty();
-        Optional<String> silent = Optional.empty();
+        Optional<String> swarmError = Optional.empty();
         try {
-            swarm = SwarmStatusReader.of(survey.window());
-        } catch (RemoteException nobody) {
-            silent = Optional.of(String.valueOf(nobody.getMessage()));
+            swarm = SwarmStatusReader.read(refresh.context());
+        } catch (RemoteException e) {
+            swarmError = Optional.of(String.valueOf(e.getMessage()));
         }
-        List<LegacyStatus> legacy = LegacyStatusReader.of(survey.window(), engines(survey));
-        List<Finding> networking = new ClusterHealth(state.get(), survey.window()).networking();
-        Instant now = work.skep().around().pace().now();
-        StatusView status = new StatusView(state.get(), survey, now, networking);
-        String text = status.text(swarm, silent, new LegacySwarmView(legacy));
-        say(
-                options.shown().json()
-                        ? JsonWriter.text(StatusJson.of(state.get(), survey, swarm, silent, legacy, status.problems()))
+        List<LegacyStatus> legacy = LegacyStatusReader.readAll(refresh.context(), hostsWithRunningEngine(refresh));
+        List<Finding> networking = new ClusterHealth(state.get(), refresh.context()).checkNetworking();
+        Instant now = session.skep().context().pace().now();
+        StatusView status = new StatusView(state.get(), refresh, now, networking);
+        String text = status.render(swarm, swarmError, new LegacySwarmView(legacy));
+        print(
+                options.output().json()
+                        ? JsonWriter.toJson(StatusJson.of(state.get(), refresh, swarm, swarmError, legacy, status.problems()))
                         : text);
-        return silent.isPresent() ? ExitCode.FAILED : ExitCode.SUCCESS;
+        return swarmError.isPresent() ? ExitCode.FAILED : ExitCode.SUCCESS;
     }
 
     /** Returns the hosts whose engine is running. Querying a stopped engine would start it. */
-    private static List<Address> engines(RefreshResult survey) {
-        return survey.window().outputs("host").keySet().stream()
-                .filter(host -> survey.window().seen(host.as("engine")) instanceof Observed.Present engine
+    private static List<Address> hostsWithRunningEngine(RefreshResult refresh) {
+        return refresh.context().outputs("host").keySet().stream()
+                .filter(host -> refresh.context().observed(host.as("engine")) instanceof Observed.Present engine
                         && Values.boolOf(engine.values(), "running").orElse(true))
                 .toList();
     }
 
-    private void say(String text) {
-        options.skep().around().out().println(text);
+    private void print(String text) {
+        options.skep().context().out().println(text);
     }
 }

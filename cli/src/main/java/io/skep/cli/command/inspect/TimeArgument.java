@@ -19,25 +19,25 @@ final class TimeArgument {
      *
      * @param option the flag's name, including the dash, for the error message
      */
-    static Instant parse(String option, String typed, Instant now) {
+    static Instant parse(String option, String value, Instant now) {
         try {
-            if (typed.contains("T")) {
-                return java.time.OffsetDateTime.parse(typed).toInstant();
+            if (value.contains("T")) {
+                return java.time.OffsetDateTime.parse(value).toInstant();
             }
-            String text = typed.toUpperCase(Locale.ROOT);
-            int days = text.indexOf('D') + 1;
+            String text = value.toUpperCase(Locale.ROOT);
+            int daysEnd = text.indexOf('D') + 1;
             Duration ago = Duration.parse(
-                    "P" + text.substring(0, days) + (days == text.length() ? "" : "T" + text.substring(days)));
+                    "P" + text.substring(0, daysEnd) + (daysEnd == text.length() ? "" : "T" + text.substring(daysEnd)));
             if (!ago.isNegative()) {
                 return now.minus(ago);
             }
-        } catch (DateTimeException unreadable) {
-            throw new UserError(wrong(option, typed), unreadable);
+        } catch (DateTimeException e) {
+            throw new UserError(errorMessage(option, value), e);
         }
-        throw new UserError(wrong(option, typed));
+        throw new UserError(errorMessage(option, value));
     }
 
-    private static String wrong(String option, String typed) {
-        return "Invalid value " + option + "=" + typed + ": expected a duration before now, such as 10m, 1h30m or 2d," + " or a timestamp, such as 2026-01-31T12:00:00Z.";
+    private static String errorMessage(String option, String value) {
+        return "Invalid value " + option + "=" + value + ": expected a duration before now, such as 10m, 1h30m or 2d," + " or a timestamp, such as 2026-01-31T12:00:00Z.";
     }
 }

@@ -1,6 +1,5 @@
 package io.skep.cli.command.operate;
 
-import io.skep.cli.operation.HostSelection;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
@@ -12,6 +11,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.manager.HostSelection;
 import io.skep.swarm.node.drain.DrainOperations;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,46 +38,46 @@ public final class ActivateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work ->
-                work.withTopology((topology, project) -> activate(work, topology, new SwarmOperationRunner(work, project))));
+        return options.run(session ->
+                session.withTopology((topology, loaded) -> activate(session, topology, new SwarmOperationRunner(session, loaded))));
     }
 
-    private ExitCode activate(CommandSession work, Topology topology, SwarmOperationRunner operating) throws InterruptedException {
-        Optional<State> state = operating.state();
+    private ExitCode activate(CommandSession session, Topology topology, SwarmOperationRunner runner) throws InterruptedException {
+        Optional<State> state = runner.loadState();
         if (state.isEmpty()) {
             return ExitCode.FAILED;
         }
-        ReadContext window = operating.recorded(state.get());
+        ReadContext context = runner.readContext(state.get());
         try {
-            DrainOperations draining = DrainOperations.of(window, HostSelection.of(window, hosts));
-            List<Address> nodes = draining.others("active", window);
+            DrainOperations operations = DrainOperations.of(context, HostSelection.resolve(context, hosts));
+            List<Address> nodes = operations.nodesToChange("active", context);
             if (nodes.isEmpty()) {
-                operating.say(DrainCommand.shown(draining.chosen().keySet()) + " already active. Nothing to do.");
+                runner.print(DrainCommand.subjectWithVerb(operations.selected().keySet()) + " already active. Nothing to do.");
                 return ExitCode.SUCCESS;
             }
-            Optional<ExitCode> failed = operating.carriedOut(
-                    DrainOperations.activate(nodes), work.skep().typed() + " activate " + DrainCommand.quoted(hosts));
-            if (failed.isEmpty()) {
-                operating.say("\n" + DrainCommand.shown(nodes) + " active again." + otherwise(topology, nodes) + " To redistribute the running tasks, run `" + work.skep().typed() + " rebalance`.");
+            Optional<ExitCode> failure = runner.execute(
+                    DrainOperations.activateSteps(nodes), session.skep().invocation() + " activate " + DrainCommand.shellQuote(hosts));
+            if (failure.isEmpty()) {
+                runner.print("\n" + DrainCommand.subjectWithVerb(nodes) + " active again." + driftNote(topology, nodes) + " To redistribute the running tasks, run `" + session.skep().invocation() + " rebalance`.");
             }
-            return failed.orElse(ExitCode.SUCCESS);
-        } catch (RemoteException silent) {
-            throw new UserError("Nothing was changed: " + silent.getMessage(), silent);
+            return failure.orElse(ExitCode.SUCCESS);
+        } catch (RemoteException e) {
+            throw new UserError("Nothing was changed: " + e.getMessage(), e);
         }
     }
 
     /**
      * Returns a note about the nodes whose configured availability is not active, because the next apply reverts them.
      */
-    private static String otherwise(Topology topology, List<Address> nodes) {
-        List<String> asked = nodes.stream()
+    private static String driftNote(Topology topology, List<Address> nodes) {
+        List<String> drifted = nodes.stream()
                 .filter(node -> Values.textOf(DrainCommand.spec(topology, node), "availability")
-                        .filter(word -> !word.equals("active"))
+                        .filter(availability -> !availability.equals("active"))
                         .isPresent())
                 .map(Address::label)
                 .toList();
-        return asked.isEmpty()
+        return drifted.isEmpty()
                 ? ""
-                : " The topology sets a different availability for " + String.join(", ", asked) + ", so the next plan will show a change.";
+                : " The topology sets a different availability for " + String.join(", ", drifted) + ", so the next plan will show a change.";
     }
 }

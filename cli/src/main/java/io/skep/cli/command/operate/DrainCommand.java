@@ -1,6 +1,5 @@
 package io.skep.cli.command.operate;
 
-import io.skep.cli.operation.HostSelection;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
@@ -15,6 +14,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.HostSelection;
 import io.skep.swarm.node.drain.DrainOperations;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = "  skep drain worker-1")
 public final class DrainCommand implements Callable<Integer> {
-    private static final Set<String> SURGES = Set.of("start-first", "all", "none");
+    private static final Set<String> SURGE_MODES = Set.of("start-first", "all", "none");
 
     @Mixin
     private final SessionOptions options = new SessionOptions();
@@ -57,55 +57,55 @@ public final class DrainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (surge != null && !SURGES.contains(surge)) {
+        if (surge != null && !SURGE_MODES.contains(surge)) {
             throw new UserError("Invalid value -surge=" + surge + ": expected start-first, all or none.");
         }
-        return options.doing(
-                work -> work.withTopology((topology, project) -> drain(work, topology, new SwarmOperationRunner(work, project))));
+        return options.run(
+                session -> session.withTopology((topology, loaded) -> drain(session, topology, new SwarmOperationRunner(session, loaded))));
     }
 
-    private ExitCode drain(CommandSession work, Topology topology, SwarmOperationRunner operating) throws InterruptedException {
-        Optional<State> state = operating.state();
+    private ExitCode drain(CommandSession session, Topology topology, SwarmOperationRunner runner) throws InterruptedException {
+        Optional<State> state = runner.loadState();
         if (state.isEmpty()) {
             return ExitCode.FAILED;
         }
-        ReadContext window = operating.recorded(state.get());
+        ReadContext context = runner.readContext(state.get());
         try {
-            DrainOperations draining = DrainOperations.of(window, HostSelection.of(window, hosts));
-            List<Address> nodes = draining.others("drain", window);
+            DrainOperations operations = DrainOperations.of(context, HostSelection.resolve(context, hosts));
+            List<Address> nodes = operations.nodesToChange("drain", context);
             if (nodes.isEmpty()) {
-                operating.say(shown(draining.chosen().keySet()) + " already drained. Nothing to do.");
+                runner.print(subjectWithVerb(operations.selected().keySet()) + " already drained. Nothing to do.");
                 return ExitCode.SUCCESS;
             }
-            if (!draining.refusals().isEmpty() && !force) {
-                operating.refuse("Nothing was drained: " + String.join("; ", draining.refusals()) + ". To drain anyway, run the command again with -force");
+            if (!operations.refusals().isEmpty() && !force) {
+                runner.refuse("Nothing was drained: " + String.join("; ", operations.refusals()) + ". To drain anyway, run the command again with -force");
                 return ExitCode.REFUSED;
             }
-            operating.warn(draining.warnings());
-            String more = surge == null ? DrainOperations.surge(spec(topology, Cluster.ADDRESS)) : surge;
-            Optional<ExitCode> failed = operating.carriedOut(DrainOperations.drain(nodes, more, force), typed(work));
-            if (failed.isEmpty()) {
-                operating.say("\n" + shown(nodes) + " drained." + next(work, topology, nodes));
+            runner.warn(operations.warnings());
+            String surgeMode = surge == null ? DrainOperations.surge(spec(topology, Cluster.ADDRESS)) : surge;
+            Optional<ExitCode> failure = runner.execute(DrainOperations.drainSteps(nodes, surgeMode, force), commandLine(session));
+            if (failure.isEmpty()) {
+                runner.print("\n" + subjectWithVerb(nodes) + " drained." + nextStepHint(session, topology, nodes));
             }
-            return failed.orElse(ExitCode.SUCCESS);
-        } catch (RemoteException silent) {
-            throw new UserError("Nothing was drained: " + silent.getMessage(), silent);
+            return failure.orElse(ExitCode.SUCCESS);
+        } catch (RemoteException e) {
+            throw new UserError("Nothing was drained: " + e.getMessage(), e);
         }
     }
 
-    private String typed(CommandSession work) {
-        return work.skep().typed() + " drain " + quoted(hosts) + (surge == null ? "" : " -surge=" + surge)
+    private String commandLine(CommandSession session) {
+        return session.skep().invocation() + " drain " + shellQuote(hosts) + (surge == null ? "" : " -surge=" + surge)
                 + (force ? " -force" : "");
     }
 
-    private String next(CommandSession work, Topology topology, List<Address> nodes) {
-        boolean asked = nodes.stream()
+    private String nextStepHint(CommandSession session, Topology topology, List<Address> nodes) {
+        boolean matchesTopology = nodes.stream()
                 .allMatch(node -> Values.textOf(spec(topology, node), "availability")
                         .filter("drain"::equals)
                         .isPresent());
-        return asked
+        return matchesTopology
                 ? " This matches the topology."
-                : " The next apply will reactivate drained hosts. To keep them drained, set availability =" + " \"drain\" in the topology. To reactivate them now, run: " + work.skep().typed() + " activate " + quoted(hosts);
+                : " The next apply will reactivate drained hosts. To keep them drained, set availability =" + " \"drain\" in the topology. To reactivate them now, run: " + session.skep().invocation() + " activate " + shellQuote(hosts);
     }
 
     static Entries spec(Topology topology, Address address) {
@@ -114,14 +114,14 @@ public final class DrainCommand implements Callable<Integer> {
                 .orElse(Entries.NONE);
     }
 
-    static String shown(java.util.Collection<Address> nodes) {
+    static String subjectWithVerb(java.util.Collection<Address> nodes) {
         return nodes.stream().map(Address::label).collect(Collectors.joining(", "))
                 + (nodes.size() == 1 ? " is" : " are");
     }
 
-    static String quoted(List<String> words) {
-        return words.stream()
-                .map(word -> io.skep.plans.remote.Command.quoted(List.of(word)))
+    static String shellQuote(List<String> args) {
+        return args.stream()
+                .map(arg -> io.skep.plans.remote.Command.quoteAll(List.of(arg)))
                 .collect(Collectors.joining(" "));
     }
 }

@@ -28,47 +28,47 @@ enum PowerAction {
     START("start", "started"),
     RESTART("restart", "restarted");
 
-    private final String word;
-    private final String done;
+    private final String command;
+    private final String pastParticiple;
 
-    PowerAction(String word, String done) {
-        this.word = word;
-        this.done = done;
+    PowerAction(String command, String pastParticiple) {
+        this.command = command;
+        this.pastParticiple = pastParticiple;
     }
 
     /** Runs the action and returns the exit code. */
-    int doing(SessionOptions options, PowerOptions power) throws Exception {
-        return options.doing(work -> work.withTopology(
-                (topology, project) -> carryOut(work, options.shown(), power, topology, new SwarmOperationRunner(work, project))));
+    int run(SessionOptions options, PowerOptions power) throws Exception {
+        return options.run(session -> session.withTopology(
+                (topology, loaded) -> execute(session, options.output(), power, topology, new SwarmOperationRunner(session, loaded))));
     }
 
-    private ExitCode carryOut(CommandSession work, OutputOptions shown, PowerOptions power, Topology topology, SwarmOperationRunner operating)
+    private ExitCode execute(CommandSession session, OutputOptions outputOptions, PowerOptions power, Topology topology, SwarmOperationRunner runner)
             throws InterruptedException {
-        Optional<State> state = operating.state();
+        Optional<State> state = runner.loadState();
         if (state.isEmpty()) {
             return ExitCode.FAILED;
         }
-        ReadContext window = operating.recorded(state.get());
-        SortedSet<Address> hosts = power.hosts(window);
-        PowerSteps.Intended intended = intended(new PowerSteps(state.get(), window, topology), hosts, power.all());
-        if (intended.refusal().isPresent()) {
-            operating.refuse("Nothing was changed: " + intended.refusal().get());
+        ReadContext context = runner.readContext(state.get());
+        SortedSet<Address> hosts = power.hosts(context);
+        PowerSteps.PowerPlan planned = planSteps(new PowerSteps(state.get(), context, topology), hosts, power.isAll());
+        if (planned.refusal().isPresent()) {
+            runner.refuse("Nothing was changed: " + planned.refusal().get());
             return ExitCode.REFUSED;
         }
-        operating.warn(intended.warnings());
-        String typed = work.skep().typed() + " " + word + " " + power.typed();
-        if (!power.approved() && !agrees(work, shown, hosts, typed + " -auto-approve")) {
-            operating.say("Canceled. Nothing was changed.");
+        runner.warn(planned.warnings());
+        String commandLine = session.skep().invocation() + " " + command + " " + power.toArguments();
+        if (!power.isAutoApproved() && !confirm(session, outputOptions, hosts, commandLine + " -auto-approve")) {
+            runner.print("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
-        Optional<ExitCode> failed = operating.carriedOut(intended.steps(), typed);
-        if (failed.isEmpty()) {
-            operating.say("\n" + DrainCommand.shown(hosts) + " " + done + "." + next(work, power));
+        Optional<ExitCode> failure = runner.execute(planned.steps(), commandLine);
+        if (failure.isEmpty()) {
+            runner.print("\n" + DrainCommand.subjectWithVerb(hosts) + " " + pastParticiple + "." + nextStepHint(session, power));
         }
-        return failed.orElse(ExitCode.SUCCESS);
+        return failure.orElse(ExitCode.SUCCESS);
     }
 
-    private PowerSteps.Intended intended(PowerSteps steps, SortedSet<Address> hosts, boolean all)
+    private PowerSteps.PowerPlan planSteps(PowerSteps steps, SortedSet<Address> hosts, boolean all)
             throws InterruptedException {
         try {
             return switch (this) {
@@ -78,26 +78,26 @@ enum PowerAction {
                 case START -> steps.start(hosts);
                 case RESTART -> steps.restart(hosts);
             };
-        } catch (RemoteException silent) {
+        } catch (RemoteException e) {
             throw new UserError(
-                    "Nothing was changed: " + silent.getMessage() + ". To power on stopped hosts, run `skep start`. To power off all hosts, run `skep stop -all`.",
-                    silent);
+                    "Nothing was changed: " + e.getMessage() + ". To power on stopped hosts, run `skep start`. To power off all hosts, run `skep stop -all`.",
+                    e);
         }
     }
 
-    private boolean agrees(CommandSession work, OutputOptions shown, SortedSet<Address> hosts, String typed) {
-        if (!shown.mayAsk()) {
-            throw new UserError("Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: " + typed);
+    private boolean confirm(CommandSession session, OutputOptions outputOptions, SortedSet<Address> hosts, String commandLine) {
+        if (!outputOptions.canPrompt()) {
+            throw new UserError("Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: " + commandLine);
         }
         String names = hosts.stream().map(Address::label).collect(Collectors.joining(", "));
-        return ConfirmationPrompt.yes(work.skep().around(), "\n" + names + " will be " + done + ". Continue?")
-                .agrees(typed);
+        return ConfirmationPrompt.yes(session.skep().context(), "\n" + names + " will be " + pastParticiple + ". Continue?")
+                .confirm(commandLine);
     }
 
-    private String next(CommandSession work, PowerOptions power) {
+    private String nextStepHint(CommandSession session, PowerOptions power) {
         return switch (this) {
             case STOP, KILL, SAVE ->
-                " The next apply will start stopped hosts again. To start them yourself, run: " + work.skep().typed() + " start " + power.typed();
+                " The next apply will start stopped hosts again. To start them yourself, run: " + session.skep().invocation() + " start " + power.toArguments();
             case START, RESTART -> "";
         };
     }

@@ -1,9 +1,9 @@
 package io.skep.cli.command.operate;
 
-import io.skep.cli.operation.HostSelection;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.manager.HostSelection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -14,32 +14,32 @@ import picocli.CommandLine.Parameters;
 /** The arguments that {@code stop}, {@code start} and {@code restart} share. */
 final class PowerOptions {
     @Parameters(arity = "0..*", paramLabel = "HOST", description = "Host names or resource addresses.")
-    private final List<String> named = new ArrayList<>();
+    private final List<String> hostNames = new ArrayList<>();
 
     @Option(names = "--all", description = "Every host in the state.")
     private boolean all;
 
     @Option(names = "--auto-approve", description = "Skip interactive approval.")
-    private boolean approved;
+    private boolean autoApprove;
 
-    boolean all() {
+    boolean isAll() {
         return all;
     }
 
-    boolean approved() {
-        return approved;
+    boolean isAutoApproved() {
+        return autoApprove;
     }
 
     /** Returns the selected hosts. */
-    SortedSet<Address> hosts(ReadContext window) {
-        if (all == !named.isEmpty()) {
+    SortedSet<Address> hosts(ReadContext context) {
+        if (all == !hostNames.isEmpty()) {
             throw new UserError("Specify either host names or -all.");
         }
-        return all ? new TreeSet<>(window.outputs("host").keySet()) : HostSelection.of(window, named);
+        return all ? new TreeSet<>(context.outputs("host").keySet()) : HostSelection.resolve(context, hostNames);
     }
 
     /** Returns the host selection as command-line arguments, for suggesting a command. */
-    String typed() {
-        return all ? "-all" : DrainCommand.quoted(named);
+    String toArguments() {
+        return all ? "-all" : DrainCommand.shellQuote(hostNames);
     }
 }

@@ -26,15 +26,15 @@ import java.util.SortedSet;
 /**
  * Builds the steps that power hosts in the state off and on, including the swarm operations needed before and after.
  */
-record PowerSteps(State state, ReadContext window, Topology topology) {
+record PowerSteps(State state, ReadContext context, Topology topology) {
 
     /**
      * The steps of a power operation, in execution order.
      *
      * @param refusal the reason why none of the steps may run, if the operation is refused
      */
-    record Intended(List<Step> steps, Optional<String> refusal, List<Diagnostic> warnings) {
-        Intended(List<Step> steps, Optional<String> refusal) {
+    record PowerPlan(List<Step> steps, Optional<String> refusal, List<Diagnostic> warnings) {
+        PowerPlan(List<Step> steps, Optional<String> refusal) {
             this(steps, refusal, List.of());
         }
     }
@@ -43,86 +43,86 @@ record PowerSteps(State state, ReadContext window, Topology topology) {
      * Plans powering off some hosts. Their tasks are moved to other nodes first, and the remaining managers must have
      * quorum.
      */
-    Intended stop(SortedSet<Address> hosts, Power off) throws RemoteException, InterruptedException {
-        List<Address> members = hosts.stream().filter(this::member).toList();
-        Optional<ShutdownPlan> absence =
-                members.isEmpty() ? Optional.empty() : Optional.of(ShutdownPlan.of(window, members, false));
+    PowerPlan stop(SortedSet<Address> hosts, Power offState) throws RemoteException, InterruptedException {
+        List<Address> members = hosts.stream().filter(this::isSwarmMember).toList();
+        Optional<ShutdownPlan> shutdown =
+                members.isEmpty() ? Optional.empty() : Optional.of(ShutdownPlan.of(context, members, false));
         List<Step> steps = new ArrayList<>();
         for (Address host : hosts) {
-            absence.ifPresent(each -> steps.addAll(each.before(host.as("node"), surge())));
-            steps.add(power(host, off));
+            shutdown.ifPresent(plan -> steps.addAll(plan.stepsBefore(host.as("node"), surge())));
+            steps.add(powerStep(host, offState));
         }
-        return new Intended(
+        return new PowerPlan(
                 steps,
-                absence.flatMap(ShutdownPlan::refusal),
-                absence.map(ShutdownPlan::warnings).orElse(List.of()));
+                shutdown.flatMap(ShutdownPlan::refusal),
+                shutdown.map(ShutdownPlan::warnings).orElse(List.of()));
     }
 
     /**
      * Plans powering off all hosts. Managers stop first, because they would otherwise reschedule the tasks of each
      * stopped host on the remaining ones.
      */
-    Intended stopAll(SortedSet<Address> hosts, Power off) {
-        SortedSet<Address> managers = window.having("node", "role", "manager");
+    PowerPlan stopAll(SortedSet<Address> hosts, Power offState) {
+        SortedSet<Address> managers = context.findByOutput("node", "role", "manager");
         List<Step> steps = hosts.stream()
                 .sorted(Comparator.comparing((Address host) -> !managers.contains(host.as("node"))))
-                .<Step>map(host -> power(host, off))
+                .<Step>map(host -> powerStep(host, offState))
                 .toList();
-        return new Intended(steps, Optional.empty());
+        return new PowerPlan(steps, Optional.empty());
     }
 
     /**
      * Plans powering on hosts, and reactivating the nodes that a command drained. Makes no other request to the swarm,
      * because the whole swarm may be powered off.
      */
-    Intended start(SortedSet<Address> hosts) {
+    PowerPlan start(SortedSet<Address> hosts) {
         List<Step> steps = new ArrayList<>();
-        List<Step> reached = new ArrayList<>();
-        for (Address host : byAddress(hosts)) {
-            PowerHost on = power(host, Power.ON);
-            steps.add(on);
-            reached.add(new AwaitSsh(host, on.name()));
+        List<Step> sshWaits = new ArrayList<>();
+        for (Address host : sortByIpAddress(hosts)) {
+            PowerHost powerOn = powerStep(host, Power.ON);
+            steps.add(powerOn);
+            sshWaits.add(new AwaitSsh(host, powerOn.name()));
         }
-        steps.addAll(reached);
+        steps.addAll(sshWaits);
         for (Address host : hosts) {
             Address node = host.as("node");
-            if (ManualDrain.since(window.outputs(node)).isPresent() && mayHaveTasks(node)) {
-                steps.addAll(ShutdownPlan.after(node, true));
+            if (ManualDrain.drainedAt(context.outputs(node)).isPresent() && isConfiguredActive(node)) {
+                steps.addAll(ShutdownPlan.stepsAfter(node, true));
             }
         }
-        return new Intended(steps, Optional.empty());
+        return new PowerPlan(steps, Optional.empty());
     }
 
     /** Plans a rolling restart. Each host is back in the swarm before the next one is powered off. */
-    Intended restart(SortedSet<Address> hosts) throws RemoteException, InterruptedException {
+    PowerPlan restart(SortedSet<Address> hosts) throws RemoteException, InterruptedException {
         List<Step> steps = new ArrayList<>();
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address host : hosts) {
             Address node = host.as("node");
-            if (member(host)) {
-                ShutdownPlan absence = ShutdownPlan.of(window, List.of(host), true);
-                if (absence.refusal().isPresent()) {
-                    return new Intended(List.of(), absence.refusal());
+            if (isSwarmMember(host)) {
+                ShutdownPlan shutdown = ShutdownPlan.of(context, List.of(host), true);
+                if (shutdown.refusal().isPresent()) {
+                    return new PowerPlan(List.of(), shutdown.refusal());
                 }
-                steps.addAll(absence.before(node, surge()));
-                warnings.addAll(absence.warnings());
+                steps.addAll(shutdown.stepsBefore(node, surge()));
+                warnings.addAll(shutdown.warnings());
             }
-            PowerHost on = power(host, Power.ON);
-            steps.addAll(List.of(power(host, Power.OFF), on, new AwaitSsh(host, on.name())));
-            if (member(host)) {
+            PowerHost powerOn = powerStep(host, Power.ON);
+            steps.addAll(List.of(powerStep(host, Power.OFF), powerOn, new AwaitSsh(host, powerOn.name())));
+            if (isSwarmMember(host)) {
                 steps.add(new CheckContainerStart(node));
-                steps.addAll(ShutdownPlan.after(node, mayHaveTasks(node)));
+                steps.addAll(ShutdownPlan.stepsAfter(node, isConfiguredActive(node)));
             }
         }
-        return new Intended(steps, Optional.empty(), warnings);
+        return new PowerPlan(steps, Optional.empty(), warnings);
     }
 
-    private PowerHost power(Address host, Power wanted) {
-        return PowerHost.of(host, state.recorded(host).orElseThrow().spec(), wanted);
+    private PowerHost powerStep(Address host, Power desired) {
+        return PowerHost.of(host, state.resource(host).orElseThrow().spec(), desired);
     }
 
-    private boolean member(Address host) {
-        return state.recorded(host.as("node")).isPresent();
+    private boolean isSwarmMember(Address host) {
+        return state.resource(host.as("node")).isPresent();
     }
 
     private String surge() {
@@ -130,9 +130,9 @@ record PowerSteps(State state, ReadContext window, Topology topology) {
     }
 
     /** Returns whether the topology leaves the node's availability unset or sets it to {@code active}. */
-    private boolean mayHaveTasks(Address node) {
+    private boolean isConfiguredActive(Address node) {
         return Values.textOf(DrainCommand.spec(topology, node), "availability")
-                .filter(word -> !word.equals("active"))
+                .filter(availability -> !availability.equals("active"))
                 .isEmpty();
     }
 
@@ -140,14 +140,14 @@ record PowerSteps(State state, ReadContext window, Topology topology) {
      * Sorts hosts by IP address. An engine assigns the lowest free address to each container that starts, so starting
      * hosts in this order gives each its previous address.
      */
-    private List<Address> byAddress(Collection<Address> hosts) {
+    private List<Address> sortByIpAddress(Collection<Address> hosts) {
         return hosts.stream()
-                .sorted(Comparator.comparingInt((Address host) -> address(host).length())
-                        .thenComparing(this::address))
+                .sorted(Comparator.comparingInt((Address host) -> privateAddress(host).length())
+                        .thenComparing(this::privateAddress))
                 .toList();
     }
 
-    private String address(Address host) {
-        return Values.textOf(window.outputs(host), "private_address").orElse("");
+    private String privateAddress(Address host) {
+        return Values.textOf(context.outputs(host), "private_address").orElse("");
     }
 }

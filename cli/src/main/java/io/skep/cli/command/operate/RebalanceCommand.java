@@ -39,54 +39,54 @@ public final class RebalanceCommand implements Callable<Integer> {
     private final List<String> services = new ArrayList<>();
 
     @Option(names = "--auto-approve", description = "Skip interactive approval.")
-    private boolean approved;
+    private boolean autoApprove;
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> work.withTopology((_, project) -> rebalance(work, new SwarmOperationRunner(work, project))));
+        return options.run(session -> session.withTopology((_, loaded) -> rebalance(session, new SwarmOperationRunner(session, loaded))));
     }
 
-    private ExitCode rebalance(CommandSession work, SwarmOperationRunner operating) throws InterruptedException {
-        Optional<State> state = operating.state();
+    private ExitCode rebalance(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {
+        Optional<State> state = runner.loadState();
         if (state.isEmpty()) {
             return ExitCode.FAILED;
         }
-        RebalanceOperation rebalancing;
+        RebalanceOperation operation;
         try {
-            rebalancing = RebalanceOperation.of(operating.recorded(state.get()), state.get(), services);
-        } catch (RemoteException silent) {
-            throw new UserError("Nothing was changed: " + silent.getMessage(), silent);
+            operation = RebalanceOperation.of(runner.readContext(state.get()), state.get(), services);
+        } catch (RemoteException e) {
+            throw new UserError("Nothing was changed: " + e.getMessage(), e);
         }
-        show(work, operating, new RebalanceView(rebalancing));
-        if (rebalancing.uneven().isEmpty()) {
+        show(session, runner, new RebalanceView(operation));
+        if (operation.uneven().isEmpty()) {
             return ExitCode.SUCCESS;
         }
-        String typed =
-                work.skep().typed() + " rebalance" + (services.isEmpty() ? "" : " " + DrainCommand.quoted(services));
-        if (!approved && !agrees(work, typed + " -auto-approve")) {
-            operating.say("Canceled. Nothing was changed.");
+        String commandLine =
+                session.skep().invocation() + " rebalance" + (services.isEmpty() ? "" : " " + DrainCommand.shellQuote(services));
+        if (!autoApprove && !confirm(session, commandLine + " -auto-approve")) {
+            runner.print("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
-        Optional<ExitCode> failed = operating.carriedOut(rebalancing.steps(state.get()), typed);
-        if (failed.isEmpty()) {
-            operating.say("\nRebalanced " + rebalancing.uneven().size() + (rebalancing.uneven().size() == 1 ? " service." : " services."));
+        Optional<ExitCode> failure = runner.execute(operation.steps(state.get()), commandLine);
+        if (failure.isEmpty()) {
+            runner.print("\nRebalanced " + operation.uneven().size() + (operation.uneven().size() == 1 ? " service." : " services."));
         }
-        return failed.orElse(ExitCode.SUCCESS);
+        return failure.orElse(ExitCode.SUCCESS);
     }
 
-    private void show(CommandSession work, SwarmOperationRunner operating, RebalanceView text) {
-        if (options.shown().json()) {
-            work.skep().around().out().println(JsonWriter.text(text.json()));
+    private void show(CommandSession session, SwarmOperationRunner runner, RebalanceView view) {
+        if (options.output().json()) {
+            session.skep().context().out().println(JsonWriter.toJson(view.json()));
         } else {
-            operating.say(text.text());
+            runner.print(view.text());
         }
     }
 
-    private boolean agrees(CommandSession work, String typed) {
-        if (!options.shown().mayAsk()) {
-            throw new UserError("Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: " + typed);
+    private boolean confirm(CommandSession session, String commandLine) {
+        if (!options.output().canPrompt()) {
+            throw new UserError("Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: " + commandLine);
         }
-        return ConfirmationPrompt.yes(work.skep().around(), "\nRebalance these services?")
-                .agrees(typed);
+        return ConfirmationPrompt.yes(session.skep().context(), "\nRebalance these services?")
+                .confirm(commandLine);
     }
 }

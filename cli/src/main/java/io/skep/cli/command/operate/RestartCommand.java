@@ -22,6 +22,6 @@ public final class RestartCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return PowerAction.RESTART.doing(options, power);
+        return PowerAction.RESTART.run(options, power);
     }
 }

@@ -19,6 +19,6 @@ public final class StartCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return PowerAction.START.doing(options, power);
+        return PowerAction.START.run(options, power);
     }
 }

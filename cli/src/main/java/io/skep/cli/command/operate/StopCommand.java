@@ -36,8 +36,8 @@ public final class StopCommand implements Callable<Integer> {
             throw new UserError("-kill and -save are mutually exclusive. Specify only one of them.");
         }
         if (kill) {
-            return PowerAction.KILL.doing(options, power);
+            return PowerAction.KILL.run(options, power);
         }
-        return (save ? PowerAction.SAVE : PowerAction.STOP).doing(options, power);
+        return (save ? PowerAction.SAVE : PowerAction.STOP).run(options, power);
     }
 }

@@ -38,7 +38,7 @@ public final class SwarmBackupCommand implements Callable<Integer> {
             names = "--out",
             paramLabel = "FILE",
             description = "The file to write. Default: a new file in .skep/backups.")
-    private @Nullable Path out;
+    private @Nullable Path outputFile;
 
     @Option(
             names = "--host",
@@ -49,48 +49,48 @@ public final class SwarmBackupCommand implements Callable<Integer> {
     @Option(
             names = "--without-majority",
             description = "Proceed even if the swarm loses quorum meanwhile, as it does with a single manager.")
-    private boolean alone;
+    private boolean allowQuorumLoss;
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> work.withTopology((_, project) -> backUp(work, new SwarmOperationRunner(work, project))));
+        return options.run(session -> session.withTopology((_, project) -> backUp(session, new SwarmOperationRunner(session, project))));
     }
 
-    private ExitCode backUp(CommandSession work, SwarmOperationRunner operating) throws InterruptedException {
-        StateEncryption sealing = work.keeping().sealing();
-        if (!sealing.seals()) {
+    private ExitCode backUp(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {
+        StateEncryption encryption = session.backend().encryption();
+        if (!encryption.isEnabled()) {
             throw new UserError("A backup contains the swarm's keys and secrets, so it must be encrypted. Set SKEP_STATE_PASSPHRASE," + " or configure a key in the topology. See docs/guides/state.md.");
         }
-        if (out != null) {
-            BackupFile.refuseExisting(work.skep().directory().resolve(out));
+        if (outputFile != null) {
+            BackupFile.requireAbsent(session.skep().directory().resolve(outputFile));
         }
-        Optional<State> state = operating.state();
+        Optional<State> state = runner.loadState();
         if (state.isEmpty()) {
             return ExitCode.FAILED;
         }
         try {
             BackupSource source =
-                    BackupSource.of(operating.survey(state.get()).window(), Optional.ofNullable(host), operating.now());
-            source.requireSafeToStop(alone, work.skep().typed());
-            refuseSimulated(state.get(), source.address().as("host"));
-            String typed = typed(work);
-            Optional<ExitCode> failed = operating.carriedOut(
-                    RecoveryOperations.backup(source.address(), source.facts().node(), operating.stamp(), alone), typed);
-            if (failed.isPresent()) {
-                operating.say(mayStay(source));
-                return failed.get();
+                    BackupSource.select(runner.refresh(state.get()).context(), Optional.ofNullable(host), runner.startTime());
+            source.requireSafeToStop(allowQuorumLoss, session.skep().invocation());
+            rejectSimulatedHost(state.get(), source.address().as("host"));
+            String commandLine = commandLine(session);
+            Optional<ExitCode> failure = runner.execute(
+                    RecoveryOperations.backupSteps(source.address(), source.metadata().nodeId(), runner.timestamp(), allowQuorumLoss), commandLine);
+            if (failure.isPresent()) {
+                runner.print(leftoverArchiveWarning(source));
+                return failure.get();
             }
-            return fetched(work, operating, source, sealing, typed);
-        } catch (RemoteException silent) {
-            operating.say("No backup was taken: " + silent.getMessage());
+            return downloadBackup(session, runner, source, encryption, commandLine);
+        } catch (RemoteException e) {
+            runner.print("No backup was taken: " + e.getMessage());
             return ExitCode.FAILED;
         }
     }
 
     /** A simulated swarm has no Raft files to archive or unpack. */
-    static void refuseSimulated(State state, Address host) {
-        if (state.recorded(host)
-                .filter(recorded -> SimulatedEndpoint.is(recorded.outputs()))
+    static void rejectSimulatedHost(State state, Address host) {
+        if (state.resource(host)
+                .filter(resourceState -> SimulatedEndpoint.isSimulated(resourceState.outputs()))
                 .isPresent()) {
             throw new UserError(
                     "Host " + host.label()
@@ -99,37 +99,37 @@ public final class SwarmBackupCommand implements Callable<Integer> {
     }
 
     /** Reconstructs the command line, so that messages can tell the user how to resume. */
-    private String typed(CommandSession work) {
-        return work.skep().typed() + " swarm backup" + (out == null ? "" : " -out=" + out)
-                + (host == null ? "" : " -host='" + host + "'") + (alone ? " -without-majority" : "");
+    private String commandLine(CommandSession session) {
+        return session.skep().invocation() + " swarm backup" + (outputFile == null ? "" : " -out=" + outputFile)
+                + (host == null ? "" : " -host='" + host + "'") + (allowQuorumLoss ? " -without-majority" : "");
     }
 
-    private static String mayStay(BackupSource source) {
-        return "The archive " + RecoveryOperations.archive(source.root()) + " may still be on " + source.address().label() + ". It contains the swarm's keys. Delete it, or back up that manager again to remove it.";
+    private static String leftoverArchiveWarning(BackupSource source) {
+        return "The archive " + RecoveryOperations.backupArchivePath(source.dataRoot()) + " may still be on " + source.address().label() + ". It contains the swarm's keys. Delete it, or back up that manager again to remove it.";
     }
 
-    private ExitCode fetched(CommandSession work, SwarmOperationRunner operating, BackupSource source, StateEncryption sealing, String typed)
+    private ExitCode downloadBackup(CommandSession session, SwarmOperationRunner runner, BackupSource source, StateEncryption encryption, String commandLine)
             throws RemoteException, InterruptedException {
-        State state = work.store().load().orElseThrow();
-        RefreshResult survey = operating.survey(state);
+        State state = session.store().load().orElseThrow();
+        RefreshResult refreshResult = runner.refresh(state);
         Address address = source.address();
-        Path file = out == null
-                ? work.ownFolder().resolve("backups").resolve(state.topology() + "-" + operating.stamp() + ".backup")
-                : work.skep().directory().resolve(out);
+        Path file = outputFile == null
+                ? session.dataDirectory().resolve("backups").resolve(state.topology() + "-" + runner.timestamp() + ".backup")
+                : session.skep().directory().resolve(outputFile);
         int bytes;
         try {
-            bytes = source.download(survey.window(), file, sealing);
-        } catch (RemoteException | RuntimeException failed) {
-            operating.say(mayStay(source));
-            throw failed;
+            bytes = source.download(refreshResult.context(), file, encryption);
+        } catch (RemoteException | RuntimeException failure) {
+            runner.print(leftoverArchiveWarning(source));
+            throw failure;
         }
-        Optional<ExitCode> failed = operating.carriedOut(RecoveryOperations.fetched(address), typed);
-        failed.ifPresent(_ -> operating.say(mayStay(source)));
-        operating.say("\nSaved a backup of swarm " + source.facts().cluster() + " (" + bytes / 1024 + " kB, encrypted and verified): " + work.skep().seenFromShell(file));
-        if (source.facts().autolocked()) {
-            operating.say(
+        Optional<ExitCode> failure = runner.execute(RecoveryOperations.backupCleanupSteps(address), commandLine);
+        failure.ifPresent(_ -> runner.print(leftoverArchiveWarning(source)));
+        runner.print("\nSaved a backup of swarm " + source.metadata().clusterId() + " (" + bytes / 1024 + " kB, encrypted and verified): " + session.skep().displayPath(file));
+        if (source.metadata().autolocked()) {
+            runner.print(
                     "The swarm is autolocked, so `skep swarm restore` cannot restore this backup." + " See docs/guides/disaster-recovery.md.");
         }
-        return failed.orElse(ExitCode.SUCCESS);
+        return failure.orElse(ExitCode.SUCCESS);
     }
 }

@@ -35,37 +35,37 @@ public final class SwarmBackupsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SkepCommand skep = SkepCommand.of(spec);
-        StateEncryption sealing = skep.keeping().sealing();
-        List<String> wrong = new ArrayList<>();
-        SortedMap<String, BackupMetadata> whole = new TreeMap<>();
-        for (Path file : asked(skep)) {
+        StateEncryption encryption = skep.backend().encryption();
+        List<String> errors = new ArrayList<>();
+        SortedMap<String, BackupMetadata> verified = new TreeMap<>();
+        for (Path file : backupFiles(skep)) {
             try {
-                whole.put(
-                        String.valueOf(skep.seenFromShell(file)),
-                        BackupFile.read(file, sealing).facts());
-            } catch (UserError damaged) {
-                wrong.add(String.valueOf(damaged.getMessage()));
+                verified.put(
+                        String.valueOf(skep.displayPath(file)),
+                        BackupFile.read(file, encryption).metadata());
+            } catch (UserError e) {
+                errors.add(String.valueOf(e.getMessage()));
             }
         }
-        skep.around().out().println(BackupsView.of(whole));
-        wrong.forEach(each -> skep.around().err().println("Error: " + each));
-        return (wrong.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED).number();
+        skep.context().out().println(BackupsView.render(verified));
+        errors.forEach(each -> skep.context().err().println("Error: " + each));
+        return (errors.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED).number();
     }
 
-    private List<Path> asked(SkepCommand skep) {
+    private List<Path> backupFiles(SkepCommand skep) {
         if (!files.isEmpty()) {
             return files.stream().map(skep.directory()::resolve).toList();
         }
-        Path folder = skep.ownFolder().resolve("backups");
-        if (!Files.isDirectory(folder)) {
+        Path directory = skep.dataDirectory().resolve("backups");
+        if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> found = Files.list(folder)) {
-            return found.filter(file -> file.toString().endsWith(".backup"))
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.filter(file -> file.toString().endsWith(".backup"))
                     .sorted()
                     .toList();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException("Cannot list the directory " + folder, unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot list the directory " + directory, e);
         }
     }
 }

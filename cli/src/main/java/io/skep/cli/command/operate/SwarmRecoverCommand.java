@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
         },
         footer = {"  skep swarm recover", "  skep swarm recover -disaster"})
 public final class SwarmRecoverCommand implements Callable<Integer> {
-    private static final String AGAIN = " swarm recover -disaster";
+    private static final String DISASTER_ARGS = " swarm recover -disaster";
 
     @Mixin
     private final SessionOptions options = new SessionOptions();
@@ -43,87 +43,87 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
     private boolean disaster;
 
     @Option(names = "--auto-approve", description = "Skip interactive approval. Requires -disaster.")
-    private boolean approved;
+    private boolean autoApprove;
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> work.withTopology((_, project) ->
-                recover(new SwarmOperationRunner(work, project), work.skep().typed())));
+        return options.run(session -> session.withTopology((_, loaded) ->
+                recover(new SwarmOperationRunner(session, loaded), session.skep().invocation())));
     }
 
-    private ExitCode recover(SwarmOperationRunner operating, String typed) throws InterruptedException {
-        Optional<State> state = operating.state();
+    private ExitCode recover(SwarmOperationRunner runner, String program) throws InterruptedException {
+        Optional<State> state = runner.loadState();
         if (state.isEmpty()) {
             return ExitCode.FAILED;
         }
-        RefreshResult survey = operating.survey(state.get());
+        RefreshResult refresh = runner.refresh(state.get());
         try {
-            return switch (Managers.find(survey.window())) {
-                case Managers.Found.Reached reached -> {
-                    Optional<InterruptedRecovery> unfinished = InterruptedRecovery.on(survey.window(), reached);
+            return switch (Managers.find(refresh.context())) {
+                case Managers.SearchResult.Reached reached -> {
+                    Optional<InterruptedRecovery> unfinished = InterruptedRecovery.detect(refresh.context(), reached);
                     if (unfinished.isEmpty()) {
-                        operating.say("The swarm has a leader and a quorum. There is nothing to recover.");
+                        runner.print("The swarm has a leader and a quorum. There is nothing to recover.");
                         yield ExitCode.SUCCESS;
                     }
-                    operating.say("A recovery was interrupted after " + reached.engine().host() + " became the only manager. These node entries" + " still have to be removed: " + String.join(", ", unfinished.get().left()) + ".");
-                    yield asked(operating, state.get(), typed)
-                            ? carryOut(operating, state.get(), unfinished.get().host(), typed)
+                    runner.print("A recovery was interrupted after " + reached.engine().host() + " became the only manager. These node entries" + " still have to be removed: " + String.join(", ", unfinished.get().staleManagers()) + ".");
+                    yield confirm(runner, state.get(), program)
+                            ? execute(runner, state.get(), unfinished.get().host(), program)
                             : ExitCode.REFUSED;
                 }
-                case Managers.Found.Gone() -> {
-                    operating.say("The swarm cannot be recovered, because none of its managers remains. If you have a backup, create" + " the hosts and run `" + typed + " swarm restore FILE -host=NAME`.");
+                case Managers.SearchResult.NoSwarm() -> {
+                    runner.print("The swarm cannot be recovered, because none of its managers remains. If you have a backup, create" + " the hosts and run `" + program + " swarm restore FILE -host=NAME`.");
                     yield ExitCode.FAILED;
                 }
-                case Managers.Found.Silent(String why, Optional<LeaderlessSwarm> headless) -> {
-                    if (headless.filter(LeaderlessSwarm::lost).isEmpty()) {
-                        operating.say(sentence(why));
+                case Managers.SearchResult.Unavailable(String reason, Optional<LeaderlessSwarm> leaderless) -> {
+                    if (leaderless.filter(LeaderlessSwarm::hasLostQuorum).isEmpty()) {
+                        runner.print(toSentence(reason));
                         yield ExitCode.FAILED;
                     }
-                    SurvivingManagers survivors = SurvivingManagers.of(survey.window(), headless.get());
-                    operating.say(told(headless.get(), survivors));
-                    yield asked(operating, state.get(), typed)
-                            ? carryOut(operating, state.get(), survivors.best(), typed)
+                    SurvivingManagers survivors = SurvivingManagers.compare(refresh.context(), leaderless.get());
+                    runner.print(describeRecovery(leaderless.get(), survivors));
+                    yield confirm(runner, state.get(), program)
+                            ? execute(runner, state.get(), survivors.best(), program)
                             : ExitCode.REFUSED;
                 }
             };
-        } catch (RemoteException silent) {
-            operating.say(sentence(String.valueOf(silent.getMessage())));
+        } catch (RemoteException e) {
+            runner.print(toSentence(String.valueOf(e.getMessage())));
             return ExitCode.FAILED;
         }
     }
 
-    private boolean asked(SwarmOperationRunner operating, State state, String typed) {
+    private boolean confirm(SwarmOperationRunner runner, State state, String program) {
         if (!disaster) {
-            operating.say("Nothing was changed. If the other managers are permanently lost, run `" + typed + AGAIN + "`.");
+            runner.print("Nothing was changed. If the other managers are permanently lost, run `" + program + DISASTER_ARGS + "`.");
             return false;
         }
-        if (approved) {
+        if (autoApprove) {
             return true;
         }
-        ConfirmationPrompt question = ConfirmationPrompt.name(options.skep().around(), state.topology());
-        boolean agreed = options.shown().mayAsk() && question.agrees(typed + AGAIN + " -auto-approve");
-        if (!agreed) {
-            operating.say("Canceled. Nothing was changed.");
+        ConfirmationPrompt prompt = ConfirmationPrompt.requiringName(options.skep().context(), state.topology());
+        boolean confirmed = options.output().canPrompt() && prompt.confirm(program + DISASTER_ARGS + " -auto-approve");
+        if (!confirmed) {
+            runner.print("Canceled. Nothing was changed.");
         }
-        return agreed;
+        return confirmed;
     }
 
-    private ExitCode carryOut(SwarmOperationRunner operating, State state, Address host, String typed)
+    private ExitCode execute(SwarmOperationRunner runner, State state, Address host, String program)
             throws InterruptedException {
-        List<Step> steps = RecoveryOperations.recovery(state, host, operating.stamp());
-        Optional<ExitCode> failed = operating.carriedOut(steps, typed + AGAIN);
-        if (failed.isEmpty()) {
-            operating.say("\nThe swarm now runs with one manager. To restore the other managers, run `" + typed + " apply`.");
+        List<Step> steps = RecoveryOperations.recoverySteps(state, host, runner.timestamp());
+        Optional<ExitCode> failure = runner.execute(steps, program + DISASTER_ARGS);
+        if (failure.isEmpty()) {
+            runner.print("\nThe swarm now runs with one manager. To restore the other managers, run `" + program + " apply`.");
         }
-        return failed.orElse(ExitCode.SUCCESS);
+        return failure.orElse(ExitCode.SUCCESS);
     }
 
-    private static String told(LeaderlessSwarm headless, SurvivingManagers survivors) {
-        String best = survivors.best().label();
-        return sentence(headless.words()) + "\n\n" + "Raft log positions of the reachable managers:\n" + survivors.reasons().stream().map(each -> "  " + each + "\n").collect(Collectors.joining()) + "\nskep will perform the following actions:\n" + "  1. Back up the Raft log, certificates and keys on " + best + ", next to the originals.\n" + "  2. Make " + best + " the only manager, with the services, networks, secrets and nodes" + " in its Raft log.\n" + "  3. Remove the node entries of the other managers.\n" + "\nChanges that the other managers accepted but did not replicate to " + best + " will be lost.\n" + "The other managers lose their identities, so any that return must leave and rejoin the swarm.\n" + "Running tasks keep running. Tasks of lost hosts are rescheduled on other nodes.";
+    private static String describeRecovery(LeaderlessSwarm leaderless, SurvivingManagers survivors) {
+        String survivor = survivors.best().label();
+        return toSentence(leaderless.describe()) + "\n\n" + "Raft log positions of the reachable managers:\n" + survivors.positionDescriptions().stream().map(each -> "  " + each + "\n").collect(Collectors.joining()) + "\nskep will perform the following actions:\n" + "  1. Back up the Raft log, certificates and keys on " + survivor + ", next to the originals.\n" + "  2. Make " + survivor + " the only manager, with the services, networks, secrets and nodes" + " in its Raft log.\n" + "  3. Remove the node entries of the other managers.\n" + "\nChanges that the other managers accepted but did not replicate to " + survivor + " will be lost.\n" + "The other managers lose their identities, so any that return must leave and rejoin the swarm.\n" + "Running tasks keep running. Tasks of lost hosts are rescheduled on other nodes.";
     }
 
-    private static String sentence(String words) {
-        return words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1) + ".";
+    private static String toSentence(String message) {
+        return message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1) + ".";
     }
 }

@@ -53,66 +53,66 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
     private boolean disaster;
 
     @Option(names = "--auto-approve", description = "Skip interactive approval. Requires -disaster.")
-    private boolean approved;
+    private boolean autoApprove;
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> work.withTopology((_, project) -> restore(work, new SwarmOperationRunner(work, project))));
+        return options.run(session -> session.withTopology((_, project) -> restore(session, new SwarmOperationRunner(session, project))));
     }
 
-    private ExitCode restore(CommandSession work, SwarmOperationRunner operating) throws InterruptedException {
-        Path backedUp = work.skep().directory().resolve(String.valueOf(file));
-        BackupFile backup = BackupFile.read(backedUp, work.keeping().sealing());
-        Optional<State> state = operating.state();
+    private ExitCode restore(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {
+        Path backupPath = session.skep().directory().resolve(String.valueOf(file));
+        BackupFile backup = BackupFile.read(backupPath, session.backend().encryption());
+        Optional<State> state = runner.loadState();
         if (state.isEmpty()) {
             return ExitCode.FAILED;
         }
-        backup.facts().requireRestorable(state.get());
-        String typed = work.skep().typed() + " swarm restore " + file + " -host='" + host + "' -disaster";
+        backup.metadata().requireRestorable(state.get());
+        String commandLine = session.skep().invocation() + " swarm restore " + file + " -host='" + host + "' -disaster";
         try {
-            RefreshResult survey = operating.survey(state.get());
-            backup.facts().requireSameSwarm(survey.window());
-            HostLookup.among(survey.window().outputs("host").keySet(), String.valueOf(host))
-                    .ifPresent(found -> SwarmBackupCommand.refuseSimulated(state.get(), found));
-            RestoreTarget destination = RestoreTarget.of(
-                    survey.window(), String.valueOf(host), backup.facts().sha256());
-            operating.say(told(backup.facts(), destination.host()));
-            if (!asked(operating, state.get(), typed)) {
+            RefreshResult refreshResult = runner.refresh(state.get());
+            backup.metadata().requireSameSwarm(refreshResult.context());
+            HostLookup.find(refreshResult.context().outputs("host").keySet(), String.valueOf(host))
+                    .ifPresent(hostAddress -> SwarmBackupCommand.rejectSimulatedHost(state.get(), hostAddress));
+            RestoreTarget destination = RestoreTarget.resolve(
+                    refreshResult.context(), String.valueOf(host), backup.metadata().sha256());
+            runner.print(describeRestore(backup.metadata(), destination.host()));
+            if (!confirm(runner, state.get(), commandLine)) {
                 return ExitCode.REFUSED;
             }
             if (!destination.unpacked()) {
-                operating
-                        .courier(survey)
-                        .bring(destination.host(), backup.archive(), RecoveryOperations.arrived(destination.root()));
+                runner
+                        .fileUploader(refreshResult)
+                        .upload(destination.host(), backup.archive(), RecoveryOperations.restoreArchivePath(destination.dataRoot()));
             }
             List<Step> steps =
-                    RecoveryOperations.restoration(state.get(), destination.host(), backup.facts(), operating.stamp());
-            Optional<ExitCode> failed = operating.carriedOut(steps, typed);
-            if (failed.isEmpty()) {
-                operating.say("\nRestored the swarm from the backup, with one node. Run `" + work.skep().typed() + " apply` to join the other nodes.");
+                    RecoveryOperations.restoreSteps(state.get(), destination.host(), backup.metadata(), runner.timestamp());
+            Optional<ExitCode> failure = runner.execute(steps, commandLine);
+            if (failure.isEmpty()) {
+                runner.print("\nRestored the swarm from the backup, with one node. Run `" + session.skep().invocation() + " apply` to join the other nodes.");
             }
-            failed.ifPresent(_ -> operating.say("The archive " + RecoveryOperations.arrived(destination.root()) + " stays on " + destination.host().label() + " until the restore completes. It contains the swarm's keys."));
-            return failed.orElse(ExitCode.SUCCESS);
-        } catch (RemoteException silent) {
-            operating.say("Nothing was restored: " + silent.getMessage());
+            failure.ifPresent(_ -> runner.print("The archive " + RecoveryOperations.restoreArchivePath(destination.dataRoot()) + " stays on " + destination.host().label() + " until the restore completes. It contains the swarm's keys."));
+            return failure.orElse(ExitCode.SUCCESS);
+        } catch (RemoteException e) {
+            runner.print("Nothing was restored: " + e.getMessage());
             return ExitCode.FAILED;
         }
     }
 
-    private boolean asked(SwarmOperationRunner operating, State state, String typed) {
+    private boolean confirm(SwarmOperationRunner runner, State state, String commandLine) {
         if (!disaster) {
-            operating.say("\nNothing was done. To restore the swarm, run: " + typed);
+            runner.print("\nNothing was done. To restore the swarm, run: " + commandLine);
             return false;
         }
-        ConfirmationPrompt question = ConfirmationPrompt.name(options.skep().around(), state.topology());
-        boolean agreed = approved || (options.shown().mayAsk() && question.agrees(typed + " -auto-approve"));
-        if (!agreed) {
-            operating.say("Nothing was done.");
+        ConfirmationPrompt prompt = ConfirmationPrompt.requiringName(options.skep().context(), state.topology());
+        boolean confirmed = autoApprove || (options.output().canPrompt() && prompt.confirm(commandLine + " -auto-approve"));
+        if (!confirmed) {
+            runner.print("Nothing was done.");
         }
-        return agreed;
+        return confirmed;
     }
 
-    private static String told(BackupMetadata facts, Address host) {
-        return "Swarm " + facts.cluster() + " will be restored from the backup taken on " + facts.host() + " (" + facts.address() + ") at " + facts.at() + ", with " + host.label() + " as its only node.\n" + "All changes made after the backup will be lost. All other nodes will be removed from the swarm: " + String.join(", ", facts.nodes()) + ".\nSurviving nodes must not keep running the old swarm. The next apply joins them to the restored one.";
+    private static String describeRestore(BackupMetadata metadata, Address host) {
+        return "Swarm " + metadata.clusterId() + " will be restored from the backup taken on " + metadata.host() + " (" + metadata.address() + ") at " + metadata.createdAt() + ", with " + host.label() + " as its only node.\n" + "All changes made after the backup will be lost. All other nodes will be removed from the swarm: " + String.join(", ", metadata.nodes()) + ".\nSurviving nodes must not keep running the old swarm. The next apply joins them to the restored one.";
     }
 }

@@ -23,41 +23,41 @@ import picocli.CommandLine.Mixin;
         description = {"Unlock autolocked managers with SKEP_UNLOCK_KEY.", "Needed only when all managers are locked."},
         footer = "  skep swarm unlock")
 public final class SwarmUnlockCommand implements Callable<Integer> {
-    private static final String KEY = Autolock.VARIABLE;
+    private static final String KEY_VARIABLE = Autolock.KEY_VARIABLE;
 
     @Mixin
     private final SessionOptions options = new SessionOptions();
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> work.withTopology((_, project) -> unlock(work, new SwarmOperationRunner(work, project))));
+        return options.run(session -> session.withTopology((_, loaded) -> unlock(session, new SwarmOperationRunner(session, loaded))));
     }
 
-    private static ExitCode unlock(CommandSession work, SwarmOperationRunner operating) throws InterruptedException {
-        Optional<State> state = operating.state();
+    private static ExitCode unlock(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {
+        Optional<State> state = runner.loadState();
         if (state.isEmpty()) {
             return ExitCode.FAILED;
         }
         ManagerUnlocker.UnlockResult result = ManagerUnlocker.unlockAll(
-                operating.reach(state.get()),
-                manager -> key(work, manager),
-                manager -> operating.say(manager.label() + " is unlocked."));
+                runner.hostAccess(state.get()),
+                manager -> requireKey(session, manager),
+                manager -> runner.print(manager.label() + " is unlocked."));
         if (!result.failures().isEmpty()) {
-            operating.refuse("Some managers could not be unlocked: " + String.join("; ", result.failures()));
+            runner.refuse("Some managers could not be unlocked: " + String.join("; ", result.failures()));
             return ExitCode.FAILED;
         }
-        operating.say(
+        runner.print(
                 result.unlocked() == 0
                         ? "No manager is locked. There is nothing to do."
-                        : "Run `" + work.skep().typed() + " status` to check the health of the swarm.");
+                        : "Run `" + session.skep().invocation() + " status` to check the health of the swarm.");
         return ExitCode.SUCCESS;
     }
 
-    private static String key(CommandSession work, Address manager) {
-        String key = work.skep().environment().getOrDefault(KEY, "");
+    private static String requireKey(CommandSession session, Address manager) {
+        String key = session.skep().environment().getOrDefault(KEY_VARIABLE, "");
         if (key.isBlank()) {
             throw new UserError(
-                    manager.label() + " is locked, and " + KEY + " is not set. Set it to the key that `docker swarm unlock-key`" + " printed while a manager was unlocked, then run `" + work.skep().typed() + " swarm unlock` again.");
+                    manager.label() + " is locked, and " + KEY_VARIABLE + " is not set. Set it to the key that `docker swarm unlock-key`" + " printed while a manager was unlocked, then run `" + session.skep().invocation() + " swarm unlock` again.");
         }
         return key.strip();
     }

@@ -1,9 +1,9 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.adopt.HostBlockWriter;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.drivers.generic.inventory.HostBlockWriter;
 import io.skep.plans.failure.UserError;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,15 +62,15 @@ public final class AdoptCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(this::adopt);
+        return options.run(this::adopt);
     }
 
-    private ExitCode adopt(CommandSession work) throws InterruptedException {
+    private ExitCode adopt(CommandSession session) throws InterruptedException {
         if (!out.endsWith(".hcl")) {
             throw new UserError("Invalid output file " + out + ": the name must end in .hcl.");
         }
-        AdoptWorkflow adopting = new AdoptWorkflow(work, out);
-        HostBlockWriter machines = new HostBlockWriter(user, Optional.ofNullable(key), port, Optional.ofNullable(knownHosts));
-        return addresses.isEmpty() ? adopting.ofTheTopology() : adopting.of(addresses, machines);
+        AdoptWorkflow workflow = new AdoptWorkflow(session, out);
+        HostBlockWriter hostWriter = new HostBlockWriter(user, Optional.ofNullable(key), port, Optional.ofNullable(knownHosts));
+        return addresses.isEmpty() ? workflow.adoptFromTopology() : workflow.adoptFromManagers(addresses, hostWriter);
     }
 }

@@ -1,21 +1,21 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.adopt.AdoptReport;
-import io.skep.cli.adopt.AdoptedTopology;
-import io.skep.cli.adopt.HostBlockEditor;
-import io.skep.cli.adopt.HostBlockWriter;
 import io.skep.cli.context.LoadedTopology;
-import io.skep.cli.files.GeneratedFiles;
 import io.skep.cli.operation.RefreshedHosts;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.drivers.generic.inventory.HostBlockWriter;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.adopt.AdoptedTopology;
+import io.skep.swarm.adopt.HostBlockEditor;
 import io.skep.swarm.adopt.LiveSwarm;
 import io.skep.swarm.adopt.LiveSwarmReader;
 import io.skep.swarm.adopt.SwarmMember;
@@ -32,116 +32,116 @@ import java.util.stream.Stream;
  */
 final class AdoptWorkflow {
 
-    private static final String HOSTS = "hosts.hcl";
-    private static final Set<String> MAY_BE_THERE = Set.of("host", "engine", "archive");
+    private static final String HOSTS_FILE = "hosts.hcl";
+    private static final Set<String> ALLOWED_KINDS = Set.of("host", "engine", "archive");
 
-    private final CommandSession work;
-    private final String out;
+    private final CommandSession session;
+    private final String outputFile;
     private final GeneratedFiles files;
 
-    AdoptWorkflow(CommandSession work, String out) {
-        this.work = work;
-        this.out = out;
-        this.files = new GeneratedFiles(work.skep().directory());
+    AdoptWorkflow(CommandSession session, String outputFile) {
+        this.session = session;
+        this.outputFile = outputFile;
+        this.files = new GeneratedFiles(session.skep().directory());
     }
 
     /** Adopts the swarm that runs on the hosts already in the topology. */
-    ExitCode ofTheTopology() throws InterruptedException {
-        files.refuse(out);
-        return work.withTopology(this::adopt);
+    ExitCode adoptFromTopology() throws InterruptedException {
+        files.requireAbsent(outputFile);
+        return session.withTopology(this::adopt);
     }
 
     /** Adopts the swarm of the given managers. Its hosts are discovered and written to {@code hosts.hcl} first. */
-    ExitCode of(List<String> managers, HostBlockWriter machines) throws InterruptedException {
-        files.refuse(out);
-        files.refuse(HOSTS);
+    ExitCode adoptFromManagers(List<String> managers, HostBlockWriter hostWriter) throws InterruptedException {
+        files.requireAbsent(outputFile);
+        files.requireAbsent(HOSTS_FILE);
         TreeMap<String, String> hosts = new TreeMap<>();
-        managers.forEach(address -> hosts.put(HostBlockWriter.label("manager", hosts), address));
-        files.write(HOSTS, machines.of(hosts));
+        managers.forEach(address -> hosts.put(HostBlockWriter.uniqueLabel("manager", hosts), address));
+        files.write(HOSTS_FILE, hostWriter.render(hosts));
         ExitCode code = ExitCode.FAILED;
         try {
-            code = work.withTopology((topology, project) -> found(topology, project, machines));
-            code = code == ExitCode.SUCCESS ? work.withTopology(this::adopt) : code;
+            code = session.withTopology((topology, loaded) -> discoverHosts(topology, loaded, hostWriter));
+            code = code == ExitCode.SUCCESS ? session.withTopology(this::adopt) : code;
             return code;
         } finally {
             if (code != ExitCode.SUCCESS) {
-                files.remove(HOSTS);
+                files.remove(HOSTS_FILE);
             }
         }
     }
 
     /** Writes a host block for every node that the managers know, labeled with the node's hostname. */
-    private ExitCode found(Topology topology, LoadedTopology project, HostBlockWriter machines) throws InterruptedException {
-        Sight sight = look(topology, project);
-        if (sight.live().members().isEmpty()) {
+    private ExitCode discoverHosts(Topology topology, LoadedTopology loaded, HostBlockWriter hostWriter) throws InterruptedException {
+        Discovery discovery = discover(topology, loaded);
+        if (discovery.live().members().isEmpty()) {
             // A legacy swarm lists engines, not hosts, so only the hosts from the command line are known.
             return ExitCode.SUCCESS;
         }
-        TreeMap<String, String> all = new TreeMap<>();
-        for (SwarmMember member : sight.live().members()) {
-            Optional<String> known =
-                    member.host().flatMap(host -> Values.textOf(sight.window().outputs(host), "address"));
-            all.put(HostBlockWriter.label(member.hostname(), all), known.orElse(member.address()));
+        TreeMap<String, String> addresses = new TreeMap<>();
+        for (SwarmMember member : discovery.live().members()) {
+            Optional<String> knownAddress =
+                    member.host().flatMap(host -> Values.textOf(discovery.context().outputs(host), "address"));
+            addresses.put(HostBlockWriter.uniqueLabel(member.hostname(), addresses), knownAddress.orElse(member.address()));
         }
-        files.rewrite(HOSTS, machines.of(all));
+        files.rewrite(HOSTS_FILE, hostWriter.render(addresses));
         return ExitCode.SUCCESS;
     }
 
-    private ExitCode adopt(Topology topology, LoadedTopology project) throws InterruptedException {
-        refuseMore(topology);
-        Sight sight = look(topology, project);
-        SortedMap<String, String> edits = new HostBlockEditor(sight.live().blocks()).of(project.files());
-        String text = new AdoptedTopology(sight.live(), sight.untaken()).text();
-        files.write(out, text);
+    private ExitCode adopt(Topology topology, LoadedTopology loaded) throws InterruptedException {
+        requireOnlyHosts(topology);
+        Discovery discovery = discover(topology, loaded);
+        SortedMap<String, String> edits = new HostBlockEditor(discovery.live().hostBlocks()).edit(loaded.files());
+        String text = new AdoptedTopology(discovery.live(), discovery.unmanaged()).render();
+        files.write(outputFile, text);
         edits.forEach(files::rewrite);
-        tell(sight.live(), edits.keySet());
+        printSummary(discovery.live(), edits.keySet());
         return ExitCode.SUCCESS;
     }
 
     /** The live swarm that was read. {@code state} is the prior state. */
-    private record Sight(State state, ReadContext window, LiveSwarm live) {
+    private record Discovery(State state, ReadContext context, LiveSwarm live) {
 
         /** Returns the hosts and engines of the swarm's nodes that are not in the state, with their import IDs. */
-        SortedMap<Address, String> untaken() {
-            TreeMap<Address, String> untaken = new TreeMap<>();
-            for (Address host : live.blocks().keySet()) {
-                String id = Values.textOf(window.outputs(host), "id").orElse("");
+        SortedMap<Address, String> unmanaged() {
+            TreeMap<Address, String> unmanaged = new TreeMap<>();
+            for (Address host : live.hostBlocks().keySet()) {
+                String id = Values.textOf(context.outputs(host), "id").orElse("");
                 Stream.of(host, host.as("engine"))
-                        .filter(each -> state.recorded(each).isEmpty())
-                        .forEach(each -> untaken.put(each, id));
+                        .filter(each -> state.resource(each).isEmpty())
+                        .forEach(each -> unmanaged.put(each, id));
             }
-            return untaken;
+            return unmanaged;
         }
     }
 
-    private Sight look(Topology topology, LoadedTopology project) throws InterruptedException {
-        RefreshedHosts seen = RefreshedHosts.of(work, topology, project);
+    private Discovery discover(Topology topology, LoadedTopology loaded) throws InterruptedException {
+        RefreshedHosts refreshed = RefreshedHosts.refresh(session, topology, loaded);
         try {
-            return new Sight(seen.state(), seen.window(), LiveSwarmReader.of(seen.window(), seen.hosts()));
-        } catch (RemoteException failed) {
-            throw new UserError("Cannot read the swarm: " + failed.getMessage(), failed);
+            return new Discovery(refreshed.state(), refreshed.context(), LiveSwarmReader.of(refreshed.context(), refreshed.hosts()));
+        } catch (RemoteException e) {
+            throw new UserError("Cannot read the swarm: " + e.getMessage(), e);
         }
     }
 
-    private void refuseMore(Topology topology) {
+    private void requireOnlyHosts(Topology topology) {
         topology.resources().keySet().stream()
-                .filter(each -> !MAY_BE_THERE.contains(each.kind()))
+                .filter(each -> !ALLOWED_KINDS.contains(each.kind()))
                 .findFirst()
-                .ifPresent(more -> {
-                    throw new UserError("The topology already declares " + more + ". `skep adopt` requires a topology that contains only hosts." + " To import individual resources, use import blocks.");
+                .ifPresent(address -> {
+                    throw new UserError("The topology already declares " + address + ". `skep adopt` requires a topology that contains only hosts." + " To import individual resources, use import blocks.");
                 });
     }
 
-    private void tell(LiveSwarm live, Set<String> edited) {
-        StringBuilder text = new StringBuilder("Wrote ").append(out);
-        edited.forEach(file -> text.append(", updated the hosts in ").append(file));
+    private void printSummary(LiveSwarm live, Set<String> editedFiles) {
+        StringBuilder text = new StringBuilder("Wrote ").append(outputFile);
+        editedFiles.forEach(file -> text.append(", updated the hosts in ").append(file));
         text.append(".\n\n").append(new AdoptReport(live).text());
-        String skep = work.skep().typed();
+        String program = session.skep().invocation();
         text.append("\nNo host was changed. To review the import, run: ")
-                .append(skep)
+                .append(program)
                 .append(" plan\nTo import the swarm without changing it, run: ")
-                .append(skep)
+                .append(program)
                 .append(" apply");
-        work.skep().around().out().println(text);
+        session.skep().context().out().println(text);
     }
 }

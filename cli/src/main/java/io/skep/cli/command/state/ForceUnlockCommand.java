@@ -35,7 +35,7 @@ public final class ForceUnlockCommand implements Callable<Integer> {
     private String id;
 
     @Option(names = "--force", description = "Skip interactive approval.")
-    private boolean forced;
+    private boolean force;
 
     @Mixin
     private final VariableOptions variables = new VariableOptions();
@@ -43,51 +43,51 @@ public final class ForceUnlockCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Leases leases =
-                BackendConfig.here(skep, variables.given(skep.directory())).store().leases();
-        Optional<ServerLock> server = leases.serverLock();
-        if (server.filter(lock -> lock.id().equals(id)).isPresent()) {
-            return releaseServerLock(leases, server.get());
+                BackendConfig.current(skep, variables.inputs(skep.directory())).store().leases();
+        Optional<ServerLock> serverLock = leases.serverLock();
+        if (serverLock.filter(lock -> lock.id().equals(id)).isPresent()) {
+            return releaseServerLock(leases, serverLock.get());
         }
-        Optional<LockHolder> held =
-                leases.holder().filter(holding -> holding.record().id().equals(id));
-        if (held.isEmpty() && server.isPresent()) {
+        Optional<LockHolder> holder =
+                leases.holder().filter(candidate -> candidate.record().id().equals(id));
+        if (holder.isEmpty() && serverLock.isPresent()) {
             throw new UserError(
-                    "No lock has the ID " + id + ". The server holds a lock: " + server.get() + ". To release it, run: "
-                            + skep.typed() + " force-unlock " + server.get().id());
+                    "No lock has the ID " + id + ". The server holds a lock: " + serverLock.get() + ". To release it, run: "
+                            + skep.invocation() + " force-unlock " + serverLock.get().id());
         }
-        if (held.isPresent()) {
-            String warning = leases.health(held.get()) == LockHolder.Health.AT_WORK
+        if (holder.isPresent()) {
+            String warning = leases.health(holder.get()) == LockHolder.Health.AT_WORK
                     ? " Its holder sent a heartbeat moments ago. If it is still running, two runs will change the same hosts."
                     : "";
-            if (!confirmed("The state is locked: " + held.get().record() + "." + warning)) {
+            if (!confirm("The state is locked: " + holder.get().record() + "." + warning)) {
                 return ExitCode.FAILED.number();
             }
         }
-        LockHolder broken = leases.force(id);
-        skep.around().out().println("Released the lock: " + broken.record() + ".");
+        LockHolder released = leases.forceUnlock(id);
+        skep.context().out().println("Released the lock: " + released.record() + ".");
         return ExitCode.SUCCESS.number();
     }
 
     private int releaseServerLock(Leases leases, ServerLock lock) {
-        if (!confirmed(
+        if (!confirm(
                 "The server holds a lock: " + lock + ". If that run is still writing, the state can be damaged.")) {
             return ExitCode.FAILED.number();
         }
-        leases.force(lock);
+        leases.forceUnlock(lock);
         if (leases.serverLock().filter(lock::equals).isPresent()) {
             throw new UserError("The server did not release its lock: " + lock + ". Remove the lock on the server.");
         }
-        skep.around().out().println("Released the server's lock: " + lock + ".");
+        skep.context().out().println("Released the server's lock: " + lock + ".");
         return ExitCode.SUCCESS.number();
     }
 
-    private boolean confirmed(String situation) {
-        if (forced
-                || ConfirmationPrompt.yes(skep.around(), situation + "\nForce-unlock the state?")
-                        .agrees("skep force-unlock -force " + id)) {
+    private boolean confirm(String situation) {
+        if (force
+                || ConfirmationPrompt.yes(skep.context(), situation + "\nForce-unlock the state?")
+                        .confirm("skep force-unlock -force " + id)) {
             return true;
         }
-        skep.around().out().println("Canceled. Nothing was changed.");
+        skep.context().out().println("Canceled. Nothing was changed.");
         return false;
     }
 }

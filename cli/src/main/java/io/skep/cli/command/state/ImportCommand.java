@@ -7,8 +7,8 @@ import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.Directives.Import;
 import io.skep.plans.core.config.Topology;
-import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
@@ -39,37 +39,37 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(this::take);
+        return options.run(this::importResource);
     }
 
-    private ExitCode take(CommandSession work) throws InterruptedException {
-        if (options.planning().decides()) {
+    private ExitCode importResource(CommandSession session) throws InterruptedException {
+        if (options.planning().hasPlanShapingOptions()) {
             throw new UserError("`skep import` imports only the given resource. It cannot be combined with -target, -exclude," + " -replace, -refresh-only or -forget-unreachable.");
         }
-        Address wanted = parsed();
-        if (work.store().load().flatMap((State state) -> state.recorded(wanted)).isPresent()) {
-            throw new UserError(wanted + " is already in the state. To import it again, first remove it from the state with a removed block.");
+        Address target = parseAddress();
+        if (session.store().load().flatMap((State state) -> state.resource(target)).isPresent()) {
+            throw new UserError(target + " is already in the state. To import it again, first remove it from the state with a removed block.");
         }
-        return work.withTopology((topology, project) -> take(wanted, work, topology, project));
+        return session.withTopology((topology, loaded) -> importResource(target, session, topology, loaded));
     }
 
-    private ExitCode take(Address wanted, CommandSession work, Topology topology, LoadedTopology project) throws InterruptedException {
-        Topology only = topology.with(topology.directions().importing(wanted, new Import(id, "the command line")));
-        PlanOptions narrow = new PlanOptions(
-                List.of(wanted.toString()), List.of(), List.of(), PlanOptions.Mode.IMPORT_ONLY, false, true);
-        Optional<Plan> planned = work.plan(only, project, narrow);
+    private ExitCode importResource(Address target, CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
+        Topology withImport = topology.with(topology.directives().withOnlyImport(target, new Import(id, "the command line")));
+        PlanOptions importOptions = new PlanOptions(
+                List.of(target.toString()), List.of(), List.of(), PlanOptions.Mode.IMPORT_ONLY, false, true);
+        Optional<Plan> planned = session.plan(withImport, loaded, importOptions);
         if (planned.isEmpty()) {
-            return work.unplanned();
+            return session.planFailureExitCode();
         }
-        work.report().plan(planned.get(), work.knownOutputs());
-        return new ApplyWorkflow(work, options.shown(), false).apply(planned.get(), project.resolving(), "import");
+        session.reporter().plan(planned.get(), session.priorOutputs());
+        return new ApplyWorkflow(session, options.output(), false).apply(planned.get(), loaded.resolver(), "import");
     }
 
-    private Address parsed() {
+    private Address parseAddress() {
         try {
             return Address.parse(address);
-        } catch (IllegalArgumentException wrong) {
-            throw new UserError(String.valueOf(wrong.getMessage()), wrong);
+        } catch (IllegalArgumentException e) {
+            throw new UserError(String.valueOf(e.getMessage()), e);
         }
     }
 }

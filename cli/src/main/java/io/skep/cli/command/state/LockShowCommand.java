@@ -43,11 +43,11 @@ public final class LockShowCommand implements Callable<Integer> {
     public Integer call() {
         SkepCommand skep = SkepCommand.of(spec);
         Leases leases =
-                BackendConfig.here(skep, variables.given(skep.directory())).store().leases();
-        Optional<LockHolder> holding = leases.holder();
+                BackendConfig.current(skep, variables.inputs(skep.directory())).store().leases();
+        Optional<LockHolder> holder = leases.holder();
         Optional<ServerLock> server = serverLock(leases, skep);
         if (json) {
-            Map<String, Object> document = document(holding, leases);
+            Map<String, Object> document = toJson(holder, leases);
             server.ifPresent(lock -> document.put(
                     "server_lock",
                     JsonWriter.object()
@@ -55,13 +55,13 @@ public final class LockShowCommand implements Callable<Integer> {
                             .with("operation", lock.operation())
                             .with("user", lock.user())
                             .with("since", lock.since())));
-            skep.around().out().println(JsonWriter.text(document));
+            skep.context().out().println(JsonWriter.toJson(document));
         } else {
             List<String> parts = Stream.concat(
-                            holding.map(held -> text(held, leases)).stream(),
-                            server.map(lock -> text(lock, skep)).stream())
+                            holder.map(current -> describe(current, leases)).stream(),
+                            server.map(lock -> describe(lock, skep)).stream())
                     .toList();
-            skep.around().out().println(parts.isEmpty() ? "The state is not locked." : String.join("\n\n", parts));
+            skep.context().out().println(parts.isEmpty() ? "The state is not locked." : String.join("\n\n", parts));
         }
         return ExitCode.SUCCESS.number();
     }
@@ -73,44 +73,44 @@ public final class LockShowCommand implements Callable<Integer> {
     private static Optional<ServerLock> serverLock(Leases leases, SkepCommand skep) {
         try {
             return leases.serverLock();
-        } catch (UserError refused) {
-            skep.around().err().println("Warning: Cannot check the server's own lock. " + refused.getMessage());
+        } catch (UserError e) {
+            skep.context().err().println("Warning: Cannot check the server's own lock. " + e.getMessage());
             return Optional.empty();
         }
     }
 
-    private static String text(ServerLock lock, SkepCommand skep) {
+    private static String describe(ServerLock lock, SkepCommand skep) {
         return "The server holds a lock: " + lock + ".\n"
-                + (lock.holderIsDead()
+                + (lock.isHolderDead()
                         ? "That process has ended, so the next command on this machine releases it. To release it now, run: "
                         : "No run can write until it is released. If that run has ended, run: ")
-                + skep.typed() + " force-unlock " + lock.id();
+                + skep.invocation() + " force-unlock " + lock.id();
     }
 
-    private static String text(LockHolder holding, Leases leases) {
-        LockRecord lock = holding.record();
-        String fares = switch (leases.health(holding)) {
+    private static String describe(LockHolder holder, Leases leases) {
+        LockRecord lock = holder.record();
+        String status = switch (leases.health(holder)) {
             case AT_WORK -> "active";
             case SILENT ->
-                "no heartbeat for longer than the lease of " + lock.leaseLength().toSeconds() + "s. If the run is stuck, end its process or run: skep force-unlock " + lock.id();
+                "no heartbeat for longer than the lease of " + lock.leaseDuration().toSeconds() + "s. If the run is stuck, end its process or run: skep force-unlock " + lock.id();
             case DEAD -> "the process has exited; the next command takes over the lock automatically";
         };
-        return "Operation  " + lock.operation() + "\nWho        " + lock.user() + " on " + lock.machineName() + ", process " + lock.pid() + "\nCreated    " + lock.since() + "\nHeartbeat  " + holding.heard() + "\nStatus     " + fares + "\nID         " + lock.id();
+        return "Operation  " + lock.operation() + "\nWho        " + lock.user() + " on " + lock.machineName() + ", process " + lock.pid() + "\nCreated    " + lock.since() + "\nHeartbeat  " + holder.lastHeartbeat() + "\nStatus     " + status + "\nID         " + lock.id();
     }
 
-    private static Map<String, Object> document(Optional<LockHolder> holding, Leases leases) {
+    private static Map<String, Object> toJson(Optional<LockHolder> holder, Leases leases) {
         Map<String, Object> document = new LinkedHashMap<>();
-        document.put("held", holding.isPresent());
-        holding.ifPresent(held -> {
-            LockRecord lock = held.record();
+        document.put("held", holder.isPresent());
+        holder.ifPresent(current -> {
+            LockRecord lock = current.record();
             document.put("id", lock.id());
             document.put("operation", lock.operation());
             document.put("user", lock.user());
             document.put("machine", lock.machineName());
             document.put("pid", lock.pid());
             document.put("since", lock.since().toString());
-            document.put("heard", held.heard().toString());
-            document.put("health", leases.health(held).name().toLowerCase(Locale.ROOT));
+            document.put("heard", current.lastHeartbeat().toString());
+            document.put("health", leases.health(current).name().toLowerCase(Locale.ROOT));
         });
         return document;
     }

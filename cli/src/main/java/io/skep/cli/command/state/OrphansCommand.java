@@ -4,11 +4,11 @@ import io.skep.cli.context.OtherWorkspaces;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.OrphanStateStore;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.OrphansView;
+import io.skep.drivers.host.OrphanStateStore;
 import io.skep.drivers.host.TaggedHosts;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.plan.Plan;
@@ -44,112 +44,112 @@ public final class OrphansCommand implements Callable<Integer> {
             names = "--destroy",
             paramLabel = "LINEAGE",
             description = "Destroy the hosts of the lost state with this lineage.")
-    private @Nullable String lost;
+    private @Nullable String lostLineage;
 
     @Option(names = "--auto-approve", description = "Skip interactive approval.")
-    private boolean approved;
+    private boolean autoApprove;
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(
-                work -> work.withTopology((topology, project) -> locked(work, topology, new SwarmOperationRunner(work, project))));
+        return options.run(
+                session -> session.withTopology((topology, loaded) -> runLockingIfNeeded(session, topology, new SwarmOperationRunner(session, loaded))));
     }
 
     /** Holds the state lock while destroying, so that no other run can import the hosts in the meantime. */
-    private ExitCode locked(CommandSession work, Topology topology, SwarmOperationRunner operating) throws InterruptedException {
-        if (lost == null) {
-            return orphans(work, topology, operating);
+    private ExitCode runLockingIfNeeded(CommandSession session, Topology topology, SwarmOperationRunner runner) throws InterruptedException {
+        if (lostLineage == null) {
+            return run(session, topology, runner);
         }
-        try (StateLock _ = options.planning().lock().take(work.keeping().store(), "orphans")) {
-            return orphans(work, topology, operating);
+        try (StateLock _ = options.planning().lock().acquire(session.backend().store(), "orphans")) {
+            return run(session, topology, runner);
         }
     }
 
-    private ExitCode orphans(CommandSession work, Topology topology, SwarmOperationRunner operating) throws InterruptedException {
+    private ExitCode run(CommandSession session, Topology topology, SwarmOperationRunner runner) throws InterruptedException {
         // Use whatever is readable: users look for orphans precisely when the state is damaged or lost.
-        SalvageResult salvaged = work.keeping().store().salvage();
-        salvaged.told().forEach(operating::say);
+        SalvageResult salvaged = session.backend().store().salvage();
+        salvaged.messages().forEach(runner::print);
         State state = salvaged.state()
                 .orElseGet(() -> OrphanStateStore.of(topology.name(), "", List.of()).state());
-        OtherWorkspaces others = OtherWorkspaces.of(work.skep(), options.given());
-        if (lost != null) {
-            if (salvaged.state().isEmpty() && !salvaged.told().isEmpty()) {
+        OtherWorkspaces others = OtherWorkspaces.of(session.skep(), options.variableInputs());
+        if (lostLineage != null) {
+            if (salvaged.state().isEmpty() && !salvaged.messages().isEmpty()) {
                 throw new UserError(
-                        "The state in " + work.keeping().store().place() + " cannot be read, and these hosts may belong to it. Provide its encryption key. If the key is" + " permanently lost, move the state elsewhere first. Nothing was destroyed.");
+                        "The state in " + session.backend().store().location() + " cannot be read, and these hosts may belong to it. Provide its encryption key. If the key is" + " permanently lost, move the state elsewhere first. Nothing was destroyed.");
             }
-            refuseKept(work, state, others, lost);
+            requireLostLineage(session, state, others, lostLineage);
         }
-        OrphanStateStore bearing = OrphanStateStore.of(topology.name(), state.lineage(), List.of());
-        TaggedHosts marked = TaggedHosts.of(operating.recorded(bearing.state()));
-        List<TaggedHosts.Host> orphans = marked.hosts().stream()
-                .filter(each -> !others.keepers().containsKey(each.lineage()))
+        OrphanStateStore emptyStore = OrphanStateStore.of(topology.name(), state.lineage(), List.of());
+        TaggedHosts tagged = TaggedHosts.of(runner.readContext(emptyStore.state()));
+        List<TaggedHosts.Host> orphans = tagged.hosts().stream()
+                .filter(each -> !others.workspaceByLineage().containsKey(each.lineage()))
                 .filter(each -> !each.lineage().equals(state.lineage())
-                        || state.recorded(each.tagged().tag().address()).isEmpty())
+                        || state.resource(each.tagged().tag().address()).isEmpty())
                 .toList();
-        OrphansView text = new OrphansView(topology.name(), orphans, marked, others.unread());
-        if (lost != null) {
-            return destroy(work, topology, operating, text, lost);
-        } else if (options.shown().json()) {
-            work.skep().around().out().println(JsonWriter.text(text.json()));
+        OrphansView view = new OrphansView(topology.name(), orphans, tagged, others.readErrors());
+        if (lostLineage != null) {
+            return destroy(session, topology, runner, view, lostLineage);
+        } else if (options.output().json()) {
+            session.skep().context().out().println(JsonWriter.toJson(view.json()));
         } else {
-            operating.say(text.unasked() + text.text());
-            advise(work, operating, state, orphans);
+            runner.print(view.warnings() + view.text());
+            printHints(session, runner, state, orphans);
         }
         return ExitCode.SUCCESS;
     }
 
-    private static void advise(CommandSession work, SwarmOperationRunner operating, State state, List<TaggedHosts.Host> orphans) {
-        String typed = work.skep().typed();
+    private static void printHints(CommandSession session, SwarmOperationRunner runner, State state, List<TaggedHosts.Host> orphans) {
+        String program = session.skep().invocation();
         orphans.stream().map(TaggedHosts.Host::lineage).distinct().forEach(lineage -> {
             if (lineage.equals(state.lineage())) {
-                operating.say("\nSome of these hosts belong to the current state but are missing from it. To import them, run: " + typed + " recover");
+                runner.print("\nSome of these hosts belong to the current state but are missing from it. To import them, run: " + program + " recover");
             } else {
-                operating.say("\nLineage " + lineage + ": if its state is in another directory, leave these hosts alone." + (state.resources().isEmpty() ? "\nIf that state is lost, import the hosts with: " + typed + " recover -lineage=" + lineage : "") + "\nIf that state is lost, destroy the hosts with: " + typed + " orphans -destroy=" + lineage);
+                runner.print("\nLineage " + lineage + ": if its state is in another directory, leave these hosts alone." + (state.resources().isEmpty() ? "\nIf that state is lost, import the hosts with: " + program + " recover -lineage=" + lineage : "") + "\nIf that state is lost, destroy the hosts with: " + program + " orphans -destroy=" + lineage);
             }
         });
     }
 
-    private static void refuseKept(CommandSession work, State state, OtherWorkspaces others, String lineage) {
-        String typed = work.skep().typed();
+    private static void requireLostLineage(CommandSession session, State state, OtherWorkspaces others, String lineage) {
+        String program = session.skep().invocation();
         if (lineage.equals(state.lineage())) {
-            throw new UserError("That lineage belongs to the current state. To destroy all of its resources, run `" + typed + " destroy`.");
+            throw new UserError("That lineage belongs to the current state. To destroy all of its resources, run `" + program + " destroy`.");
         }
-        others.refuseKept(lineage, typed);
-        others.refuseUnread(lineage, typed);
+        others.requireUnowned(lineage, program);
+        others.requireAllReadable(lineage, program);
     }
 
-    private ExitCode destroy(CommandSession work, Topology topology, SwarmOperationRunner operating, OrphansView orphans, String lineage)
+    private ExitCode destroy(CommandSession session, Topology topology, SwarmOperationRunner runner, OrphansView view, String lineage)
             throws InterruptedException {
-        List<TaggedHosts.Host> chosen = orphans.orphans().stream()
+        List<TaggedHosts.Host> targets = view.orphans().stream()
                 .filter(each -> each.lineage().equals(lineage))
                 .toList();
-        if (chosen.isEmpty()) {
-            operating.say(orphans.unasked() + "No host of \"" + topology.name() + "\" is tagged with lineage " + lineage + ". Nothing to do.");
-            return orphans.marked().silent().isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED;
+        if (targets.isEmpty()) {
+            runner.print(view.warnings() + "No host of \"" + topology.name() + "\" is tagged with lineage " + lineage + ". Nothing to do.");
+            return view.tagged().failures().isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED;
         }
-        OrphanStateStore left = OrphanStateStore.of(topology.name(), lineage, chosen);
-        Optional<Plan> plan = operating.destruction(topology, left);
+        OrphanStateStore lostStore = OrphanStateStore.of(topology.name(), lineage, targets);
+        Optional<Plan> plan = runner.planDestroy(topology, lostStore);
         if (plan.isEmpty()) {
             return ExitCode.FAILED;
         }
-        work.report().plan(plan.get(), new TreeMap<>());
-        if (!orphans.unasked().isEmpty()) {
+        session.reporter().plan(plan.get(), new TreeMap<>());
+        if (!view.warnings().isEmpty()) {
             // Show which drivers could not be queried. Otherwise the user would assume that no orphans remain
             // afterward.
-            operating.say(orphans.unasked().stripTrailing());
+            runner.print(view.warnings().stripTrailing());
         }
-        String typed = work.skep().typed() + " orphans -destroy=" + lineage;
-        ConfirmationPrompt question = ConfirmationPrompt.yes(
-                work.skep().around(),
-                "\nDestroy " + (chosen.size() == 1 ? "this host and all its data?" : "these " + chosen.size() + " hosts and all their data?"));
-        if (!approved && !(options.shown().mayAsk() && question.agrees(typed + " -auto-approve"))) {
-            operating.say("Canceled. Nothing was changed.");
+        String commandLine = session.skep().invocation() + " orphans -destroy=" + lineage;
+        ConfirmationPrompt prompt = ConfirmationPrompt.yes(
+                session.skep().context(),
+                "\nDestroy " + (targets.size() == 1 ? "this host and all its data?" : "these " + targets.size() + " hosts and all their data?"));
+        if (!autoApprove && !(options.output().canPrompt() && prompt.confirm(commandLine + " -auto-approve"))) {
+            runner.print("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
-        Optional<ExitCode> failed = operating.carriedOut(plan.get(), left::in, typed);
-        if (failed.isEmpty()) {
-            operating.say("\nDestroyed " + chosen.size() + (chosen.size() == 1 ? " host." : " hosts."));
+        Optional<ExitCode> failure = runner.execute(plan.get(), lostStore::applyTo, commandLine);
+        if (failure.isEmpty()) {
+            runner.print("\nDestroyed " + targets.size() + (targets.size() == 1 ? " host." : " hosts."));
         }
-        return failed.orElse(ExitCode.SUCCESS);
+        return failure.orElse(ExitCode.SUCCESS);
     }
 }

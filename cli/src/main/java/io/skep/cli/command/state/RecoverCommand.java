@@ -47,37 +47,37 @@ public final class RecoverCommand implements Callable<Integer> {
     private @Nullable String lineage;
 
     @Option(names = "--dry-run", description = "Only show what would be written to the state.")
-    private boolean tried;
+    private boolean dryRun;
 
     @Option(names = "--auto-approve", description = "Skip interactive approval.")
-    private boolean approved;
+    private boolean autoApprove;
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> work.withTopology((topology, project) -> recover(work, topology, project)));
+        return options.run(session -> session.withTopology((topology, loaded) -> recover(session, topology, loaded)));
     }
 
-    private ExitCode recover(CommandSession work, Topology topology, LoadedTopology project) throws InterruptedException {
-        BackendStateStore store = work.keeping().store();
-        try (StateLock _ = options.planning().lock().take(store, "recover")) {
-            SalvageResult salvaged = generation == null ? store.salvage() : earlier(store, generation);
-            salvaged.told().forEach(this::say);
+    private ExitCode recover(CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
+        BackendStateStore store = session.backend().store();
+        try (StateLock _ = options.planning().lock().acquire(store, "recover")) {
+            SalvageResult salvaged = generation == null ? store.salvage() : loadGeneration(store, generation);
+            salvaged.messages().forEach(this::print);
             RecoveryResult recovery = new RecoverOperation(
-                            work.setting(project.resolving(), work.report().screen()), work.list())
-                    .tell(salvaged.state(), Optional.ofNullable(lineage), topology);
+                            session.operationContext(loaded.resolver(), session.reporter().display()), session.resourceTypes())
+                    .run(salvaged.state(), Optional.ofNullable(lineage), topology);
             if (salvaged.state()
                     .filter(state -> state.lineage().equals(recovery.state().lineage()))
                     .isEmpty()) {
                 // The only lineage that was found may belong to another workspace that is still in use.
-                OtherWorkspaces.of(options.skep(), options.given())
-                        .refuseKept(recovery.state().lineage(), options.skep().typed());
+                OtherWorkspaces.of(options.skep(), options.variableInputs())
+                        .requireUnowned(recovery.state().lineage(), options.skep().invocation());
             }
             return write(store, salvaged, recovery);
         }
     }
 
-    private static SalvageResult earlier(BackendStateStore store, long serial) {
-        State state = store.generations().at(serial);
+    private static SalvageResult loadGeneration(BackendStateStore store, long serial) {
+        State state = store.generations().stateAt(serial);
         return new SalvageResult(
                 Optional.of(state),
                 false,
@@ -85,35 +85,35 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     private ExitCode write(BackendStateStore store, SalvageResult salvaged, RecoveryResult recovery) {
-        recovery.adopted().forEach(address -> say("Found and imported: " + address));
-        recovery.explained().forEach(this::say);
-        int resources = recovery.state().resources().size();
-        if (salvaged.whole() && recovery.adopted().isEmpty() && recovery.state().neverApplied()) {
-            say(
-                    "The state is empty, and nothing was found to recover. If a state was lost, read its lineage from the label " + Ownership.LINEAGE_LABEL + " of a resource that skep created, and run: " + options.skep().typed() + " recover -lineage=LINEAGE");
+        recovery.adopted().forEach(address -> print("Found and imported: " + address));
+        recovery.findings().forEach(this::print);
+        int resourceCount = recovery.state().resources().size();
+        if (salvaged.intact() && recovery.adopted().isEmpty() && recovery.state().isNeverApplied()) {
+            print(
+                    "The state is empty, and nothing was found to recover. If a state was lost, read its lineage from the label " + Ownership.LINEAGE_LABEL + " of a resource that skep created, and run: " + options.skep().invocation() + " recover -lineage=LINEAGE");
             return ExitCode.SUCCESS;
-        } else if (salvaged.whole() && recovery.adopted().isEmpty()) {
-            say(
+        } else if (salvaged.intact() && recovery.adopted().isEmpty()) {
+            print(
                     "The state is intact, and none of this topology's resources is missing from it. There is nothing to recover.");
             return ExitCode.SUCCESS;
-        } else if (tried) {
-            say("Would write a state with " + resources + " resources. Nothing was written.");
+        } else if (dryRun) {
+            print("Would write a state with " + resourceCount + " resources. Nothing was written.");
             return ExitCode.SUCCESS;
         }
-        ConfirmationPrompt question = ConfirmationPrompt.yes(
-                options.skep().around(),
-                "\nReplace the current state with this state of " + resources + " resources?");
-        if (!approved
-                && !(options.shown().mayAsk() && question.agrees(options.skep().typed() + " recover -auto-approve"))) {
-            say("Canceled. Nothing was written.");
+        ConfirmationPrompt prompt = ConfirmationPrompt.yes(
+                options.skep().context(),
+                "\nReplace the current state with this state of " + resourceCount + " resources?");
+        if (!autoApprove
+                && !(options.output().canPrompt() && prompt.confirm(options.skep().invocation() + " recover -auto-approve"))) {
+            print("Canceled. Nothing was written.");
             return ExitCode.FAILED;
         }
-        State next = store.supersede(recovery.state());
-        say("Wrote a state with " + resources + " resources and serial " + next.serial() + ". Run `" + options.skep().typed() + " plan` to compare it with the real infrastructure.");
+        State written = store.supersede(recovery.state());
+        print("Wrote a state with " + resourceCount + " resources and serial " + written.serial() + ". Run `" + options.skep().invocation() + " plan` to compare it with the real infrastructure.");
         return ExitCode.SUCCESS;
     }
 
-    private void say(String line) {
-        options.skep().around().out().println(line);
+    private void print(String line) {
+        options.skep().context().out().println(line);
     }
 }

@@ -28,23 +28,23 @@ public final class StateGenerationsCommand implements Callable<Integer> {
         SkepCommand skep = SkepCommand.of(spec);
         List<Generation> generations = skep.store().generations().list();
         if (generations.isEmpty()) {
-            skep.around().out().println("No state exists yet.");
+            skep.context().out().println("No state exists yet.");
         }
-        generations.forEach(each -> skep.around().out().println(line(each)));
+        generations.forEach(each -> skep.context().out().println(describe(each)));
         return ExitCode.SUCCESS.number();
     }
 
-    private static String line(Generation generation) {
-        String what = generation.opened().map(JournalEntry.Opened::operation).orElse("initial");
-        String when = generation.opened().map(opened -> "  " + opened.at()).orElse("");
+    private static String describe(Generation generation) {
+        String operation = generation.opened().map(JournalEntry.Opened::operation).orElse("initial");
+        String time = generation.opened().map(opened -> "  " + opened.at()).orElse("");
         String outcome = generation
                 .outcome()
-                .map(word -> "  " + word)
+                .map(result -> "  " + result)
                 .orElse(generation.opened().isPresent() ? "  interrupted" : "");
-        String holds = generation
+        String contents = generation
                 .state()
                 .map(state -> "  " + state.resources().size() + " resources")
                 .orElse("  no readable snapshot");
-        return generation.serial() + "  " + what + when + outcome + holds;
+        return generation.serial() + "  " + operation + time + outcome + contents;
     }
 }

@@ -26,7 +26,7 @@ public final class StateListCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "ADDRESS",
             description = "List only a kind, the instances of kind.name, the contents of module.name, or one address.")
-    private final List<String> wanted = new ArrayList<>();
+    private final List<String> filters = new ArrayList<>();
 
     @Override
     public Integer call() {
@@ -34,14 +34,14 @@ public final class StateListCommand implements Callable<Integer> {
         skep.state()
                 .map(State::resources)
                 .ifPresent(resources -> resources.keySet().stream()
-                        .filter(this::asked)
-                        .forEach(address -> skep.around().out().println(address)));
+                        .filter(this::matchesFilter)
+                        .forEach(address -> skep.context().out().println(address)));
         return ExitCode.SUCCESS.number();
     }
 
-    private boolean asked(Address address) {
-        return wanted.isEmpty()
-                || wanted.stream()
+    private boolean matchesFilter(Address address) {
+        return filters.isEmpty()
+                || filters.stream()
                         .anyMatch(each -> each.equals(address.toString())
                                 || each.equals(address.kind())
                                 || address.isBelow(each)

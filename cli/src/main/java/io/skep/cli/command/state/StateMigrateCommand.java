@@ -3,13 +3,13 @@ package io.skep.cli.command.state;
 import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.BackendOptions;
 import io.skep.cli.operation.StateUpdate;
-import io.skep.cli.session.NameDeclaration;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.backends.Backends;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.files.NameDeclaration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,27 +33,27 @@ public final class StateMigrateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        BackendConfig there = options.keeping();
-        if (there.settings().place().isEmpty()) {
+        BackendConfig backend = options.backend();
+        if (backend.settings().backend().isEmpty()) {
             throw new UserError("The topology configures no backend, so the state stays in .skep. Configure one like" + " this: skep { state { postgres { url = \"postgresql://db.example.org/skep\" } } }");
         }
-        if (Backends.keyedByDirectory(there.settings())) {
-            declareName(there);
+        if (Backends.isKeyedByDirectory(backend.settings())) {
+            declareName(backend);
             return ExitCode.SUCCESS.number();
         }
-        BackendStateStore from = there.onThisMachine().readingPlain().store();
-        BackendStateStore to = there.store();
-        try (StateLock _ = options.lock().take(from, "state migrate");
-                StateLock _ = options.lock().take(to, "state migrate")) {
-            State state = from.load().orElseThrow(StateUpdate::nothingYet);
-            if (to.generations().newest().isPresent()) {
+        BackendStateStore source = backend.withLocalBackend().allowingPlaintext().store();
+        BackendStateStore destination = backend.store();
+        try (StateLock _ = options.lock().acquire(source, "state migrate");
+                StateLock _ = options.lock().acquire(destination, "state migrate")) {
+            State state = source.load().orElseThrow(StateUpdate::noStateError);
+            if (destination.generations().latestSerial().isPresent()) {
                 throw new UserError(
-                        "A state already exists in " + to.place() + ". Nothing was migrated. To overwrite it with" + " the local state, use `skep state pull` and `skep state push`.");
+                        "A state already exists in " + destination.location() + ". Nothing was migrated. To overwrite it with" + " the local state, use `skep state pull` and `skep state push`.");
             }
-            State moved = to.supersede(state);
-            options.say("Migrated the state to " + to.place() + ", with " + moved.resources().size() + " resources and serial " + moved.serial() + ". The previous local state was moved from .skep/state to .skep/state-migrated.");
+            State moved = destination.supersede(state);
+            options.print("Migrated the state to " + destination.location() + ", with " + moved.resources().size() + " resources and serial " + moved.serial() + ". The previous local state was moved from .skep/state to .skep/state-migrated.");
         }
-        setAside(there.skep().ownFolder());
+        archiveLocalState(backend.skep().dataDirectory());
         return ExitCode.SUCCESS.number();
     }
 
@@ -61,21 +61,21 @@ public final class StateMigrateCommand implements Callable<Integer> {
      * Adds the state's current name to the topology, so that every checkout finds it. The state itself stays under its
      * key.
      */
-    private void declareName(BackendConfig there) {
-        String place = there.store().place();
-        String name = there.settings().name().text();
-        String file = NameDeclaration.add(there.skep().directory(), name);
-        options.say("Added name = \"" + name + "\" to the skep block in " + file
-                + ". Commit it, and every checkout finds the state in " + place + ".");
+    private void declareName(BackendConfig backend) {
+        String location = backend.store().location();
+        String name = backend.settings().name().text();
+        String file = NameDeclaration.add(backend.skep().directory(), name);
+        options.print("Added name = \"" + name + "\" to the skep block in " + file
+                + ". Commit it, and every checkout finds the state in " + location + ".");
     }
 
-    private static void setAside(Path ownFolder) {
+    private static void archiveLocalState(Path dataDirectory) {
         try {
-            Files.move(ownFolder.resolve("state"), ownFolder.resolve("state-migrated"));
-        } catch (IOException failed) {
+            Files.move(dataDirectory.resolve("state"), dataDirectory.resolve("state-migrated"));
+        } catch (IOException e) {
             throw new UncheckedIOException(
-                    "The state was migrated, but " + ownFolder.resolve("state") + " could not be renamed. Remove it manually.",
-                    failed);
+                    "The state was migrated, but " + dataDirectory.resolve("state") + " could not be renamed. Remove it manually.",
+                    e);
         }
     }
 }

@@ -2,10 +2,10 @@ package io.skep.cli.command.state;
 
 import io.skep.cli.context.LockOptions;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.operation.StateAddresses;
 import io.skep.cli.operation.StateUpdate;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.State;
+import io.skep.plans.core.state.StateAddresses;
 import io.skep.plans.core.state.StateMove;
 import io.skep.plans.resource.Address;
 import java.io.PrintWriter;
@@ -42,24 +42,24 @@ public final class StateMvCommand implements Callable<Integer> {
     private String to;
 
     @Option(names = "--dry-run", description = "Only show what would be moved.")
-    private boolean tried;
+    private boolean dryRun;
 
     @Override
     public Integer call() throws InterruptedException {
         SkepCommand skep = SkepCommand.of(spec);
-        PrintWriter out = skep.around().out();
-        StateUpdate.make(skep, lock, "state mv " + from + " " + to, tried, state -> {
-            StateMove moving = moving(StateAddresses.parsed(from), StateAddresses.parsed(to), state);
-            moving.moves().forEach((old, now) -> out.println((tried ? "Would move " : "Moved ") + old + " to " + now));
-            return moving.state();
+        PrintWriter out = skep.context().out();
+        StateUpdate.apply(skep, lock, "state mv " + from + " " + to, dryRun, state -> {
+            StateMove move = planMove(StateAddresses.parse(from), StateAddresses.parse(to), state);
+            move.moves().forEach((source, destination) -> out.println((dryRun ? "Would move " : "Moved ") + source + " to " + destination));
+            return move.state();
         });
         out.println("No real resource was changed. Run `skep plan` to check the result: a driver that finds hosts by" + " resource address may not find a moved host.");
         return ExitCode.SUCCESS.number();
     }
 
-    private StateMove moving(Address old, Address now, State state) {
-        return old.isModule() && now.isModule()
-                ? StateMove.ofModule(old, now, state)
-                : StateMove.of(StateAddresses.meantBy(from, state), now, state);
+    private StateMove planMove(Address source, Address destination, State state) {
+        return source.isModule() && destination.isModule()
+                ? StateMove.ofModule(source, destination, state)
+                : StateMove.of(StateAddresses.resolve(from, state), destination, state);
     }
 }

@@ -29,11 +29,11 @@ public final class StatePullCommand implements Callable<Integer> {
     public Integer call() {
         SkepCommand skep = SkepCommand.of(spec);
         BackendStateStore store = skep.store();
-        State state = store.load().orElseThrow(StateUpdate::nothingYet);
-        store.remarks().forEach(remark -> skep.around().err().println("Warning: " + remark));
-        String snapshot = new String(store.texts().inClear().snapshot(state), StandardCharsets.UTF_8);
-        skep.around().data().print(new PulledState(snapshot, store.keys().flatMap(keys -> keys.export(state))).text());
-        skep.around().out().flush();
+        State state = store.load().orElseThrow(StateUpdate::noStateError);
+        store.warnings().forEach(warning -> skep.context().err().println("Warning: " + warning));
+        String snapshot = new String(store.codec().withoutEncryption().snapshot(state), StandardCharsets.UTF_8);
+        skep.context().dataOut().print(new PulledState(snapshot, store.keys().flatMap(keys -> keys.export(state))).text());
+        skep.context().out().flush();
         return ExitCode.SUCCESS.number();
     }
 }

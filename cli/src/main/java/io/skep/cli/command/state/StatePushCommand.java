@@ -38,52 +38,52 @@ public final class StatePushCommand implements Callable<Integer> {
     private String file;
 
     @Option(names = "--force", description = "Accept a document with another lineage or an older serial.")
-    private boolean forced;
+    private boolean force;
 
     @Override
     public Integer call() throws InterruptedException {
         SkepCommand skep = SkepCommand.of(spec);
         BackendStateStore store = skep.store();
         String name = file.equals("-") ? "standard input" : file;
-        PulledState document = PulledState.parse(bytes(skep));
-        State pushed = store.texts().inClear().snapshot(document.snapshot().getBytes(StandardCharsets.UTF_8), name);
-        try (StateLock _ = lock.take(store, "state push")) {
-            if (!forced) {
-                store.load().ifPresent(there -> mustFollow(there, pushed));
+        PulledState document = PulledState.parse(readDocument(skep));
+        State pushed = store.codec().withoutEncryption().snapshot(document.snapshot().getBytes(StandardCharsets.UTF_8), name);
+        try (StateLock _ = lock.acquire(store, "state push")) {
+            if (!force) {
+                store.load().ifPresent(current -> requireSuccessor(current, pushed));
             }
             document.keys()
                     .ifPresent(exported ->
-                            store.keys().ifPresent(keys -> keys.receive(exported, "encrypted_keys in " + name)));
-            State next = store.supersede(pushed);
-            skep.around()
+                            store.keys().ifPresent(keys -> keys.importKeys(exported, "encrypted_keys in " + name)));
+            State written = store.supersede(pushed);
+            skep.context()
                     .out()
-                    .println("Pushed the state, with " + next.resources().size() + " resources and serial " + next.serial() + ". Run `skep plan` to compare it with the real infrastructure.");
+                    .println("Pushed the state, with " + written.resources().size() + " resources and serial " + written.serial() + ". Run `skep plan` to compare it with the real infrastructure.");
         }
         return ExitCode.SUCCESS.number();
     }
 
-    private void mustFollow(State there, State pushed) {
-        Optional<String> why = Optional.empty();
-        if (!there.lineage().equals(pushed.lineage())) {
-            why = Optional.of("its lineage " + pushed.lineage() + " differs from the current state's lineage " + there.lineage());
-        } else if (pushed.serial() < there.serial()) {
-            why = Optional.of(
-                    "its serial " + pushed.serial() + " is older than the current state's serial " + there.serial());
-        } else if (pushed.serial() == there.serial() && !pushed.equals(there)) {
-            why = Optional.of("it differs from the current state but has the same serial " + there.serial());
+    private void requireSuccessor(State current, State pushed) {
+        Optional<String> conflict = Optional.empty();
+        if (!current.lineage().equals(pushed.lineage())) {
+            conflict = Optional.of("its lineage " + pushed.lineage() + " differs from the current state's lineage " + current.lineage());
+        } else if (pushed.serial() < current.serial()) {
+            conflict = Optional.of(
+                    "its serial " + pushed.serial() + " is older than the current state's serial " + current.serial());
+        } else if (pushed.serial() == current.serial() && !pushed.equals(current)) {
+            conflict = Optional.of("it differs from the current state but has the same serial " + current.serial());
         }
-        why.ifPresent(reason -> {
+        conflict.ifPresent(reason -> {
             throw new UserError("Cannot push the state: " + reason + ". Nothing was changed. To overwrite the current state anyway, run `skep state push -force " + file + "`.");
         });
     }
 
-    private byte[] bytes(SkepCommand skep) {
+    private byte[] readDocument(SkepCommand skep) {
         try {
             return file.equals("-")
-                    ? skep.around().in().readAllBytes()
+                    ? skep.context().in().readAllBytes()
                     : Files.readAllBytes(skep.directory().resolve(file));
-        } catch (IOException failed) {
-            throw new UserError("Cannot read " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UserError("Cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 }

@@ -31,46 +31,46 @@ public final class StateRekeyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        BackendConfig keeping = options.keeping().readingPlain();
-        BackendStateStore store = keeping.store();
-        Path directory = keeping.workspace().folder();
-        try (StateLock _ = options.lock().take(store, "state rekey")) {
-            State state = store.load().orElseThrow(StateUpdate::nothingYet);
-            State next = store.replace(state, state);
-            store.reseal();
-            options.say(
-                    keeping.sealing().seals()
-                            ? "The state and its generations are now encrypted with the current key. The serial is " + next.serial() + "."
-                            : "No key is configured, so the state and its generations are now unencrypted. The serial is " + next.serial() + ".");
-            if (!keeping.sealing().seals()
+        BackendConfig backend = options.backend().allowingPlaintext();
+        BackendStateStore store = backend.store();
+        Path directory = backend.workspace().directory();
+        try (StateLock _ = options.lock().acquire(store, "state rekey")) {
+            State state = store.load().orElseThrow(StateUpdate::noStateError);
+            State written = store.replace(state, state);
+            store.reencrypt();
+            options.print(
+                    backend.encryption().isEnabled()
+                            ? "The state and its generations are now encrypted with the current key. The serial is " + written.serial() + "."
+                            : "No key is configured, so the state and its generations are now unencrypted. The serial is " + written.serial() + ".");
+            if (!backend.encryption().isEnabled()
                     && !new KeyDirectory(directory).read().isEmpty()) {
-                options.say("The backend holds no SSH keys or CA without encryption. Back up "
+                options.print("The backend holds no SSH keys or CA without encryption. Back up "
                         + directory.resolve("keys") + " and " + directory.resolve("tls") + ".");
             }
         }
-        if (keeping.sealing().seals()) {
-            reportOtherCopies(keeping);
+        if (backend.encryption().isEnabled()) {
+            reportOtherCopies(backend);
         }
         return ExitCode.SUCCESS.number();
     }
 
     /** Warns about copies of the state that are still readable without the new key. */
-    private void reportOtherCopies(BackendConfig keeping) {
-        Path directory = keeping.workspace().folder();
+    private void reportOtherCopies(BackendConfig backend) {
+        Path directory = backend.workspace().directory();
         if (Files.isDirectory(directory)) {
             try (Stream<Path> files = Files.walk(directory, 2)) {
                 files.filter(file ->
                                 directory.relativize(file).toString().matches("state-migrated|(state/)?format-1\\..*"))
                         .sorted()
-                        .forEach(file -> options.say(
-                                "Warning: The backup " + keeping.skep().seenFromShell(file)
+                        .forEach(file -> options.print(
+                                "Warning: The backup " + backend.skep().displayPath(file)
                                         + " was not rewritten. Delete it if you no longer need it."));
-            } catch (IOException failed) {
-                throw new UncheckedIOException("Cannot read the directory " + directory, failed);
+            } catch (IOException e) {
+                throw new UncheckedIOException("Cannot read the directory " + directory, e);
             }
         }
-        if (keeping.settings().place().isPresent()) {
-            options.say("If the backend keeps backups or old versions, those are unchanged. Delete them there.");
+        if (backend.settings().backend().isPresent()) {
+            options.print("If the backend keeps backups or old versions, those are unchanged. Delete them there.");
         }
     }
 }

@@ -2,10 +2,10 @@ package io.skep.cli.command.state;
 
 import io.skep.cli.context.LockOptions;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.operation.StateAddresses;
 import io.skep.cli.operation.StateUpdate;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.State;
+import io.skep.plans.core.state.StateAddresses;
 import io.skep.plans.resource.Address;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,28 +32,28 @@ public final class StateRmCommand implements Callable<Integer> {
     private final LockOptions lock = new LockOptions();
 
     @Parameters(arity = "1..*", paramLabel = "ADDRESS", description = "An address, or kind.name for all its instances.")
-    private final List<String> typed = new ArrayList<>();
+    private final List<String> addresses = new ArrayList<>();
 
     @Option(names = "--dry-run", description = "Only show what would be removed.")
-    private boolean tried;
+    private boolean dryRun;
 
     @Override
     public Integer call() throws InterruptedException {
         SkepCommand skep = SkepCommand.of(spec);
-        StateUpdate.make(skep, lock, "state rm " + String.join(" ", typed), tried, state -> without(skep, state));
-        skep.around()
+        StateUpdate.apply(skep, lock, "state rm " + String.join(" ", addresses), dryRun, state -> removeFrom(skep, state));
+        skep.context()
                 .out()
                 .println(
                         "No real resource was changed. The next apply manages a removed resource again if it is still in the topology.");
         return ExitCode.SUCCESS.number();
     }
 
-    private State without(SkepCommand skep, State state) {
-        TreeSet<Address> meant = new TreeSet<>();
-        typed.forEach(each -> meant.addAll(StateAddresses.meantBy(each, state)));
+    private State removeFrom(SkepCommand skep, State state) {
+        TreeSet<Address> matched = new TreeSet<>();
+        addresses.forEach(each -> matched.addAll(StateAddresses.resolve(each, state)));
         State after = state;
-        for (Address address : meant) {
-            skep.around().out().println((tried ? "Would remove " : "Removed ") + address);
+        for (Address address : matched) {
+            skep.context().out().println((dryRun ? "Would remove " : "Removed ") + address);
             after = after.without(address);
         }
         return after;

@@ -26,23 +26,23 @@ public final class StateShowCommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "ADDRESS", description = "Such as host.web or host.worker[\"a\"].")
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
-    private String wanted;
+    private String address;
 
     @Override
     public Integer call() {
         SkepCommand skep = SkepCommand.of(spec);
         SortedMap<Address, ResourceState> resources =
                 skep.state().map(State::resources).orElseGet(TreeMap::new);
-        ResourceState found = resources.values().stream()
-                .filter(each -> each.address().toString().equals(wanted))
+        ResourceState resource = resources.values().stream()
+                .filter(each -> each.address().toString().equals(address))
                 .findFirst()
-                .orElseThrow(() -> unknown(resources));
-        skep.around().out().print(StateView.of(found, AnsiStyle.PLAIN));
-        skep.around().out().flush();
+                .orElseThrow(() -> notInState(resources));
+        skep.context().out().print(StateView.render(resource, AnsiStyle.PLAIN));
+        skep.context().out().flush();
         return ExitCode.SUCCESS.number();
     }
 
-    private UserError unknown(SortedMap<Address, ResourceState> resources) {
-        return new UserError(wanted + " is not in the state." + NameSuggester.closest(wanted, resources.keySet().stream().map(Address::toString).toList()).map(close -> " Did you mean " + close + "?").orElse(" Run `skep state list` to see what is."));
+    private UserError notInState(SortedMap<Address, ResourceState> resources) {
+        return new UserError(address + " is not in the state." + NameSuggester.closest(address, resources.keySet().stream().map(Address::toString).toList()).map(suggestion -> " Did you mean " + suggestion + "?").orElse(" Run `skep state list` to see what is."));
     }
 }

@@ -4,11 +4,11 @@ import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.LockOptions;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.VariableOptions;
-import io.skep.cli.context.Workspace;
 import io.skep.cli.context.Workspaces;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.store.BackendStateStore;
+import io.skep.plans.core.workspace.Workspace;
 import io.skep.plans.failure.UserError;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -37,7 +37,7 @@ public final class WorkspaceCommand implements Callable<Integer> {
 
     @Command(name = "show", description = "Show the name of the current workspace.", footer = "  skep workspace show")
     int show() {
-        say(current().name());
+        print(current().name());
         return ExitCode.SUCCESS.number();
     }
 
@@ -47,7 +47,7 @@ public final class WorkspaceCommand implements Callable<Integer> {
             footer = "  skep workspace list")
     int list(@Mixin VariableOptions variables) {
         Workspace current = current();
-        workspaces(variables).names().forEach(name -> say((name.equals(current.name()) ? "* " : "  ") + name));
+        workspaces(variables).names().forEach(name -> print((name.equals(current.name()) ? "* " : "  ") + name));
         return ExitCode.SUCCESS.number();
     }
 
@@ -55,15 +55,15 @@ public final class WorkspaceCommand implements Callable<Integer> {
             name = "new",
             description = "Create a workspace and switch to it.",
             footer = "  skep workspace new staging")
-    int make(
+    int create(
             @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name,
             @Mixin VariableOptions variables) {
-        Workspace made = named(name);
+        Workspace workspace = workspaceNamed(name);
         Workspaces workspaces = workspaces(variables);
-        if (workspaces.exists(made)) {
-            throw new UserError("Workspace \"" + name + "\" already exists. To switch to it, run `" + typed("select " + name) + "`.");
+        if (workspaces.exists(workspace)) {
+            throw new UserError("Workspace \"" + name + "\" already exists. To switch to it, run `" + commandLine("select " + name) + "`.");
         }
-        use(made, workspaces);
+        switchTo(workspace, workspaces);
         return ExitCode.SUCCESS.number();
     }
 
@@ -72,12 +72,12 @@ public final class WorkspaceCommand implements Callable<Integer> {
             @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name,
             @Option(names = "--or-create", description = "Create the workspace if it does not exist.") boolean orCreate,
             @Mixin VariableOptions variables) {
-        Workspace wanted = named(name);
-        Workspaces workspaces = wanted.isDefault() ? Workspaces.local(SkepCommand.of(spec)) : workspaces(variables);
-        if (!orCreate && !workspaces.exists(wanted)) {
-            throw new UserError("Workspace \"" + name + "\" does not exist. To create it, run `" + typed("new " + name) + "`.");
+        Workspace workspace = workspaceNamed(name);
+        Workspaces workspaces = workspace.isDefault() ? Workspaces.local(SkepCommand.of(spec)) : workspaces(variables);
+        if (!orCreate && !workspaces.exists(workspace)) {
+            throw new UserError("Workspace \"" + name + "\" does not exist. To create it, run `" + commandLine("new " + name) + "`.");
         }
-        use(wanted, workspaces);
+        switchTo(workspace, workspaces);
         return ExitCode.SUCCESS.number();
     }
 
@@ -95,67 +95,67 @@ public final class WorkspaceCommand implements Callable<Integer> {
             @Mixin VariableOptions variables)
             throws InterruptedException {
         SkepCommand skep = SkepCommand.of(spec);
-        Workspace gone = named(name);
-        if (gone.isDefault()) {
+        Workspace workspace = workspaceNamed(name);
+        if (workspace.isDefault()) {
             throw new UserError("The workspace \"default\" cannot be deleted.");
         }
-        List<VariableInput> given = variables.given(skep.directory());
-        Workspaces workspaces = Workspaces.of(skep, given);
-        if (!workspaces.exists(gone)) {
+        List<VariableInput> inputs = variables.inputs(skep.directory());
+        Workspaces workspaces = Workspaces.of(skep, inputs);
+        if (!workspaces.exists(workspace)) {
             throw new UserError("Workspace \"" + name + "\" does not exist.");
         }
-        if (gone.name().equals(current().name())) {
-            throw new UserError("Workspace \"" + name + "\" is the current workspace and cannot be deleted. Run `" + typed("select default") + "` first.");
+        if (workspace.name().equals(current().name())) {
+            throw new UserError("Workspace \"" + name + "\" is the current workspace and cannot be deleted. Run `" + commandLine("select default") + "` first.");
         }
-        BackendStateStore store = BackendConfig.in(gone, skep, given).store();
+        BackendStateStore store = BackendConfig.forWorkspace(workspace, skep, inputs).store();
         Runnable check = force ? () -> {} : () -> requireEmpty(store, name);
-        if (lock.takesLock()) {
-            store.delete("workspace delete", lock.patience(), check);
+        if (lock.isLockEnabled()) {
+            store.delete("workspace delete", lock.timeout(), check);
         } else {
             check.run();
             store.deleteWithoutLock();
         }
-        workspaces.remove(gone);
-        say("Deleted workspace \"" + name + "\".");
+        workspaces.remove(workspace);
+        print("Deleted workspace \"" + name + "\".");
         return ExitCode.SUCCESS.number();
     }
 
     private void requireEmpty(BackendStateStore store, String name) {
-        int recorded = store.load().map(state -> state.resources().size()).orElse(0);
-        if (recorded > 0) {
-            throw new UserError("Workspace \"" + name + "\" still has " + recorded + " resources in its state. Destroy them first with `SKEP_WORKSPACE=" + name + " " + SkepCommand.of(spec).typed() + " destroy`, or use -force to leave them running unmanaged.");
+        int resourceCount = store.load().map(state -> state.resources().size()).orElse(0);
+        if (resourceCount > 0) {
+            throw new UserError("Workspace \"" + name + "\" still has " + resourceCount + " resources in its state. Destroy them first with `SKEP_WORKSPACE=" + name + " " + SkepCommand.of(spec).invocation() + " destroy`, or use -force to leave them running unmanaged.");
         }
     }
 
     private Workspaces workspaces(VariableOptions variables) {
         SkepCommand skep = SkepCommand.of(spec);
-        return Workspaces.orLocal(skep, variables.given(skep.directory()));
+        return Workspaces.orLocal(skep, variables.inputs(skep.directory()));
     }
 
-    private void use(Workspace wanted, Workspaces workspaces) {
-        String fixed = SkepCommand.of(spec).around().environment().getOrDefault(Workspace.VARIABLE, "");
-        if (!fixed.isEmpty()) {
-            throw new UserError("The workspace is overridden by the environment variable " + Workspace.VARIABLE + "=" + fixed + ". Unset it to select another workspace.");
+    private void switchTo(Workspace workspace, Workspaces workspaces) {
+        String override = SkepCommand.of(spec).context().environment().getOrDefault(Workspace.VARIABLE, "");
+        if (!override.isEmpty()) {
+            throw new UserError("The workspace is overridden by the environment variable " + Workspace.VARIABLE + "=" + override + ". Unset it to select another workspace.");
         }
-        workspaces.register(wanted);
-        wanted.select();
-        say("Switched to workspace \"" + wanted.name() + "\".");
+        workspaces.register(workspace);
+        workspace.select();
+        print("Switched to workspace \"" + workspace.name() + "\".");
     }
 
     private Workspace current() {
         return SkepCommand.of(spec).workspace();
     }
 
-    private Workspace named(String name) {
-        return Workspace.of(name, current().own());
+    private Workspace workspaceNamed(String name) {
+        return Workspace.of(name, current().skepDirectory());
     }
 
-    private String typed(String rest) {
-        return SkepCommand.of(spec).typed() + " workspace " + rest;
+    private String commandLine(String args) {
+        return SkepCommand.of(spec).invocation() + " workspace " + args;
     }
 
-    private void say(String line) {
-        SkepCommand.of(spec).around().out().println(line);
-        SkepCommand.of(spec).around().out().flush();
+    private void print(String line) {
+        SkepCommand.of(spec).context().out().println(line);
+        SkepCommand.of(spec).context().out().flush();
     }
 }

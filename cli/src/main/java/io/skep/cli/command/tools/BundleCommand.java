@@ -72,31 +72,31 @@ public final class BundleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Optional<Topology> topology = topology();
+        Optional<Topology> topology = loadTopology();
         if (topology.isEmpty()) {
             return ExitCode.FAILED.number();
         }
-        RequiredImages needed = RequiredImages.of(topology.get().resources());
-        needed.unknown()
+        RequiredImages required = RequiredImages.of(topology.get().resources());
+        required.unknown()
                 .forEach(address ->
-                        say("Warning: The image of " + address + " is known only after apply. Add it with -image."));
-        SortedSet<String> all = needed.and(images).names();
+                        print("Warning: The image of " + address + " is known only after apply. Add it with -image."));
+        SortedSet<String> imageNames = required.withAdditional(images).names();
         Path file = skep.directory().resolve(out);
-        BundleManifest made = new BundleBuilder(file, engine(all.isEmpty()), all).make(LocalPrograms.real(this::say));
-        say("Wrote %s (%s): %s and %d %s for %s."
+        BundleManifest manifest = new BundleBuilder(file, selectEngine(imageNames.isEmpty()), imageNames).build(LocalPrograms.system(this::print));
+        print("Wrote %s (%s): %s and %d %s for %s."
                 .formatted(
-                        skep.seenFromShell(file),
-                        size(file),
-                        made.engine()
+                        skep.displayPath(file),
+                        formatSize(file),
+                        manifest.engine()
                                 .map(part -> "the engine from " + part.name())
                                 .orElse("no engine"),
-                        made.images().size(),
-                        made.images().size() == 1 ? "image" : "images",
-                        made.architecture().word()));
+                        manifest.images().size(),
+                        manifest.images().size() == 1 ? "image" : "images",
+                        manifest.architecture().dockerName()));
         return ExitCode.SUCCESS.number();
     }
 
-    private Engine engine(boolean alone) {
+    private Engine selectEngine(boolean hasNoImages) {
         if (archive != null && packages != null) {
             throw new UserError("-archive and -packages are mutually exclusive, because a bundle contains only one engine.");
         } else if (archive != null) {
@@ -105,33 +105,33 @@ public final class BundleCommand implements Callable<Integer> {
             return packages.isEmpty()
                     ? new Engine.Fetched()
                     : new Engine.Packages(skep.directory().resolve(packages));
-        } else if (alone) {
+        } else if (hasNoImages) {
             throw new UserError(
                     "There is nothing to bundle: no service uses an image. To bundle an engine, use -archive or -packages.");
         }
         return new Engine.None();
     }
 
-    private Optional<Topology> topology() {
-        CommandContext around = skep.around();
-        LoadedTopology project = LoadedTopology.read(skep, around.rooms().get(), variables);
-        DiagnosticRenderer text = new DiagnosticRenderer(
-                project.sources(), around.terminal().apply(false).paint().ofDiagnostics(), 78);
-        project.problems().forEach(each -> around.err().println(text.render(each)));
-        return project.topology();
+    private Optional<Topology> loadTopology() {
+        CommandContext context = skep.context();
+        LoadedTopology loaded = LoadedTopology.read(skep, context.components().get(), variables);
+        DiagnosticRenderer renderer = new DiagnosticRenderer(
+                loaded.sources(), context.terminal().apply(false).style().diagnosticStyle(), 78);
+        loaded.problems().forEach(each -> context.err().println(renderer.render(each)));
+        return loaded.topology();
     }
 
-    private void say(String line) {
-        PrintWriter shown = skep.around().out();
-        shown.println(line);
-        shown.flush();
+    private void print(String line) {
+        PrintWriter writer = skep.context().out();
+        writer.println(line);
+        writer.flush();
     }
 
-    private static String size(Path file) {
+    private static String formatSize(Path file) {
         try {
-            return BundlePart.megabytes(Files.size(file));
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot read " + file, failed);
+            return BundlePart.formatMegabytes(Files.size(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read " + file, e);
         }
     }
 }

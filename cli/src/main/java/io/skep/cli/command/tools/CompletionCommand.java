@@ -28,8 +28,8 @@ public final class CompletionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        skep.around().out().print(AutoComplete.bash("skep", allCommands.apply(skep.around())));
-        skep.around().out().flush();
+        skep.context().out().print(AutoComplete.bash("skep", allCommands.apply(skep.context())));
+        skep.context().out().flush();
         return ExitCode.SUCCESS.number();
     }
 }

@@ -50,68 +50,68 @@ public final class ConsoleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        CommandContext around = skep.around();
-        Terminal terminal = around.terminal().apply(false);
-        DiagnosticRenderer text = new DiagnosticRenderer(Sources.NONE, terminal.paint().ofDiagnostics(), 78);
-        Diagnostics problems = new Diagnostics();
-        ExpressionSession expressions = new TopologyReader(around.rooms().get().blocks(), skep.environment(), problems)
-                .expressions(skep.directory(), variables.given(skep.directory()));
-        problems.forEach(each -> around.err().println(text.render(each)));
-        boolean failed = problems.hasErrors();
+        CommandContext context = skep.context();
+        Terminal terminal = context.terminal().apply(false);
+        DiagnosticRenderer renderer = new DiagnosticRenderer(Sources.NONE, terminal.style().diagnosticStyle(), 78);
+        Diagnostics diagnostics = new Diagnostics();
+        ExpressionSession expressions = new TopologyReader(context.components().get().blocks(), skep.environment(), diagnostics)
+                .expressionSession(skep.directory(), variables.inputs(skep.directory()));
+        diagnostics.forEach(diagnostic -> context.err().println(renderer.render(diagnostic)));
+        boolean failed = diagnostics.hasErrors();
         Optional<State> state = skep.state();
-        prompt(terminal);
-        BufferedReader lines = UserFiles.reader(around.in());
+        printPrompt(terminal);
+        BufferedReader lines = UserFiles.reader(context.in());
         for (String line = lines.readLine(); line != null && !line.strip().equals("exit"); line = lines.readLine()) {
             if (!line.isBlank()) {
-                failed |= !answered(expressions.answer(new SourceFile("(console)", line)), state, text);
+                failed |= !printResult(expressions.evaluate(new SourceFile("(console)", line)), state, renderer);
             }
-            prompt(terminal);
+            printPrompt(terminal);
         }
-        return (failed && !terminal.reads() ? ExitCode.FAILED : ExitCode.SUCCESS).number();
+        return (failed && !terminal.interactiveInput() ? ExitCode.FAILED : ExitCode.SUCCESS).number();
     }
 
-    private void prompt(Terminal terminal) {
-        if (terminal.reads()) {
-            skep.around().out().print("> ");
-            skep.around().out().flush();
+    private void printPrompt(Terminal terminal) {
+        if (terminal.interactiveInput()) {
+            skep.context().out().print("> ");
+            skep.context().out().flush();
         }
     }
 
-    private boolean answered(ExpressionSession.Answer answer, Optional<State> state, DiagnosticRenderer text) {
-        PrintWriter err = skep.around().err();
-        for (Diagnostic problem : answer.problems()) {
-            err.println(text.render(problem));
+    private boolean printResult(ExpressionSession.EvaluationResult result, Optional<State> state, DiagnosticRenderer renderer) {
+        PrintWriter err = skep.context().err();
+        for (Diagnostic diagnostic : result.diagnostics()) {
+            err.println(renderer.render(diagnostic));
         }
-        if (answer.value().isEmpty() && answer.problems().isEmpty()) {
+        if (result.value().isEmpty() && result.diagnostics().isEmpty()) {
             err.println("This expression has no value because of an earlier error.");
         }
         err.flush();
-        answer.value()
-                .map(value -> now(value, state))
-                .ifPresent(value -> skep.around().out().println(OutputView.one(value)));
-        skep.around().out().flush();
-        return answer.value().isPresent();
+        result.value()
+                .map(value -> resolveFromState(value, state))
+                .ifPresent(value -> skep.context().out().println(OutputView.renderValue(value)));
+        skep.context().out().flush();
+        return result.value().isPresent();
     }
 
     /**
      * Replaces "known after apply" values with those in the state. Returns the value unchanged unless the state has all
      * of them.
      */
-    private Value now(Value value, Optional<State> state) {
-        if (state.isEmpty() || !OpaqueValues.hasLater(value)) {
+    private Value resolveFromState(Value value, Optional<State> state) {
+        if (state.isEmpty() || !OpaqueValues.containsUnknown(value)) {
             return value;
         }
-        ExpressionResolver recorded = new ExpressionResolver(
-                (address, name) -> output(state.get(), address, name), Map.of(), Functions.in(skep.directory()));
+        ExpressionResolver resolver = new ExpressionResolver(
+                (address, name) -> findOutput(state.get(), address, name), Map.of(), Functions.in(skep.directory()));
         try {
-            return recorded.resolve(value);
+            return resolver.resolve(value);
         } catch (UserError _) {
             return value; // Not in the state yet, so it prints as "known after apply".
         }
     }
 
-    private static Optional<Value> output(State state, Address address, String name) {
-        return state.recorded(address)
-                .flatMap(found -> Optional.ofNullable(found.outputs().entries().get(name)));
+    private static Optional<Value> findOutput(State state, Address address, String name) {
+        return state.resource(address)
+                .flatMap(resourceState -> Optional.ofNullable(resourceState.outputs().entries().get(name)));
     }
 }

@@ -38,55 +38,55 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<BlockType> blocks = skep.around().rooms().get().blocks();
-        skep.around().out().println(path.isEmpty() ? names(blocks) : explained(blocks));
-        skep.around().out().flush();
+        List<BlockType> blocks = skep.context().components().get().blocks();
+        skep.context().out().println(path.isEmpty() ? names(blocks) : explain(blocks));
+        skep.context().out().flush();
         return ExitCode.SUCCESS.number();
     }
 
     private String names(List<BlockType> blocks) {
         List<String> names = blocks.stream().map(BlockType::name).toList();
-        return "Blocks of a topology: " + String.join(", ", names) + "\nFor details, run: " + skep.typed() + " explain "
+        return "Blocks of a topology: " + String.join(", ", names) + "\nFor details, run: " + skep.invocation() + " explain "
                 + names.getFirst();
     }
 
-    private String explained(List<BlockType> blocks) {
-        List<String> words = List.of(path.split("\\.", -1));
+    private String explain(List<BlockType> blocks) {
+        List<String> segments = List.of(path.split("\\.", -1));
         Schema schema = blocks.stream()
-                .filter(block -> block.name().equals(words.getFirst()))
+                .filter(block -> block.name().equals(segments.getFirst()))
                 .findFirst()
                 .map(BlockType::schema)
-                .orElseThrow(() -> unknown(
-                        words.getFirst(),
+                .orElseThrow(() -> unknownName(
+                        segments.getFirst(),
                         "a topology",
                         blocks.stream().map(BlockType::name).toList()));
-        for (int place = 1; place < words.size(); place++) {
-            String word = words.get(place);
-            String within = String.join(".", words.subList(0, place));
-            Optional<Attribute> attribute = schema.attribute(word);
-            if (attribute.isPresent() && place == words.size() - 1) {
-                return text().of(attribute.get());
+        for (int index = 1; index < segments.size(); index++) {
+            String segment = segments.get(index);
+            String parentPath = String.join(".", segments.subList(0, index));
+            Optional<Attribute> attribute = schema.attribute(segment);
+            if (attribute.isPresent() && index == segments.size() - 1) {
+                return view().render(attribute.get());
             }
             Schema outer = schema;
-            Nested block = schema.block(word).orElseThrow(() -> unknown(word, within, names(outer)));
+            Nested block = schema.block(segment).orElseThrow(() -> unknownName(segment, parentPath, names(outer)));
             schema = block.schema();
             if (!block.labelled().isEmpty()) {
-                place++;
-                if (place == words.size()) {
-                    return text().labels(block);
+                index++;
+                if (index == segments.size()) {
+                    return view().renderLabels(block);
                 }
-                String label = words.get(place);
+                String label = segments.get(index);
                 schema = block.labelled()
                         .schema(label)
-                        .orElseThrow(() -> unknown(
-                                label, within + "." + word, block.labelled().names()));
+                        .orElseThrow(() -> unknownName(
+                                label, parentPath + "." + segment, block.labelled().names()));
             }
         }
-        return text().of(schema);
+        return view().render(schema);
     }
 
-    private FieldsView text() {
-        return new FieldsView(path, skep.typed());
+    private FieldsView view() {
+        return new FieldsView(path, skep.invocation());
     }
 
     private static List<String> names(Schema schema) {
@@ -96,7 +96,7 @@ public final class ExplainCommand implements Callable<Integer> {
                 .toList();
     }
 
-    private static UserError unknown(String word, String within, Collection<String> known) {
-        return new UserError("\"" + word + "\" is not a block or field in " + within + "." + NameSuggester.closest(word, known).map(near -> " Did you mean \"" + near + "\"?").orElse("") + " Valid names: " + String.join(", ", known));
+    private static UserError unknownName(String segment, String parentPath, Collection<String> validNames) {
+        return new UserError("\"" + segment + "\" is not a block or field in " + parentPath + "." + NameSuggester.closest(segment, validNames).map(suggestion -> " Did you mean \"" + suggestion + "\"?").orElse("") + " Valid names: " + String.join(", ", validNames));
     }
 }

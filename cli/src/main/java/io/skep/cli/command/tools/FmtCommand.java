@@ -1,11 +1,12 @@
 package io.skep.cli.command.tools;
 
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.files.SourceFileWriter;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.diff.UnifiedDiff;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.files.FormatTargets;
+import io.skep.plans.files.SourceFileWriter;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Sources;
@@ -26,7 +27,7 @@ import picocli.CommandLine.ParentCommand;
         description = {"Format *.hcl and *.skepvars files.", "Changes only white space."},
         footer = {"  skep fmt", "  skep fmt -check -diff -recursive"})
 public final class FmtCommand implements Callable<Integer> {
-    private static final String INPUT = "-";
+    private static final String STDIN = "-";
 
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -67,79 +68,79 @@ public final class FmtCommand implements Callable<Integer> {
     private boolean list;
 
     @Option(names = "--no-color", description = "Disable colored output.")
-    private boolean noColour;
+    private boolean noColor;
 
-    private boolean refused;
-    private boolean differed;
+    private boolean hasErrors;
+    private boolean hasUnformatted;
 
     @Override
     public Integer call() {
-        if (targets.contains(INPUT)) {
+        if (targets.contains(STDIN)) {
             if (targets.size() > 1) {
                 throw new UserError("\"-\" means standard input and cannot be combined with other files or directories.");
             }
-            standardInput();
+            formatStandardInput();
         } else {
-            FormatTargets.below(skep.directory(), targets, recursive).forEach(this::file);
+            FormatTargets.find(skep.directory(), targets, recursive).forEach(this::formatFile);
         }
-        skep.around().out().flush();
-        ExitCode exit = refused ? ExitCode.FAILED : check && differed ? ExitCode.UNFORMATTED : ExitCode.SUCCESS;
+        skep.context().out().flush();
+        ExitCode exit = hasErrors ? ExitCode.FAILED : check && hasUnformatted ? ExitCode.UNFORMATTED : ExitCode.SUCCESS;
         return exit.number();
     }
 
-    private void standardInput() {
-        SourceFile source = FormatTargets.read(skep.around().in());
-        Optional<String> formatted = formatted(FormatTargets.format(source));
+    private void formatStandardInput() {
+        SourceFile source = FormatTargets.read(skep.context().in());
+        Optional<String> formatted = formattedOrReport(FormatTargets.format(source));
         if (formatted.isEmpty()) {
             return;
         }
-        differed = !formatted.get().equals(source.text());
+        hasUnformatted = !formatted.get().equals(source.text());
         if (diff) {
-            printDifference(source.name(), source.text(), formatted.get());
+            printDiff(source.name(), source.text(), formatted.get());
         } else if (!check) {
-            skep.around().data().print(formatted.get());
+            skep.context().dataOut().print(formatted.get());
         }
     }
 
-    private void file(Path path) {
-        String name = skep.seenFromShell(path).toString();
-        FormatTargets.Outcome outcome = FormatTargets.format(path, name);
-        Optional<String> formatted = formatted(outcome).filter(text -> !text.equals(outcome.written()));
+    private void formatFile(Path path) {
+        String name = skep.displayPath(path).toString();
+        FormatTargets.Result outcome = FormatTargets.format(path, name);
+        Optional<String> formatted = formattedOrReport(outcome).filter(text -> !text.equals(outcome.original()));
         if (formatted.isEmpty()) {
             return;
         }
-        differed = true;
+        hasUnformatted = true;
         if (list) {
-            skep.around().out().println(name);
+            skep.context().out().println(name);
         }
         if (diff) {
-            printDifference(name, outcome.written(), formatted.get());
+            printDiff(name, outcome.original(), formatted.get());
         }
         if (write && !check) {
             SourceFileWriter.write(path, formatted.get());
         }
     }
 
-    private Optional<String> formatted(FormatTargets.Outcome outcome) {
+    private Optional<String> formattedOrReport(FormatTargets.Result outcome) {
         if (outcome.formatted().isEmpty()) {
-            refused = true;
+            hasErrors = true;
             // The lines of a variable file may contain secrets.
-            boolean shown = !outcome.source().name().endsWith(FormatTargets.VARIABLES);
-            Sources sources = name -> shown ? Optional.of(outcome.source()) : Optional.empty();
-            DiagnosticRenderer text = new DiagnosticRenderer(sources, paint().ofDiagnostics(), 78);
+            boolean showSource = !outcome.source().name().endsWith(FormatTargets.VARIABLES_EXTENSION);
+            Sources sources = name -> showSource ? Optional.of(outcome.source()) : Optional.empty();
+            DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style().diagnosticStyle(), 78);
             for (Diagnostic problem : outcome.problems()) {
-                skep.around().err().println(text.render(shown ? problem : problem.redacted()));
+                skep.context().err().println(renderer.render(showSource ? problem : problem.redacted()));
             }
-            skep.around().err().flush();
+            skep.context().err().flush();
         }
         return outcome.formatted();
     }
 
-    private void printDifference(String name, String before, String after) {
-        skep.around().data().print(UnifiedDiff.of(name, before, after, paint()));
+    private void printDiff(String name, String before, String after) {
+        skep.context().dataOut().print(UnifiedDiff.of(name, before, after, style()));
     }
 
-    private AnsiStyle paint() {
-        return skep.around().terminal().apply(noColour).paint();
+    private AnsiStyle style() {
+        return skep.context().terminal().apply(noColor).style();
     }
 }

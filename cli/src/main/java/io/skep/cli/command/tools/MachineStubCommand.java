@@ -22,6 +22,6 @@ public final class MachineStubCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return new DockerMachine(skep.typed() + " machine", skep.around()).run(List.of());
+        return new DockerMachine(skep.invocation() + " machine", skep.context()).run(List.of());
     }
 }

@@ -8,10 +8,10 @@ import io.skep.cli.testrunner.CompositeTestReporter;
 import io.skep.cli.testrunner.HumanTestReporter;
 import io.skep.cli.testrunner.JsonTestReporter;
 import io.skep.cli.testrunner.JunitTestReporter;
-import io.skep.cli.testrunner.TestFiles;
 import io.skep.cli.testrunner.TestReporter;
 import io.skep.cli.testrunner.TestSuiteRunner;
 import io.skep.cli.view.progress.JsonProgress;
+import io.skep.plans.testing.TestFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,10 +40,10 @@ public final class TestCommand implements Callable<Integer> {
 
     @Option(
             names = "--test-directory",
-            defaultValue = TestFiles.FOLDER,
+            defaultValue = TestFiles.DEFAULT_DIRECTORY,
             paramLabel = "DIR",
             description = "A directory with test files, in addition to the topology's own. Default: tests.")
-    private Path directory = Path.of(TestFiles.FOLDER);
+    private Path directory = Path.of(TestFiles.DEFAULT_DIRECTORY);
 
     @Option(names = "--filter", paramLabel = "FILE", description = "Run only this test file. Repeatable.")
     private final List<String> filters = new ArrayList<>();
@@ -61,37 +61,37 @@ public final class TestCommand implements Callable<Integer> {
     private @Nullable Path junit;
 
     @Option(names = "--no-color", description = "Disable colored output. NO_COLOR in the environment does the same.")
-    private boolean noColour;
+    private boolean noColor;
 
     @Override
     public Integer call() throws InterruptedException {
-        TestReporter report = report();
-        TestFiles found = TestFiles.read(skep.directory(), directory, filters);
-        report.unreadable(found.problems().list(), found.sources());
-        if (found.problems().hasErrors()) {
+        TestReporter reporter = createReporter();
+        TestFiles testFiles = TestFiles.read(skep.directory(), directory, filters);
+        reporter.invalidFiles(testFiles.problems().list(), testFiles.sources());
+        if (testFiles.problems().hasErrors()) {
             return ExitCode.FAILED.number();
         }
-        boolean success = new TestSuiteRunner(skep, variables.given(skep.directory()), report)
-                .play(found.files())
-                .success();
+        boolean success = new TestSuiteRunner(skep, variables.inputs(skep.directory()), reporter)
+                .run(testFiles.files())
+                .isSuccess();
         return (success ? ExitCode.SUCCESS : ExitCode.FAILED).number();
     }
 
-    private TestReporter report() {
+    private TestReporter createReporter() {
         return junit == null
-                ? shown()
+                ? consoleReporter()
                 : new CompositeTestReporter(
-                        List.of(shown(), new JunitTestReporter(skep.directory().resolve(junit))));
+                        List.of(consoleReporter(), new JunitTestReporter(skep.directory().resolve(junit))));
     }
 
-    private TestReporter shown() {
-        CommandContext around = skep.around();
+    private TestReporter consoleReporter() {
+        CommandContext context = skep.context();
         return json
-                ? new JsonTestReporter(new JsonProgress(around.out(), around.pace()::now), verbose)
+                ? new JsonTestReporter(new JsonProgress(context.out(), context.pace()::now), verbose)
                 : new HumanTestReporter(
-                        around.out(),
-                        around.err(),
-                        around.terminal().apply(noColour).paint(),
+                        context.out(),
+                        context.err(),
+                        context.terminal().apply(noColor).style(),
                         verbose);
     }
 }

@@ -4,8 +4,8 @@ import io.skep.cli.operation.ApplyWorkflow;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.plan.Plan;
 import io.skep.plans.failure.UserError;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -30,7 +30,7 @@ public final class ApplyCommand implements Callable<Integer> {
     @Option(
             names = "--auto-approve",
             description = "Skip approval of the plan, and of what it needs installed on this machine.")
-    private boolean approved;
+    private boolean autoApprove;
 
     @Option(names = "--destroy", description = "Destroy everything; the same as skep destroy.")
     private boolean destroy;
@@ -38,30 +38,30 @@ public final class ApplyCommand implements Callable<Integer> {
     @Option(
             names = "--skip-preflight",
             description = "Skip the checks of hosts, engines and the swarm that run before the first step.")
-    private boolean skipsPreflight;
+    private boolean skipPreflight;
 
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "A saved plan, which is applied without asking.")
     private @Nullable Path file;
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> file == null ? planAndApply(work) : applySaved(work, file));
+        return options.run(session -> file == null ? planAndApply(session) : applySaved(session, file));
     }
 
-    private ExitCode planAndApply(CommandSession work) throws InterruptedException {
-        return work.withTopology((topology, project) -> new ApplyWorkflow(work, options.shown(), approved, !skipsPreflight)
-                .planAndApply(topology, project, destroy));
+    private ExitCode planAndApply(CommandSession session) throws InterruptedException {
+        return session.withTopology((topology, loaded) -> new ApplyWorkflow(session, options.output(), autoApprove, !skipPreflight)
+                .planAndApply(topology, loaded, destroy));
     }
 
-    private ExitCode applySaved(CommandSession work, Path typed) throws InterruptedException {
-        if (destroy || options.planning().decides()) {
+    private ExitCode applySaved(CommandSession session, Path planFile) throws InterruptedException {
+        if (destroy || options.planning().hasPlanShapingOptions()) {
             throw new UserError("-target, -exclude, -replace, -refresh-only, -forget-unreachable and -destroy" + " cannot be used with a saved plan, which is applied as is." + " Pass them to `skep plan` instead, or run `skep apply` without a plan file.");
         }
-        Plan plan = work.saved(typed);
-        return new ApplyWorkflow(work, options.shown(), approved, !skipsPreflight)
+        Plan plan = session.loadSavedPlan(planFile);
+        return new ApplyWorkflow(session, options.output(), autoApprove, !skipPreflight)
                 .apply(
                         plan,
-                        work.resolving(plan),
-                        plan.terms().mode() == PlanOptions.Mode.DESTROY ? "destroy" : "apply");
+                        session.resolverFor(plan),
+                        plan.metadata().mode() == PlanOptions.Mode.DESTROY ? "destroy" : "apply");
     }
 }

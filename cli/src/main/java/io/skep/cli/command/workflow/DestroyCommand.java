@@ -17,11 +17,11 @@ public final class DestroyCommand implements Callable<Integer> {
     private final SessionOptions options = new SessionOptions();
 
     @Option(names = "--auto-approve", description = "Skip interactive approval.")
-    private boolean approved;
+    private boolean autoApprove;
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> work.withTopology((topology, project) ->
-                new ApplyWorkflow(work, options.shown(), approved).planAndApply(topology, project, true)));
+        return options.run(session -> session.withTopology((topology, loaded) ->
+                new ApplyWorkflow(session, options.output(), autoApprove).planAndApply(topology, loaded, true)));
     }
 }

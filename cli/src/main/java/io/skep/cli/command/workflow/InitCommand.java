@@ -2,15 +2,15 @@ package io.skep.cli.command.workflow;
 
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.files.GeneratedFiles;
-import io.skep.cli.init.AnsibleInventoryReader;
 import io.skep.cli.init.InitialTopology;
-import io.skep.cli.init.Inventory;
-import io.skep.cli.init.InventoryHost;
-import io.skep.cli.init.VagrantInventory;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.drivers.generic.inventory.AnsibleInventoryReader;
+import io.skep.drivers.generic.inventory.Inventory;
+import io.skep.drivers.generic.inventory.InventoryHost;
+import io.skep.drivers.generic.inventory.VagrantInventory;
 import io.skep.drivers.generic.sshconfig.LocalUser;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
             "  vagrant ssh-config | skep init -vagrant -"
         })
 public final class InitCommand implements Callable<Integer> {
-    private static final int MANY = 3;
+    private static final int DEFAULT_MANAGER_COUNT = 3;
 
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before the command is called
@@ -101,107 +101,107 @@ public final class InitCommand implements Callable<Integer> {
             new InitExample(skep).run(example);
             return ExitCode.SUCCESS.number();
         }
-        if (namesNothing() && hasTopology()) {
-            skep.around()
+        if (hasNoArguments() && hasTopology()) {
+            skep.context()
                     .out()
-                    .println("This directory has a topology, and skep needs no init. Run: " + skep.typed() + " plan");
+                    .println("This directory has a topology, and skep needs no init. Run: " + skep.invocation() + " plan");
             return ExitCode.SUCCESS.number();
         }
         if (!out.endsWith(".hcl")) {
             throw new UserError("Invalid output file " + out + ": the name must end in .hcl.");
         }
         GeneratedFiles files = new GeneratedFiles(skep.directory());
-        files.refuse(out);
-        List<InventoryHost> machines = machines();
-        Optional<Inventory> inventory = Optional.ofNullable(ansible).map(this::inventory);
-        List<InventoryHost> listed = inventory.map(Inventory::machines).orElse(List.of());
-        machines.addAll(listed);
-        List<String> remarks = new ArrayList<>(inventory.map(Inventory::remarks).orElse(List.of()));
-        if (machines.isEmpty() && inventory.isPresent()) {
-            throw new UserError(("The inventory " + ansible + " has no host that uses SSH.\n" + String.join("\n", remarks))
+        files.requireAbsent(out);
+        List<InventoryHost> hosts = readHosts();
+        Optional<Inventory> inventory = Optional.ofNullable(ansible).map(this::readInventory);
+        List<InventoryHost> inventoryHosts = inventory.map(Inventory::machines).orElse(List.of());
+        hosts.addAll(inventoryHosts);
+        List<String> notes = new ArrayList<>(inventory.map(Inventory::notes).orElse(List.of()));
+        if (hosts.isEmpty() && inventory.isPresent()) {
+            throw new UserError(("The inventory " + ansible + " has no host that uses SSH.\n" + String.join("\n", notes))
                     .strip());
         }
-        if (machines.isEmpty()) {
+        if (hosts.isEmpty()) {
             throw new UserError(
                     "No hosts were specified. Run one of: skep init -example quickstart, skep init ssh://user@host," + " skep init -vagrant FILE, skep init -ansible INVENTORY");
         }
-        Set<String> group = inventory.map(Inventory::managers).orElse(Set.of());
-        List<InventoryHost> chosen = managers(
-                machines,
-                listed.stream().filter(each -> group.contains(each.name())).toList(),
-                remarks);
-        files.write(out, new InitialTopology(machines, chosen).of(out));
-        tell(machines, chosen.size(), remarks);
+        Set<String> managerGroup = inventory.map(Inventory::managers).orElse(Set.of());
+        List<InventoryHost> managerHosts = selectManagers(
+                hosts,
+                inventoryHosts.stream().filter(each -> managerGroup.contains(each.name())).toList(),
+                notes);
+        files.write(out, new InitialTopology(hosts, managerHosts).render(out));
+        printSummary(hosts, managerHosts.size(), notes);
         return ExitCode.SUCCESS.number();
     }
 
-    private List<InventoryHost> managers(List<InventoryHost> machines, List<InventoryHost> group, List<String> remarks) {
-        if (!group.isEmpty()) {
+    private List<InventoryHost> selectManagers(List<InventoryHost> hosts, List<InventoryHost> managerGroup, List<String> notes) {
+        if (!managerGroup.isEmpty()) {
             if (managers <= 0) {
-                remarks.add("The managers are the hosts in the inventory's group of managers.");
-                return group;
+                notes.add("The managers are the hosts in the inventory's group of managers.");
+                return managerGroup;
             }
-            remarks.add("The inventory's group of managers is ignored, because -managers selects the first hosts.");
+            notes.add("The inventory's group of managers is ignored, because -managers selects the first hosts.");
         }
-        int first = managers > 0 ? managers : machines.size() < MANY ? 1 : MANY;
-        if (first > machines.size()) {
+        int managerCount = managers > 0 ? managers : hosts.size() < DEFAULT_MANAGER_COUNT ? 1 : DEFAULT_MANAGER_COUNT;
+        if (managerCount > hosts.size()) {
             throw new UserError(
-                    "Cannot choose " + first + " managers from only " + machines.size() + " hosts.");
+                    "Cannot choose " + managerCount + " managers from only " + hosts.size() + " hosts.");
         }
-        return machines.subList(0, first);
+        return hosts.subList(0, managerCount);
     }
 
     /**
      * Returns whether no visible argument was given, as in Terraform's {@code init}, which pipelines run before every
      * plan.
      */
-    private boolean namesNothing() {
+    private boolean hasNoArguments() {
         return spec.commandLine().getParseResult().matchedArgs().stream().allMatch(ArgSpec::hidden);
     }
 
     private boolean hasTopology() {
-        return !LoadedTopology.read(skep, skep.around().rooms().get(), List.of())
+        return !LoadedTopology.read(skep, skep.context().components().get(), List.of())
                 .files()
                 .isEmpty();
     }
 
-    private List<InventoryHost> machines() {
-        List<InventoryHost> machines = new ArrayList<>();
-        addresses.forEach(each -> machines.add(InventoryHost.typed(each, Optional.ofNullable(key))));
-        String ofVagrant = vagrant;
-        if (ofVagrant != null) {
-            String name = ofVagrant.equals("-") ? "standard input" : ofVagrant;
-            LocalUser person = LocalUser.ours(skep.around().environment());
-            machines.addAll(new VagrantInventory(name, text(ofVagrant), person).machines());
+    private List<InventoryHost> readHosts() {
+        List<InventoryHost> hosts = new ArrayList<>();
+        addresses.forEach(each -> hosts.add(InventoryHost.parse(each, Optional.ofNullable(key))));
+        String vagrantFile = vagrant;
+        if (vagrantFile != null) {
+            String name = vagrantFile.equals("-") ? "standard input" : vagrantFile;
+            LocalUser localUser = LocalUser.current(skep.context().environment());
+            hosts.addAll(new VagrantInventory(name, readText(vagrantFile), localUser).machines());
         }
-        return machines;
+        return hosts;
     }
 
-    private Inventory inventory(String path) {
+    private Inventory readInventory(String path) {
         AnsibleInventoryReader reader =
-                new AnsibleInventoryReader(skep.directory(), skep.around().environment());
-        return path.equals("-") ? reader.read("standard input", text(path)) : reader.read(path);
+                new AnsibleInventoryReader(skep.directory(), skep.context().environment());
+        return path.equals("-") ? reader.read("standard input", readText(path)) : reader.read(path);
     }
 
-    private String text(String file) {
+    private String readText(String file) {
         try {
             return file.equals("-")
-                    ? UserFiles.text(skep.around().in())
-                    : UserFiles.text(skep.directory().resolve(file));
-        } catch (IOException failed) {
-            throw new UserError("Cannot read " + file + ": " + failed.getMessage(), failed);
+                    ? UserFiles.readText(skep.context().in())
+                    : UserFiles.readText(skep.directory().resolve(file));
+        } catch (IOException e) {
+            throw new UserError("Cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 
-    private void tell(List<InventoryHost> machines, int first, List<String> remarks) {
+    private void printSummary(List<InventoryHost> hosts, int managerCount, List<String> notes) {
         StringBuilder text = new StringBuilder("Wrote ").append(out);
-        text.append(": ").append(machines.size()).append(machines.size() == 1 ? " host, including " : " hosts, including ");
-        text.append(first).append(first == 1 ? " manager.\n" : " managers.\n");
-        remarks.forEach(remark -> text.append("  ").append(remark).append('\n'));
+        text.append(": ").append(hosts.size()).append(hosts.size() == 1 ? " host, including " : " hosts, including ");
+        text.append(managerCount).append(managerCount == 1 ? " manager.\n" : " managers.\n");
+        notes.forEach(note -> text.append("  ").append(note).append('\n'));
         text.append(
                 "\nskep must know each host's SSH host key. Fetch any missing key, and verify it against the key on the host:\n");
-        machines.forEach(each -> text.append("  ").append(each.keyscan()).append('\n'));
-        text.append("\nThen run: ").append(skep.typed()).append(" plan");
-        skep.around().out().println(text);
+        hosts.forEach(each -> text.append("  ").append(each.keyscanCommand()).append('\n'));
+        text.append("\nThen run: ").append(skep.invocation()).append(" plan");
+        skep.context().out().println(text);
     }
 }

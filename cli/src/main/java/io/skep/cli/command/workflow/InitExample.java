@@ -13,21 +13,21 @@ import java.util.stream.Collectors;
 record InitExample(SkepCommand skep) {
 
     void run(String name) {
-        PrintWriter out = skep.around().out();
+        PrintWriter out = skep.context().out();
         if (name.isEmpty()) {
             out.println(catalog());
             return;
         }
-        Example example = Example.named(name).orElseThrow(() -> unknown(name));
+        Example example = Example.find(name).orElseThrow(() -> unknownExample(name));
         ExampleWriter.Result result = new ExampleWriter(skep.directory()).write(example);
         out.println("Wrote the example \"" + name + "\": " + example.summary() + ".\n");
         result.created().forEach(file -> out.println("  created  " + file));
         result.extended().forEach(file -> out.println("  extended " + file));
         result.kept().forEach(file -> out.println("  kept     " + file + " (already exists)"));
-        out.println("\nNext, run: " + skep.typed() + " " + example.firstCommand());
+        out.println("\nNext, run: " + skep.invocation() + " " + example.firstCommand());
     }
 
-    private static UserError unknown(String name) {
+    private static UserError unknownExample(String name) {
         List<String> names = Example.ALL.stream().map(Example::name).toList();
         String suggestion = NameSuggester.closest(name, names)
                 .map(closest -> " Did you mean \"" + closest + "\"?")

@@ -38,42 +38,42 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(
             names = "--detailed-exitcode",
             description = "Exit with 2 if there are changes, and with 0 if there are none.")
-    private boolean detailed;
+    private boolean detailedExitCode;
 
     @Option(names = "--destroy", description = "Plan to destroy everything.")
     private boolean destroy;
 
     @Override
     public Integer call() throws Exception {
-        return options.doing(work -> work.withTopology((topology, project) -> plan(work, topology, project)));
+        return options.run(session -> session.withTopology((topology, loaded) -> plan(session, topology, loaded)));
     }
 
-    private ExitCode plan(CommandSession work, Topology topology, LoadedTopology project) throws InterruptedException {
-        Optional<Plan> planned = work.plan(topology, project, destroy);
+    private ExitCode plan(CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
+        Optional<Plan> planned = session.plan(topology, loaded, destroy);
         if (planned.isEmpty()) {
-            return work.unplanned();
+            return session.planFailureExitCode();
         }
         Plan plan = planned.get();
-        SortedMap<String, Value> known = work.knownOutputs();
-        boolean same = PlanView.sameAsBefore(plan, known);
-        work.show(plan, known);
+        SortedMap<String, Value> priorOutputs = session.priorOutputs();
+        boolean unchanged = PlanView.hasNoChanges(plan, priorOutputs);
+        session.show(plan, priorOutputs);
         Optional<Path> file = Optional.ofNullable(out);
         file.ifPresent(path -> PlanFile.write(
                 options.skep().directory().resolve(path),
                 plan,
-                work.types(),
-                work.keeping().sealing()));
-        if (!same || file.isPresent()) {
-            work.report().advice(advice(plan, file));
+                session.types(),
+                session.backend().encryption()));
+        if (!unchanged || file.isPresent()) {
+            session.reporter().hint(nextStepHint(plan, file));
         }
-        return (detailed || options.planning().expectsNothing()) && !same ? ExitCode.CHANGES : ExitCode.SUCCESS;
+        return (detailedExitCode || options.planning().expectsNoChanges()) && !unchanged ? ExitCode.CHANGES : ExitCode.SUCCESS;
     }
 
-    private String advice(Plan plan, Optional<Path> file) {
-        String apply = options.skep().typed() + (destroy && file.isEmpty() ? " destroy" : " apply");
-        Set<String> open = plan.variables().keySet();
-        return file.map(path -> "\nSaved the plan. To perform exactly these actions, run:\n  " + apply + options.planning().typedVariables(open) + " " + io.skep.plans.remote.Command.quoted(List.of(path.toString())))
+    private String nextStepHint(Plan plan, Optional<Path> file) {
+        String command = options.skep().invocation() + (destroy && file.isEmpty() ? " destroy" : " apply");
+        Set<String> nonSensitive = plan.variables().keySet();
+        return file.map(path -> "\nSaved the plan. To perform exactly these actions, run:\n  " + command + options.planning().variableArguments(nonSensitive) + " " + io.skep.plans.remote.Command.quoteAll(List.of(path.toString())))
                 .orElseGet(() ->
-                        "\nTo perform these actions, run:\n  " + apply + options.planning().typedAgain(open));
+                        "\nTo perform these actions, run:\n  " + command + options.planning().toArguments(nonSensitive));
     }
 }

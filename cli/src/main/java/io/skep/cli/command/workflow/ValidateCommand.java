@@ -7,7 +7,6 @@ import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.VariableOptions;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.cli.testrunner.TestFiles;
 import io.skep.cli.view.plan.DiagnosticJson;
 import io.skep.plans.core.config.UnsetVariable;
 import io.skep.plans.core.config.VariableInput;
@@ -15,6 +14,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.testing.TestFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,67 +42,67 @@ public final class ValidateCommand implements Callable<Integer> {
 
     @Option(
             names = "--test-directory",
-            defaultValue = TestFiles.FOLDER,
+            defaultValue = TestFiles.DEFAULT_DIRECTORY,
             paramLabel = "DIR",
             description = "A directory with test files, in addition to the topology's own. Default: tests.")
-    private Path tests = Path.of(TestFiles.FOLDER);
+    private Path testDirectory = Path.of(TestFiles.DEFAULT_DIRECTORY);
 
     @Option(names = "--no-tests", description = "Do not check test files.")
     private boolean noTests;
 
     @Option(names = "--no-color", description = "Disable colored output.")
-    private boolean noColour;
+    private boolean noColor;
 
     @Override
     public Integer call() {
-        CommandContext around = skep.around();
-        Components rooms = around.rooms().get();
-        Checked checked = check(rooms);
-        LoadedTopology project = checked.project();
-        List<Diagnostic> problems = new ArrayList<>(checked.problems());
-        Sources sources = project.sources();
+        CommandContext context = skep.context();
+        Components components = context.components().get();
+        CheckResult result = check(components);
+        LoadedTopology loaded = result.loaded();
+        List<Diagnostic> problems = new ArrayList<>(result.problems());
+        Sources sources = loaded.sources();
         if (!noTests) {
-            TestFiles found = TestFiles.read(skep.directory(), tests, List.of());
-            problems.addAll(found.allProblems(project.topology(), project.reader(), project.policies()));
-            sources = sources.or(found.sources());
+            TestFiles testFiles = TestFiles.read(skep.directory(), testDirectory, List.of());
+            problems.addAll(testFiles.allProblems(loaded.topology(), loaded.reader(), loaded.policies()));
+            sources = sources.or(testFiles.sources());
         }
-        boolean valid = valid(problems);
+        boolean valid = hasNoErrors(problems);
         if (json) {
-            around.out().println(DiagnosticJson.document(problems, sources));
+            context.out().println(DiagnosticJson.document(problems, sources));
         } else {
-            AnsiStyle paint = around.terminal().apply(noColour).paint();
-            DiagnosticRenderer text = new DiagnosticRenderer(sources, paint.ofDiagnostics(), 78);
-            problems.forEach(each -> around.err().println(text.render(each)));
+            AnsiStyle style = context.terminal().apply(noColor).style();
+            DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style.diagnosticStyle(), 78);
+            problems.forEach(each -> context.err().println(renderer.render(each)));
             if (valid) {
-                around.out().println(paint.green("The topology is valid.") + " " + project.contents());
+                context.out().println(style.green("The topology is valid.") + " " + loaded.summary());
             }
         }
         return (valid ? ExitCode.SUCCESS : ExitCode.FAILED).number();
     }
 
-    private record Checked(LoadedTopology project, List<Diagnostic> problems) {}
+    private record CheckResult(LoadedTopology loaded, List<Diagnostic> problems) {}
 
     /**
      * Loads and checks the topology. Unset variables are treated as unknown, as in Terraform. If a known value is
      * required, as for a count, they are reported as missing.
      */
-    private Checked check(Components rooms) {
-        List<VariableInput> given = new ArrayList<>(variables.given(skep.directory()));
-        LoadedTopology project = LoadedTopology.read(skep, rooms, List.copyOf(given));
-        List<UnsetVariable> unset = project.reader().unsetVariables();
+    private CheckResult check(Components components) {
+        List<VariableInput> inputs = new ArrayList<>(variables.inputs(skep.directory()));
+        LoadedTopology loaded = LoadedTopology.read(skep, components, List.copyOf(inputs));
+        List<UnsetVariable> unset = loaded.reader().unsetVariables();
         if (!unset.isEmpty()) {
-            unset.forEach(variable -> given.add(variable.unknown()));
-            LoadedTopology withUnknowns = LoadedTopology.read(skep, rooms, given).unresolved();
-            List<Diagnostic> problems = new ArrayList<>(withUnknowns.allProblems(rooms));
-            if (valid(problems)) {
-                unset.forEach(variable -> problems.add(variable.warning()));
-                return new Checked(withUnknowns, problems);
+            unset.forEach(variable -> inputs.add(variable.toUnknownInput()));
+            LoadedTopology withUnknowns = LoadedTopology.read(skep, components, inputs).unresolved();
+            List<Diagnostic> problems = new ArrayList<>(withUnknowns.allProblems(components));
+            if (hasNoErrors(problems)) {
+                unset.forEach(variable -> problems.add(variable.toWarning()));
+                return new CheckResult(withUnknowns, problems);
             }
         }
-        return new Checked(project, project.allProblems(rooms));
+        return new CheckResult(loaded, loaded.allProblems(components));
     }
 
-    private static boolean valid(List<Diagnostic> problems) {
+    private static boolean hasNoErrors(List<Diagnostic> problems) {
         return problems.stream().noneMatch(each -> each.severity() == Severity.ERROR);
     }
 }

@@ -12,13 +12,13 @@ public final class MachineError extends RuntimeException {
     public static final int FAILED = 1;
 
     /** The exit code of a failed pre-create check. */
-    public static final int NOT_CREATED = 3;
+    public static final int PRE_CREATE_CHECK_FAILED = 3;
 
-    private final int code;
+    private final int exitCode;
 
-    private MachineError(String message, int code) {
+    private MachineError(String message, int exitCode) {
         super(message);
-        this.code = code;
+        this.exitCode = exitCode;
     }
 
     /** Returns an error with the exit code {@link #FAILED}. */
@@ -27,8 +27,8 @@ public final class MachineError extends RuntimeException {
     }
 
     /** Returns the error for a failed pre-create check, which means that nothing was created. */
-    public static MachineError notCreated(String message) {
-        return new MachineError(message, NOT_CREATED);
+    public static MachineError preCreateCheckFailed(String message) {
+        return new MachineError(message, PRE_CREATE_CHECK_FAILED);
     }
 
     @Override
@@ -37,7 +37,7 @@ public final class MachineError extends RuntimeException {
     }
 
     /** Returns the exit code of the process. */
-    public int code() {
-        return code;
+    public int exitCode() {
+        return exitCode;
     }
 }

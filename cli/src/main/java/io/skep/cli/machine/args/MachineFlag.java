@@ -7,38 +7,38 @@ import java.util.Optional;
  * The definition of a command-line flag.
  *
  * @param name the name, without dashes
- * @param letter the one-letter alias, or empty if there is none
+ * @param shortName the one-letter alias, or empty if there is none
  * @param kind the type of value that the flag takes
- * @param preset the value to use if the flag is not set; empty for a list
- * @param variable the environment variable that supplies the value if the flag is not on the command line, or empty if
+ * @param defaultValue the value to use if the flag is not set; empty for a list
+ * @param envVar the environment variable that supplies the value if the flag is not on the command line, or empty if
  *     there is none
  * @param usage the description in the help
  */
-public record MachineFlag(String name, String letter, Kind kind, String preset, String variable, String usage) {
+public record MachineFlag(String name, String shortName, Kind kind, String defaultValue, String envVar, String usage) {
 
     /** The type of value that a flag takes. */
     public enum Kind {
         TEXT,
         NUMBER,
         /** Takes no separate value, but accepts {@code =true} and {@code =false}. */
-        TRUTH,
+        BOOLEAN,
         /** Takes a string and may be repeated. */
         LIST
     }
 
     /** Returns a flag that takes a string. */
-    public static MachineFlag text(String name, String preset, String usage) {
-        return new MachineFlag(name, "", Kind.TEXT, preset, "", usage);
+    public static MachineFlag text(String name, String defaultValue, String usage) {
+        return new MachineFlag(name, "", Kind.TEXT, defaultValue, "", usage);
     }
 
     /** Returns a flag that takes an integer. */
-    public static MachineFlag number(String name, int preset, String usage) {
-        return new MachineFlag(name, "", Kind.NUMBER, String.valueOf(preset), "", usage);
+    public static MachineFlag number(String name, int defaultValue, String usage) {
+        return new MachineFlag(name, "", Kind.NUMBER, String.valueOf(defaultValue), "", usage);
     }
 
     /** Returns a boolean flag. */
-    public static MachineFlag truth(String name, String usage) {
-        return new MachineFlag(name, "", Kind.TRUTH, "", "", usage);
+    public static MachineFlag bool(String name, String usage) {
+        return new MachineFlag(name, "", Kind.BOOLEAN, "", "", usage);
     }
 
     /** Returns a repeatable flag that takes a string each time. */
@@ -47,36 +47,36 @@ public record MachineFlag(String name, String letter, Kind kind, String preset, 
     }
 
     /** Returns a copy of this flag with a one-letter alias. */
-    public MachineFlag orLetter(String another) {
-        return new MachineFlag(name, another, kind, preset, variable, usage);
+    public MachineFlag withShortName(String alias) {
+        return new MachineFlag(name, alias, kind, defaultValue, envVar, usage);
     }
 
     /** Returns a copy of this flag that an environment variable can also set. */
-    public MachineFlag orVariable(String another) {
-        return new MachineFlag(name, letter, kind, preset, another, usage);
+    public MachineFlag withEnvVar(String variableName) {
+        return new MachineFlag(name, shortName, kind, defaultValue, variableName, usage);
     }
 
-    boolean called(String typed) {
-        return typed.equals(name) || (!letter.isEmpty() && typed.equals(letter));
+    boolean hasName(String candidate) {
+        return candidate.equals(name) || (!shortName.isEmpty() && candidate.equals(shortName));
     }
 
     /** Returns the value of this flag's environment variable, if it is set and not empty. */
-    public Optional<String> given(Map<String, String> environment) {
-        return Optional.ofNullable(environment.get(variable)).filter(value -> !variable.isEmpty() && !value.isEmpty());
+    public Optional<String> fromEnvironment(Map<String, String> environment) {
+        return Optional.ofNullable(environment.get(envVar)).filter(value -> !envVar.isEmpty() && !value.isEmpty());
     }
 
     /** Returns the flag's syntax as the help shows it, including the default value. */
-    public String spelled() {
-        String shown = "--" + name + (letter.isEmpty() ? "" : ", -" + letter);
+    public String synopsis() {
+        String names = "--" + name + (shortName.isEmpty() ? "" : ", -" + shortName);
         return switch (kind) {
-            case TRUTH -> shown;
-            case LIST -> shown + " [--" + name + " option --" + name + " option]";
-            case TEXT, NUMBER -> shown + (preset.isEmpty() ? " " : " \"" + preset + "\"");
+            case BOOLEAN -> names;
+            case LIST -> names + " [--" + name + " option --" + name + " option]";
+            case TEXT, NUMBER -> names + (defaultValue.isEmpty() ? " " : " \"" + defaultValue + "\"");
         };
     }
 
     /** Returns the flag's description as the help shows it, including the environment variable. */
-    public String explained() {
-        return usage + (variable.isEmpty() ? "" : " [$" + variable + "]");
+    public String description() {
+        return usage + (envVar.isEmpty() ? "" : " [$" + envVar + "]");
     }
 }

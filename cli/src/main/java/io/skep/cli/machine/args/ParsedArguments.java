@@ -13,10 +13,10 @@ import java.util.Optional;
  * dashes, and its value follows a space or an equals sign. Everything after a lone {@code --} is positional.
  */
 public final class ParsedArguments {
-    private final Map<MachineFlag, List<String>> given = new HashMap<>();
+    private final Map<MachineFlag, List<String>> flagValues = new HashMap<>();
     private final List<MachineFlag> flags;
     private final Map<String, String> environment;
-    private final List<String> words = new ArrayList<>();
+    private final List<String> positional = new ArrayList<>();
 
     private ParsedArguments(List<MachineFlag> flags, Map<String, String> environment) {
         this.flags = flags;
@@ -24,90 +24,90 @@ public final class ParsedArguments {
     }
 
     /** Parses the arguments. If {@code interspersed} is false, flag parsing stops at the first positional argument. */
-    public static ParsedArguments of(List<MachineFlag> flags, List<String> typed, Map<String, String> environment, boolean wholly)
+    public static ParsedArguments parse(List<MachineFlag> flags, List<String> args, Map<String, String> environment, boolean interspersed)
             throws MachineUsageException {
         ParsedArguments result = new ParsedArguments(flags, environment);
-        result.read(typed, wholly);
+        result.parseArgs(args, interspersed);
         return result;
     }
 
     /** Treats every argument as positional, without parsing flags. */
-    public static ParsedArguments plain(List<String> typed, Map<String, String> environment) {
+    public static ParsedArguments unparsed(List<String> args, Map<String, String> environment) {
         ParsedArguments result = new ParsedArguments(List.of(), environment);
-        result.words.addAll(typed);
+        result.positional.addAll(args);
         return result;
     }
 
-    private void read(List<String> typed, boolean wholly) throws MachineUsageException {
-        for (int i = 0; i < typed.size(); i++) {
-            String word = typed.get(i);
-            if (word.equals("--")) {
-                words.addAll(typed.subList(i + 1, typed.size()));
+    private void parseArgs(List<String> args, boolean interspersed) throws MachineUsageException {
+        for (int i = 0; i < args.size(); i++) {
+            String arg = args.get(i);
+            if (arg.equals("--")) {
+                positional.addAll(args.subList(i + 1, args.size()));
                 return;
             }
-            if (!word.startsWith("-") || word.equals("-")) {
-                if (!wholly) {
-                    words.addAll(typed.subList(i, typed.size()));
+            if (!arg.startsWith("-") || arg.equals("-")) {
+                if (!interspersed) {
+                    positional.addAll(args.subList(i, args.size()));
                     return;
                 }
-                words.add(word);
+                positional.add(arg);
                 continue;
             }
-            String name = word.replaceFirst("^--?", "");
-            int equals = name.indexOf('=');
-            String called = equals < 0 ? name : name.substring(0, equals);
+            String name = arg.replaceFirst("^--?", "");
+            int equalsIndex = name.indexOf('=');
+            String flagName = equalsIndex < 0 ? name : name.substring(0, equalsIndex);
             MachineFlag flag = flags.stream()
-                    .filter(each -> each.called(called))
+                    .filter(candidate -> candidate.hasName(flagName))
                     .findFirst()
-                    .orElseThrow(() -> new MachineUsageException("flag provided but not defined: -" + called));
+                    .orElseThrow(() -> new MachineUsageException("flag provided but not defined: -" + flagName));
             String value;
-            if (equals >= 0) {
-                value = name.substring(equals + 1);
-            } else if (flag.kind() == Kind.TRUTH) {
+            if (equalsIndex >= 0) {
+                value = name.substring(equalsIndex + 1);
+            } else if (flag.kind() == Kind.BOOLEAN) {
                 value = "true";
-            } else if (i + 1 < typed.size()) {
-                value = typed.get(++i);
+            } else if (i + 1 < args.size()) {
+                value = args.get(++i);
             } else {
-                throw new MachineUsageException("flag needs an argument: -" + called);
+                throw new MachineUsageException("flag needs an argument: -" + flagName);
             }
-            given.computeIfAbsent(flag, _ -> new ArrayList<>()).add(checked(flag, called, value));
+            flagValues.computeIfAbsent(flag, _ -> new ArrayList<>()).add(validate(flag, flagName, value));
         }
     }
 
-    private static String checked(MachineFlag flag, String called, String value) throws MachineUsageException {
-        boolean right = switch (flag.kind()) {
+    private static String validate(MachineFlag flag, String flagName, String value) throws MachineUsageException {
+        boolean valid = switch (flag.kind()) {
             case TEXT, LIST -> true;
             case NUMBER -> value.matches("-?\\d{1,9}");
-            case TRUTH ->
+            case BOOLEAN ->
                 List.of("true", "false", "1", "0", "t", "f", "T", "F", "TRUE", "FALSE", "True", "False")
                         .contains(value);
         };
-        if (!right) {
-            throw new MachineUsageException("invalid value \"" + value + "\" for flag -" + called + ": parse error");
+        if (!valid) {
+            throw new MachineUsageException("invalid value \"" + value + "\" for flag -" + flagName + ": parse error");
         }
         return value;
     }
 
     /** Returns the arguments that are not flags. */
-    public List<String> words() {
-        return List.copyOf(words);
+    public List<String> positional() {
+        return List.copyOf(positional);
     }
 
     /** Returns the value of each occurrence of a flag on the command line, or an empty list if it does not occur. */
-    public List<String> given(String name) {
-        return List.copyOf(given.getOrDefault(flag(name), List.of()));
+    public List<String> explicitValues(String name) {
+        return List.copyOf(flagValues.getOrDefault(flag(name), List.of()));
     }
 
     /** Returns whether the flag is set on the command line or in the environment. */
-    public boolean says(String name) {
-        return !given(name).isEmpty() || flag(name).given(environment).isPresent();
+    public boolean isSet(String name) {
+        return !explicitValues(name).isEmpty() || flag(name).fromEnvironment(environment).isPresent();
     }
 
     /** Returns a flag's value from the command line, else from the environment, else its default. */
     public String text(String name) {
         MachineFlag flag = flag(name);
-        List<String> values = given.getOrDefault(flag, List.of());
-        return values.isEmpty() ? flag.given(environment).orElse(flag.preset()) : values.getLast();
+        List<String> values = flagValues.getOrDefault(flag, List.of());
+        return values.isEmpty() ? flag.fromEnvironment(environment).orElse(flag.defaultValue()) : values.getLast();
     }
 
     /** Returns the value of an integer flag. */
@@ -116,25 +116,25 @@ public final class ParsedArguments {
     }
 
     /** Returns the value of a boolean flag. */
-    public boolean truth(String name) {
+    public boolean bool(String name) {
         return text(name).matches("true|1|t|T|TRUE|True");
     }
 
     /** Returns the values of a repeatable flag, in the order in which they were given. */
     public List<String> list(String name) {
         MachineFlag flag = flag(name);
-        List<String> values = given.getOrDefault(flag, List.of());
+        List<String> values = flagValues.getOrDefault(flag, List.of());
         return values.isEmpty()
-                ? flag.given(environment)
-                        .map(all ->
-                                Arrays.stream(all.split(",")).map(String::strip).toList())
+                ? flag.fromEnvironment(environment)
+                        .map(joined ->
+                                Arrays.stream(joined.split(",")).map(String::strip).toList())
                         .orElse(List.of())
                 : List.copyOf(values);
     }
 
     private MachineFlag flag(String name) {
         Optional<MachineFlag> found =
-                flags.stream().filter(each -> each.name().equals(name)).findFirst();
+                flags.stream().filter(candidate -> candidate.name().equals(name)).findFirst();
         return found.orElseThrow(() -> new IllegalArgumentException("flag is not defined: " + name));
     }
 }

@@ -11,14 +11,14 @@ final class InteractiveProcess {
     /**
      * Runs the program until it exits and returns its exit code. Fails if the program is not installed.
      *
-     * @param why the feature that needs the program, for the error message
+     * @param feature the feature that needs the program, for the error message
      */
-    static int run(List<String> words, String why) throws InterruptedException {
+    static int run(List<String> command, String feature) throws InterruptedException {
         try {
-            return new ProcessBuilder(words).inheritIO().start().waitFor();
-        } catch (IOException missing) {
+            return new ProcessBuilder(command).inheritIO().start().waitFor();
+        } catch (IOException e) {
             throw MachineError.failed(
-                    "You must have a copy of the " + words.getFirst() + " binary locally to use the " + why);
+                    "You must have a copy of the " + command.getFirst() + " binary locally to use the " + feature);
         }
     }
 }

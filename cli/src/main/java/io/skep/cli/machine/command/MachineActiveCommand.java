@@ -2,8 +2,9 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.host.MachineState;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import java.util.List;
 
 /** The {@code active} command, which prints the machine that {@code DOCKER_HOST} points to. */
@@ -21,23 +22,23 @@ public final class MachineActiveCommand implements MachineCommand {
     @Override
     public List<MachineFlag> flags() {
         return List.of(
-                MachineFlag.number("timeout", 10, "Timeout in seconds, default to 10s").orLetter("t"));
+                MachineFlag.number("timeout", 10, "Timeout in seconds, default to 10s").withShortName("t"));
     }
 
     @Override
-    public void run(MachineInvocation call) throws InterruptedException {
-        if (!call.typed().words().isEmpty()) {
+    public void run(MachineInvocation invocation) throws InterruptedException {
+        if (!invocation.arguments().positional().isEmpty()) {
             throw MachineError.failed("Error: Too many arguments given");
         }
-        List<MachineRow> machines = MachineInventory.of(call).asked(call, call.typed().number("timeout"));
-        String name = machines.stream()
-                .filter(each -> each.activeHost() || each.activeSwarm())
+        List<MachineRow> rows = MachineInventory.load(invocation).query(invocation, invocation.arguments().number("timeout"));
+        String name = rows.stream()
+                .filter(row -> row.activeHost() || row.activeSwarm())
                 .map(MachineRow::name)
                 .findFirst()
                 .orElseThrow(() -> MachineError.failed(
-                        machines.stream().anyMatch(each -> each.state() == MachineState.TIMEOUT)
+                        rows.stream().anyMatch(row -> row.state() == MachineState.TIMEOUT)
                                 ? "Error getting active host: timeout"
                                 : "No active host found"));
-        call.out().println(name);
+        invocation.out().println(name);
     }
 }

@@ -2,7 +2,8 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,24 +27,24 @@ public final class MachineConfigCommand implements MachineCommand {
 
     @Override
     public List<MachineFlag> flags() {
-        return List.of(MachineFlag.truth("swarm", "Display the Swarm config instead of the Docker daemon"));
+        return List.of(MachineFlag.bool("swarm", "Display the Swarm config instead of the Docker daemon"));
     }
 
     @Override
-    public void run(MachineInvocation call) {
-        MachineConfig machine = call.target();
+    public void run(MachineInvocation invocation) {
+        MachineConfig machine = invocation.target();
         String url;
         try {
-            url = call.drivers().checkedUrl(machine, call.typed().truth("swarm"));
+            url = invocation.drivers().verifiedUrl(machine, invocation.arguments().bool("swarm"));
         } catch (MachineError error) {
             throw MachineError.failed("Error running connection boilerplate: " + error.getMessage());
         }
-        Path folder = call.drivers().certificates(machine);
-        call.out().println("--tlsverify");
+        Path directory = invocation.drivers().certificateDirectory(machine);
+        invocation.out().println("--tlsverify");
         List.of("ca", "cert", "key")
-                .forEach(each -> call.out()
-                        .println("--tls" + (each.equals("ca") ? "cacert" : each) + "=\"" + folder.resolve(each + ".pem")
+                .forEach(name -> invocation.out()
+                        .println("--tls" + (name.equals("ca") ? "cacert" : name) + "=\"" + directory.resolve(name + ".pem")
                                 + "\""));
-        call.out().println("-H=" + url);
+        invocation.out().println("-H=" + url);
     }
 }

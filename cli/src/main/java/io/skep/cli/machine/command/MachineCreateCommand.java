@@ -2,7 +2,6 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.host.DriverMapping;
 import io.skep.cli.machine.host.InstallUrlOption;
@@ -10,6 +9,8 @@ import io.skep.cli.machine.host.LegacySwarmOptions;
 import io.skep.cli.machine.host.MachineLifecycle;
 import io.skep.cli.machine.host.MachineProvisioner;
 import io.skep.cli.machine.host.StoreCertificates;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,37 +20,37 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@code create} command, which creates a machine or adopts an existing host, and installs Docker Engine on it. */
 public final class MachineCreateCommand implements MachineCommand {
-    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9\\-.]*");
-    private static final Pattern DISCOVERY = Pattern.compile("[^:]*://.*");
+    private static final Pattern NAME_PATTERN = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9\\-.]*");
+    private static final Pattern DISCOVERY_PATTERN = Pattern.compile("[^:]*://.*");
 
     private static final List<MachineFlag> FLAGS = List.of(
             MachineFlag.text("driver", "virtualbox", "Driver to create machine with.")
-                    .orLetter("d")
-                    .orVariable("MACHINE_DRIVER"),
+                    .withShortName("d")
+                    .withEnvVar("MACHINE_DRIVER"),
             MachineFlag.text(
                             "engine-install-url",
-                            InstallUrlOption.USUAL,
+                            InstallUrlOption.DEFAULT_URL,
                             "Custom URL to use for engine installation, or none; the default installs the distribution's packages")
-                    .orVariable("MACHINE_DOCKER_INSTALL_URL"),
+                    .withEnvVar("MACHINE_DOCKER_INSTALL_URL"),
             MachineFlag.list(
                     "engine-opt", "Specify arbitrary flags to include with the created engine in the form flag=value"),
             MachineFlag.list("engine-insecure-registry", "Specify insecure registries to allow with the created engine"),
             MachineFlag.list("engine-registry-mirror", "Specify registry mirrors to use")
-                    .orVariable("ENGINE_REGISTRY_MIRROR"),
+                    .withEnvVar("ENGINE_REGISTRY_MIRROR"),
             MachineFlag.list("engine-label", "Specify labels for the created engine"),
             MachineFlag.text("engine-storage-driver", "", "Specify a storage driver to use with the engine"),
             MachineFlag.list("engine-env", "Specify environment variables to set in the engine"),
-            MachineFlag.truth("swarm", "Configure Machine to join a Swarm cluster"),
+            MachineFlag.bool("swarm", "Configure Machine to join a Swarm cluster"),
             MachineFlag.text("swarm-image", "swarm:latest", "Specify Docker image to use for Swarm")
-                    .orVariable("MACHINE_SWARM_IMAGE"),
-            MachineFlag.truth("swarm-master", "Configure Machine to be a Swarm master"),
+                    .withEnvVar("MACHINE_SWARM_IMAGE"),
+            MachineFlag.bool("swarm-master", "Configure Machine to be a Swarm master"),
             MachineFlag.text("swarm-discovery", "", "Discovery service to use with Swarm"),
             MachineFlag.text("swarm-strategy", "spread", "Define a default scheduling strategy for Swarm"),
             MachineFlag.list("swarm-opt", "Define arbitrary flags for Swarm master"),
             MachineFlag.list("swarm-join-opt", "Define arbitrary flags for Swarm join"),
             MachineFlag.text("swarm-host", "tcp://0.0.0.0:3376", "ip/socket to listen on for Swarm master"),
             MachineFlag.text("swarm-addr", "", "addr to advertise for Swarm (default: detect and use the machine IP)"),
-            MachineFlag.truth("swarm-experimental", "Enable Swarm experimental features"),
+            MachineFlag.bool("swarm-experimental", "Enable Swarm experimental features"),
             MachineFlag.list("tls-san", "Support extra SANs for TLS certs"));
 
     @Override
@@ -76,111 +77,111 @@ public final class MachineCreateCommand implements MachineCommand {
      * Returns the driver that the unparsed arguments select. The driver's own flags can be parsed only once the driver
      * is known.
      */
-    public DriverMapping driverOf(MachineInvocation call) {
-        List<String> words = call.typed().words();
-        for (int i = 0; i < words.size(); i++) {
-            String word = words.get(i);
-            if (List.of("-d", "-driver", "--driver").contains(word) && i + 1 < words.size()) {
-                return call.drivers().named(words.get(i + 1));
+    public DriverMapping selectDriver(MachineInvocation invocation) {
+        List<String> args = invocation.arguments().positional();
+        for (int i = 0; i < args.size(); i++) {
+            String arg = args.get(i);
+            if (List.of("-d", "-driver", "--driver").contains(arg) && i + 1 < args.size()) {
+                return invocation.drivers().named(args.get(i + 1));
             }
-            if (word.matches("(-d|--?driver)=.*")) {
-                return call.drivers().named(word.substring(word.indexOf('=') + 1));
+            if (arg.matches("(-d|--?driver)=.*")) {
+                return invocation.drivers().named(arg.substring(arg.indexOf('=') + 1));
             }
         }
-        return call.drivers()
+        return invocation.drivers()
                 .named(FLAGS.getFirst()
-                        .given(call.around().environment())
-                        .orElse(FLAGS.getFirst().preset()));
+                        .fromEnvironment(invocation.commandContext().environment())
+                        .orElse(FLAGS.getFirst().defaultValue()));
     }
 
     @Override
-    public void run(MachineInvocation call) throws InterruptedException {
-        ParsedArguments typed = call.typed();
-        String name = name(call);
+    public void run(MachineInvocation invocation) throws InterruptedException {
+        ParsedArguments arguments = invocation.arguments();
+        String name = name(invocation);
         MachineConfig machine;
         boolean hasSsh;
-        try (DriverMapping mapping = call.drivers().named(typed.text("driver"))) {
-            machine = machine(call, name, mapping);
+        try (DriverMapping mapping = invocation.drivers().named(arguments.text("driver"))) {
+            machine = newConfig(invocation, name, mapping);
             hasSsh = mapping.hasSsh();
-            createHost(call, mapping, machine);
+            createHost(invocation, mapping, machine);
         }
         if (hasSsh) {
-            provision(call, machine);
+            provision(invocation, machine);
         }
-        call.out()
+        invocation.out()
                 .println(
                         "To see how to connect your Docker Client to the Docker Engine running on this virtual machine, run: "
-                                + call.program() + " env " + name);
+                                + invocation.program() + " env " + name);
     }
 
-    private static void createHost(MachineInvocation call, DriverMapping mapping, MachineConfig machine) throws InterruptedException {
-        LegacyCreateOptions.warn(call);
-        new StoreCertificates(call).prepare();
-        call.out().println("Running pre-create checks...");
-        call.out().flush();
+    private static void createHost(MachineInvocation invocation, DriverMapping mapping, MachineConfig machine) throws InterruptedException {
+        LegacyCreateOptions.warn(invocation);
+        new StoreCertificates(invocation).ensureExist();
+        invocation.out().println("Running pre-create checks...");
+        invocation.out().flush();
         if (mapping.hasSsh()) {
             LegacySwarmOptions.check(machine);
         }
-        MachineLifecycle lifecycle = new MachineLifecycle(call, mapping, machine);
+        MachineLifecycle lifecycle = new MachineLifecycle(invocation, mapping, machine);
         lifecycle.check();
-        call.store().save(machine);
-        call.out().println("Creating machine...");
-        call.out().flush();
+        invocation.store().save(machine);
+        invocation.out().println("Creating machine...");
+        invocation.out().flush();
         mapping.importFiles(machine);
         lifecycle.create();
     }
 
-    private static void provision(MachineInvocation call, MachineConfig machine) throws InterruptedException {
-        call.out().println("Waiting for SSH to be available...");
-        call.out().flush();
-        new StoreCertificates(call).copyTo(machine);
-        new MachineProvisioner(call, machine).apply();
-        call.out().println("Checking connection to Docker...");
-        call.drivers().checkedUrl(machine, false);
-        call.out().println("Docker is up and running!");
+    private static void provision(MachineInvocation invocation, MachineConfig machine) throws InterruptedException {
+        invocation.out().println("Waiting for SSH to be available...");
+        invocation.out().flush();
+        new StoreCertificates(invocation).copyTo(machine);
+        new MachineProvisioner(invocation, machine).apply();
+        invocation.out().println("Checking connection to Docker...");
+        invocation.drivers().verifiedUrl(machine, false);
+        invocation.out().println("Docker is up and running!");
     }
 
-    private static String name(MachineInvocation call) {
-        List<String> words = call.typed().words();
-        if (words.size() > 1) {
+    private static String name(MachineInvocation invocation) {
+        List<String> args = invocation.arguments().positional();
+        if (args.size() > 1) {
             throw MachineError.failed("Invalid command line. Found extra arguments "
-                    + words.subList(1, words.size()).toString().replace(",", ""));
+                    + args.subList(1, args.size()).toString().replace(",", ""));
         }
-        if (words.isEmpty() || words.getFirst().isEmpty()) {
-            call.help();
+        if (args.isEmpty() || args.getFirst().isEmpty()) {
+            invocation.printHelp();
             throw MachineError.failed("Error: No machine name specified");
         }
-        String name = words.getFirst();
-        if (!NAME.matcher(name).matches()) {
+        String name = args.getFirst();
+        if (!NAME_PATTERN.matcher(name).matches()) {
             throw MachineError.failed(
                     "Error creating machine: Invalid hostname specified. Allowed hostname chars are: 0-9a-zA-Z . -");
         }
-        String discovery = call.typed().text("swarm-discovery");
-        if (!discovery.isEmpty() && !DISCOVERY.matcher(discovery).matches()) {
+        String discovery = invocation.arguments().text("swarm-discovery");
+        if (!discovery.isEmpty() && !DISCOVERY_PATTERN.matcher(discovery).matches()) {
             throw MachineError.failed(
                     "Error parsing swarm discovery: Swarm Discovery URL was in the wrong format: " + discovery);
         }
-        if (call.store().exists(name)) {
+        if (invocation.store().exists(name)) {
             throw MachineError.failed("Docker machine \"" + name + "\" already exists");
         }
         return name;
     }
 
     /** Returns the config that is stored for a new machine before its host is created. */
-    static MachineConfig machine(MachineInvocation call, String name, DriverMapping mapping) {
-        ParsedArguments typed = call.typed();
+    static MachineConfig newConfig(MachineInvocation invocation, String name, DriverMapping mapping) {
+        ParsedArguments arguments = invocation.arguments();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("IPAddress", "");
         fields.put("MachineName", name);
         fields.put("SSHUser", "");
         fields.put("SSHPort", 0);
         fields.put("SSHKeyPath", "");
-        fields.put("StorePath", call.store().root().toString());
-        fields.put("SwarmMaster", typed.truth("swarm-master"));
-        fields.put("SwarmHost", typed.truth("swarm-master") ? typed.text("swarm-host") : "");
-        fields.put("SwarmDiscovery", typed.truth("swarm-master") ? typed.text("swarm-discovery") : "");
-        MachineConfig machine = MachineConfig.of(name, typed.text("driver"), fields, HostOptions.of(call, name));
-        mapping.configure(machine, typed);
+        fields.put("StorePath", invocation.store().root().toString());
+        fields.put("SwarmMaster", arguments.bool("swarm-master"));
+        fields.put("SwarmHost", arguments.bool("swarm-master") ? arguments.text("swarm-host") : "");
+        fields.put("SwarmDiscovery", arguments.bool("swarm-master") ? arguments.text("swarm-discovery") : "");
+        MachineConfig machine = MachineConfig.of(name, arguments.text("driver"), fields, HostOptions.of(invocation, name));
+        mapping.configure(machine, arguments);
         return machine;
     }
 }

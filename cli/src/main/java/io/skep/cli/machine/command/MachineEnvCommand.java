@@ -2,8 +2,9 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -16,10 +17,10 @@ import java.util.Map;
  * unset those variables.
  */
 public final class MachineEnvCommand implements MachineCommand {
-    private static final String VERIFY = "DOCKER_TLS_VERIFY";
+    private static final String TLS_VERIFY = "DOCKER_TLS_VERIFY";
     private static final String HOST = "DOCKER_HOST";
-    private static final String CERTIFICATES = "DOCKER_CERT_PATH";
-    private static final String MACHINE = "DOCKER_MACHINE_NAME";
+    private static final String CERT_PATH = "DOCKER_CERT_PATH";
+    private static final String MACHINE_NAME = "DOCKER_MACHINE_NAME";
 
     @Override
     public String name() {
@@ -39,61 +40,61 @@ public final class MachineEnvCommand implements MachineCommand {
     @Override
     public List<MachineFlag> flags() {
         return List.of(
-                MachineFlag.truth("swarm", "Display the Swarm config instead of the Docker daemon"),
+                MachineFlag.bool("swarm", "Display the Swarm config instead of the Docker daemon"),
                 MachineFlag.text(
                         "shell",
                         "",
                         "Force environment to be configured for a specified shell: [fish, cmd, powershell, tcsh, emacs],"
                                 + " default is auto-detect"),
-                MachineFlag.truth("unset", "Unset variables instead of setting them").orLetter("u"),
-                MachineFlag.truth("no-proxy", "Add machine IP to NO_PROXY environment variable"));
+                MachineFlag.bool("unset", "Unset variables instead of setting them").withShortName("u"),
+                MachineFlag.bool("no-proxy", "Add machine IP to NO_PROXY environment variable"));
     }
 
     @Override
-    public void run(MachineInvocation call) {
-        ParsedArguments typed = call.typed();
-        MachineShell shell = MachineShell.of(typed.text("shell"), call.around().environment());
-        PrintWriter out = call.out();
-        if (typed.truth("unset")) {
-            if (!typed.words().isEmpty()) {
+    public void run(MachineInvocation invocation) {
+        ParsedArguments arguments = invocation.arguments();
+        MachineShell shell = MachineShell.of(arguments.text("shell"), invocation.commandContext().environment());
+        PrintWriter out = invocation.out();
+        if (arguments.bool("unset")) {
+            if (!arguments.positional().isEmpty()) {
                 throw MachineError.failed("Error: Expected no machine name when the -u flag is present");
             }
-            List<String> variables = new ArrayList<>(List.of(VERIFY, HOST, CERTIFICATES, MACHINE));
-            if (typed.truth("no-proxy")) {
-                variables.add(proxyVariable(call));
+            List<String> variables = new ArrayList<>(List.of(TLS_VERIFY, HOST, CERT_PATH, MACHINE_NAME));
+            if (arguments.bool("no-proxy")) {
+                variables.add(noProxyVariable(invocation));
             }
-            variables.forEach(each -> out.println(shell.forget(each)));
+            variables.forEach(name -> out.println(shell.unset(name)));
         } else {
-            variables(call).forEach((variable, value) -> out.println(shell.set(variable, value)));
+            variables(invocation).forEach((variable, value) -> out.println(shell.set(variable, value)));
         }
-        out.println(shell.hint(String.join(" ", call.whole())));
+        out.println(shell.usageHint(String.join(" ", invocation.commandLine())));
     }
 
-    private static Map<String, String> variables(MachineInvocation call) {
-        if (call.typed().words().size() > 1) {
+    private static Map<String, String> variables(MachineInvocation invocation) {
+        if (invocation.arguments().positional().size() > 1) {
             throw MachineError.failed("Error: Expected one machine name as an argument");
         }
-        MachineConfig machine = call.target();
+        MachineConfig machine = invocation.target();
         Map<String, String> variables = new LinkedHashMap<>();
-        variables.put(VERIFY, "1");
+        variables.put(TLS_VERIFY, "1");
         try {
-            variables.put(HOST, call.drivers().checkedUrl(machine, call.typed().truth("swarm")));
+            variables.put(HOST, invocation.drivers().verifiedUrl(machine, invocation.arguments().bool("swarm")));
         } catch (MachineError error) {
             throw MachineError.failed("Error checking TLS connection: " + error.getMessage());
         }
-        variables.put(CERTIFICATES, call.drivers().certificates(machine).toString());
-        variables.put(MACHINE, machine.name());
-        if (call.typed().truth("no-proxy")) {
-            String variable = proxyVariable(call);
-            String before = call.around().environment().getOrDefault(variable, "");
-            String address = call.drivers().of(machine).address(machine);
+        variables.put(CERT_PATH, invocation.drivers().certificateDirectory(machine).toString());
+        variables.put(MACHINE_NAME, machine.name());
+        if (invocation.arguments().bool("no-proxy")) {
+            String variable = noProxyVariable(invocation);
+            String current = invocation.commandContext().environment().getOrDefault(variable, "");
+            String address = invocation.drivers().reader(machine).address(machine);
             variables.put(
-                    variable, before.isEmpty() ? address : before.contains(address) ? before : before + "," + address);
+                    variable, current.isEmpty() ? address : current.contains(address) ? current : current + "," + address);
         }
         return variables;
     }
 
-    private static String proxyVariable(MachineInvocation call) {
-        return call.around().environment().getOrDefault("no_proxy", "").isEmpty() ? "NO_PROXY" : "no_proxy";
+    private static String noProxyVariable(MachineInvocation invocation) {
+        return invocation.commandContext().environment().getOrDefault("no_proxy", "").isEmpty() ? "NO_PROXY" : "no_proxy";
     }
 }

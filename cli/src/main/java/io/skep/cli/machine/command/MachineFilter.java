@@ -3,8 +3,8 @@ package io.skep.cli.machine.command;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.host.MachineState;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,18 +21,18 @@ import java.util.function.Predicate;
 record MachineFilter(Map<String, List<String>> values) {
     private static final List<String> KEYS = List.of("swarm", "driver", "state", "name", "label");
 
-    static MachineFilter of(List<String> typed) {
+    static MachineFilter parse(List<String> filters) {
         Map<String, List<String>> values = new LinkedHashMap<>();
-        for (String each : typed) {
-            int equals = each.indexOf('=');
-            if (equals < 0) {
+        for (String filter : filters) {
+            int equalsIndex = filter.indexOf('=');
+            if (equalsIndex < 0) {
                 throw MachineError.failed("Unsupported filter syntax");
             }
-            String key = each.substring(0, equals).toLowerCase(Locale.ROOT);
+            String key = filter.substring(0, equalsIndex).toLowerCase(Locale.ROOT);
             if (!KEYS.contains(key)) {
                 throw MachineError.failed("Unsupported filter key '" + key + "'");
             }
-            values.computeIfAbsent(key, _ -> new ArrayList<>()).add(each.substring(equals + 1));
+            values.computeIfAbsent(key, _ -> new ArrayList<>()).add(filter.substring(equalsIndex + 1));
         }
         return new MachineFilter(values);
     }
@@ -41,32 +41,32 @@ record MachineFilter(Map<String, List<String>> values) {
         return values.isEmpty();
     }
 
-    boolean fits(MachineConfig machine, Map<String, String> masters, MachineInvocation call) {
-        return any(
+    boolean matches(MachineConfig machine, Map<String, String> masters, MachineInvocation invocation) {
+        return matchesAny(
                         "swarm",
                         name -> name.equalsIgnoreCase(
                                 masters.getOrDefault(machine.text("HostOptions", "SwarmOptions", "Discovery"), "")))
-                && any("driver", machine.driverName()::equalsIgnoreCase)
-                && any("name", name -> pattern(name).matcher(machine.name()).find())
-                && any("label", label -> labels(machine).stream().anyMatch(label::equalsIgnoreCase))
-                && any("state", wanted -> wanted.equalsIgnoreCase(state(machine, call)));
+                && matchesAny("driver", machine.driverName()::equalsIgnoreCase)
+                && matchesAny("name", name -> pattern(name).matcher(machine.name()).find())
+                && matchesAny("label", label -> labels(machine).stream().anyMatch(label::equalsIgnoreCase))
+                && matchesAny("state", expected -> expected.equalsIgnoreCase(state(machine, invocation)));
     }
 
     /**
      * Returns the machine's state. If the query fails, warns and returns the error state, so that the other machines
      * are still listed.
      */
-    private static String state(MachineConfig machine, MachineInvocation call) {
+    private static String state(MachineConfig machine, MachineInvocation invocation) {
         try {
-            return call.drivers().of(machine).state(machine).toString();
-        } catch (MachineError unasked) {
-            call.err().println("WARNING: \"" + machine.name() + "\": " + unasked.getMessage());
+            return invocation.drivers().reader(machine).state(machine).toString();
+        } catch (MachineError e) {
+            invocation.err().println("WARNING: \"" + machine.name() + "\": " + e.getMessage());
             return MachineState.ERROR.toString();
         }
     }
 
-    private boolean any(String key, Predicate<String> fits) {
-        return !values.containsKey(key) || values.get(key).stream().anyMatch(fits);
+    private boolean matchesAny(String key, Predicate<String> predicate) {
+        return !values.containsKey(key) || values.get(key).stream().anyMatch(predicate);
     }
 
     private static List<String> labels(MachineConfig machine) {
@@ -76,8 +76,8 @@ record MachineFilter(Map<String, List<String>> values) {
     private static Pattern pattern(String text) {
         try {
             return Pattern.compile(text);
-        } catch (PatternSyntaxException wrong) {
-            throw MachineError.failed("error parsing regexp: " + wrong.getMessage());
+        } catch (PatternSyntaxException e) {
+            throw MachineError.failed("error parsing regexp: " + e.getMessage());
         }
     }
 }

@@ -2,7 +2,8 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.GoJson;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.cli.machine.template.GoTemplate;
@@ -29,25 +30,25 @@ public final class MachineInspectCommand implements MachineCommand {
     @Override
     public List<MachineFlag> flags() {
         return List.of(MachineFlag.text("format", "", "Format the output using the given go template.")
-                .orLetter("f"));
+                .withShortName("f"));
     }
 
     @Override
-    public void run(MachineInvocation call) {
-        if (call.typed().words().size() > 1) {
-            call.help();
+    public void run(MachineInvocation invocation) {
+        if (invocation.arguments().positional().size() > 1) {
+            invocation.printHelp();
             throw MachineError.failed("Error: Expected one machine name as an argument");
         }
-        MachineConfig machine = call.target();
-        String format = call.typed().text("format");
+        MachineConfig machine = invocation.target();
+        String format = invocation.arguments().text("format");
         try {
-            call.out()
+            invocation.out()
                     .println(
                             format.isEmpty()
-                                    ? GoJson.document(machine.document())
-                                    : GoTemplate.ofDocument(format).text(machine.document()));
-        } catch (GoTemplateException wrong) {
-            throw MachineError.failed(wrong.getMessage());
+                                    ? GoJson.pretty(machine.document())
+                                    : GoTemplate.parseLenient(format).render(machine.document()));
+        } catch (GoTemplateException e) {
+            throw MachineError.failed(e.getMessage());
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.plans.failure.UserError;
 import java.time.Duration;
@@ -22,47 +22,47 @@ import java.util.concurrent.TimeoutException;
  * name.
  *
  * @param machines the machines whose config could be loaded
- * @param broken the error message of each machine that could not be loaded, by name
+ * @param loadErrors the error message of each machine that could not be loaded, by name
  */
-record MachineInventory(List<MachineConfig> machines, Map<String, String> broken) {
+record MachineInventory(List<MachineConfig> machines, Map<String, String> loadErrors) {
 
-    static MachineInventory of(MachineInvocation call) {
+    static MachineInventory load(MachineInvocation invocation) {
         List<MachineConfig> machines = new ArrayList<>();
-        Map<String, String> broken = new LinkedHashMap<>();
-        for (String name : call.store().names()) {
+        Map<String, String> loadErrors = new LinkedHashMap<>();
+        for (String name : invocation.store().names()) {
             try {
-                machines.add(call.store().load(name));
+                machines.add(invocation.store().load(name));
             } catch (MachineError error) {
-                broken.put(name, error.getMessage());
+                loadErrors.put(name, error.getMessage());
             }
         }
         try {
-            call.hosts().stream()
-                    .filter(each -> !call.store().exists(each.name()))
+            invocation.topologyHosts().stream()
+                    .filter(each -> !invocation.store().exists(each.name()))
                     .forEach(machines::add);
-        } catch (UserError unread) {
-            call.err().println("WARNING: cannot list the hosts of the topology: " + unread.getMessage());
+        } catch (UserError e) {
+            invocation.err().println("WARNING: cannot list the hosts of the topology: " + e.getMessage());
         }
         machines.sort(Comparator.comparing(MachineConfig::name, NaturalOrder.NAMES));
-        return new MachineInventory(machines, broken);
+        return new MachineInventory(machines, loadErrors);
     }
 
     /** Returns the machines that match the filter. Machines that could not be loaded are always kept. */
-    MachineInventory filtered(MachineFilter filter, MachineInvocation call) {
+    MachineInventory filtered(MachineFilter filter, MachineInvocation invocation) {
         return filter.isEmpty()
                 ? this
                 : new MachineInventory(
                         machines.stream()
-                                .filter(each -> filter.fits(each, masters(), call))
+                                .filter(each -> filter.matches(each, masters(), invocation))
                                 .toList(),
-                        broken);
+                        loadErrors);
     }
 
     /** Returns the names of the legacy Swarm masters by discovery URL. */
     Map<String, String> masters() {
         Map<String, String> masters = new LinkedHashMap<>();
         machines.stream()
-                .filter(each -> each.truth("HostOptions", "SwarmOptions", "Master"))
+                .filter(each -> each.bool("HostOptions", "SwarmOptions", "Master"))
                 .forEach(each -> masters.put(each.text("HostOptions", "SwarmOptions", "Discovery"), each.name()));
         return masters;
     }
@@ -71,38 +71,38 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> broken
      * Queries all machines concurrently and returns one row for each. A machine that does not respond in time gets a
      * timeout row.
      */
-    List<MachineRow> asked(MachineInvocation call, int seconds) throws InterruptedException {
-        Duration patience = Duration.ofSeconds(seconds);
-        List<MachineRow> lines = new ArrayList<>();
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    List<MachineRow> query(MachineInvocation invocation, int timeoutSeconds) throws InterruptedException {
+        Duration timeout = Duration.ofSeconds(timeoutSeconds);
+        List<MachineRow> rows = new ArrayList<>();
+        ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            Map<MachineConfig, Future<MachineRow>> asked = new LinkedHashMap<>();
+            Map<MachineConfig, Future<MachineRow>> futures = new LinkedHashMap<>();
             machines.forEach(each ->
-                    asked.put(each, threads.submit(() -> MachineRow.asked(call, each, swarm(each)))));
-            long end = System.nanoTime() + patience.toNanos();
-            for (Map.Entry<MachineConfig, Future<MachineRow>> each : asked.entrySet()) {
+                    futures.put(each, executor.submit(() -> MachineRow.query(invocation, each, swarmColumn(each)))));
+            long deadline = System.nanoTime() + timeout.toNanos();
+            for (Map.Entry<MachineConfig, Future<MachineRow>> each : futures.entrySet()) {
                 try {
-                    lines.add(each.getValue().get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS));
-                } catch (TimeoutException late) {
-                    lines.add(MachineRow.silent(each.getKey(), patience));
-                } catch (ExecutionException failed) {
-                    throw new IllegalStateException("machine " + each.getKey().name(), failed.getCause());
+                    rows.add(each.getValue().get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS));
+                } catch (TimeoutException e) {
+                    rows.add(MachineRow.timedOut(each.getKey(), timeout));
+                } catch (ExecutionException e) {
+                    throw new IllegalStateException("machine " + each.getKey().name(), e.getCause());
                 }
             }
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
-        broken.forEach((name, error) -> lines.add(MachineRow.broken(name, error)));
-        lines.sort(Comparator.comparing(MachineRow::name, NaturalOrder.NAMES));
-        return lines;
+        loadErrors.forEach((name, error) -> rows.add(MachineRow.unreadable(name, error)));
+        rows.sort(Comparator.comparing(MachineRow::name, NaturalOrder.NAMES));
+        return rows;
     }
 
-    private String swarm(MachineConfig machine) {
+    private String swarmColumn(MachineConfig machine) {
         String discovery = machine.text("HostOptions", "SwarmOptions", "Discovery");
         if (discovery.isEmpty()) {
             return "";
         }
         String master = masters().getOrDefault(discovery, "");
-        return machine.truth("HostOptions", "SwarmOptions", "Master") ? master + " (master)" : master;
+        return machine.bool("HostOptions", "SwarmOptions", "Master") ? master + " (master)" : master;
     }
 }

@@ -2,7 +2,8 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.template.GoTemplate;
 import io.skep.cli.machine.template.GoTemplateException;
 import java.util.ArrayList;
@@ -13,8 +14,8 @@ import java.util.Map;
 
 /** The {@code ls} command, which queries all machines concurrently and lists them. */
 public final class MachineLsCommand implements MachineCommand {
-    private static final String TABLE = "table";
-    private static final String USUAL = "table {{ .Name }}\t{{ .Active }}\t{{ .DriverName}}\t{{ .State }}\t{{ .URL }}"
+    private static final String TABLE_PREFIX = "table";
+    private static final String DEFAULT_FORMAT = "table {{ .Name }}\t{{ .Active }}\t{{ .DriverName}}\t{{ .State }}\t{{ .URL }}"
             + "\t{{ .Swarm }}\t{{ .DockerVersion }}\t{{ .Error}}";
 
     @Override
@@ -30,70 +31,70 @@ public final class MachineLsCommand implements MachineCommand {
     @Override
     public List<MachineFlag> flags() {
         return List.of(
-                MachineFlag.truth("quiet", "Enable quiet mode").orLetter("q"),
+                MachineFlag.bool("quiet", "Enable quiet mode").withShortName("q"),
                 MachineFlag.list("filter", "Filter output based on conditions provided"),
-                MachineFlag.number("timeout", 10, "Timeout in seconds, default to 10s").orLetter("t"),
+                MachineFlag.number("timeout", 10, "Timeout in seconds, default to 10s").withShortName("t"),
                 MachineFlag.text("format", "", "Pretty-print machines using a Go template")
-                        .orLetter("f"));
+                        .withShortName("f"));
     }
 
     @Override
-    public void run(MachineInvocation call) throws InterruptedException {
-        MachineInventory all = MachineInventory.of(call);
-        MachineInventory listing = all.filtered(MachineFilter.of(call.typed().list("filter")), call);
-        if (call.typed().truth("quiet")) {
-            listing.machines().forEach(machine -> call.out().println(machine.name()));
+    public void run(MachineInvocation invocation) throws InterruptedException {
+        MachineInventory all = MachineInventory.load(invocation);
+        MachineInventory matching = all.filtered(MachineFilter.parse(invocation.arguments().list("filter")), invocation);
+        if (invocation.arguments().bool("quiet")) {
+            matching.machines().forEach(machine -> invocation.out().println(machine.name()));
             return;
         }
-        String asked = call.typed().text("format");
-        String format = asked.isEmpty() ? USUAL : asked;
-        boolean table = format.startsWith(TABLE);
-        String line = (table ? format.substring(TABLE.length()) : format)
+        String requested = invocation.arguments().text("format");
+        String format = requested.isEmpty() ? DEFAULT_FORMAT : requested;
+        boolean table = format.startsWith(TABLE_PREFIX);
+        String rowFormat = (table ? format.substring(TABLE_PREFIX.length()) : format)
                 .strip()
                 .replace("\\t", "\t")
                 .replace("\\n", "\n");
         List<String> lines = new ArrayList<>();
         try {
-            GoTemplate template = GoTemplate.ofRecord(line);
+            GoTemplate template = GoTemplate.parseStrict(rowFormat);
             if (table) {
-                lines.add(template.text(heads()));
+                lines.add(template.render(headers()));
             }
-            for (MachineRow each : listing.asked(call, call.typed().number("timeout"))) {
-                lines.add(template.text(each.fields()));
+            for (MachineRow row : matching.query(invocation, invocation.arguments().number("timeout"))) {
+                lines.add(template.render(row.fields()));
             }
-        } catch (GoTemplateException wrong) {
-            throw MachineError.failed(wrong.getMessage());
+        } catch (GoTemplateException e) {
+            throw MachineError.failed(e.getMessage());
         }
-        (table ? aligned(lines) : lines).forEach(call.out()::println);
+        (table ? alignColumns(lines) : lines).forEach(invocation.out()::println);
     }
 
-    private static Map<String, String> heads() {
-        Map<String, String> heads = new LinkedHashMap<>();
-        heads.put("Name", "NAME");
-        heads.put("Active", "ACTIVE");
-        heads.put("ActiveHost", "ACTIVE_HOST");
-        heads.put("ActiveSwarm", "ACTIVE_SWARM");
-        heads.put("DriverName", "DRIVER");
-        heads.put("State", "STATE");
-        heads.put("URL", "URL");
-        heads.put("SwarmOptions", "SWARM_OPTIONS");
-        heads.put("Swarm", "SWARM");
-        heads.put("EngineOptions", "ENGINE_OPTIONS");
-        heads.put("Error", "ERRORS");
-        heads.put("DockerVersion", "DOCKER");
-        heads.put("ResponseTime", "RESPONSE");
-        return heads;
+    private static Map<String, String> headers() {
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put("Name", "NAME");
+        headers.put("Active", "ACTIVE");
+        headers.put("ActiveHost", "ACTIVE_HOST");
+        headers.put("ActiveSwarm", "ACTIVE_SWARM");
+        headers.put("DriverName", "DRIVER");
+        headers.put("State", "STATE");
+        headers.put("URL", "URL");
+        headers.put("SwarmOptions", "SWARM_OPTIONS");
+        headers.put("Swarm", "SWARM");
+        headers.put("EngineOptions", "ENGINE_OPTIONS");
+        headers.put("Error", "ERRORS");
+        headers.put("DockerVersion", "DOCKER");
+        headers.put("ResponseTime", "RESPONSE");
+        return headers;
     }
 
     /**
      * Aligns tab-separated columns like Go's text/tabwriter with a minimum width of 5 and a padding of 3. The last
      * column is not padded.
      */
-    static List<String> aligned(List<String> lines) {
+    static List<String> alignColumns(List<String> lines) {
         List<List<String>> rows =
                 lines.stream().map(line -> Arrays.asList(line.split("\t", -1))).toList();
         int columns = rows.stream().mapToInt(List::size).max().orElse(0);
-        List<StringBuilder> texts = rows.stream().map(_ -> new StringBuilder()).toList();
+        List<StringBuilder> builders = rows.stream().map(_ -> new StringBuilder()).toList();
         for (int column = 0; column < columns; column++) {
             int width = 0;
             for (List<String> row : rows) {
@@ -105,11 +106,11 @@ public final class MachineLsCommand implements MachineCommand {
                 List<String> row = rows.get(i);
                 if (column < row.size()) {
                     boolean last = column == row.size() - 1;
-                    String word = row.get(column);
-                    texts.get(i).append(word).append(last ? "" : " ".repeat(width - word.length()));
+                    String cell = row.get(column);
+                    builders.get(i).append(cell).append(last ? "" : " ".repeat(width - cell.length()));
                 }
             }
         }
-        return texts.stream().map(StringBuilder::toString).toList();
+        return builders.stream().map(StringBuilder::toString).toList();
     }
 }

@@ -2,7 +2,8 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,32 +26,32 @@ public final class MachineMountCommand implements MachineCommand {
 
     @Override
     public List<MachineFlag> flags() {
-        return List.of(MachineFlag.truth("unmount", "Unmount instead of mount").orLetter("u"));
+        return List.of(MachineFlag.bool("unmount", "Unmount instead of mount").withShortName("u"));
     }
 
     @Override
-    public void run(MachineInvocation call) throws InterruptedException {
-        List<String> words = call.typed().words();
-        if (words.isEmpty() || words.size() > 2) {
-            call.help();
+    public void run(MachineInvocation invocation) throws InterruptedException {
+        List<String> args = invocation.arguments().positional();
+        if (args.isEmpty() || args.size() > 2) {
+            invocation.printHelp();
             throw MachineError.failed("Improper number of arguments");
         }
-        String typed = words.getFirst().contains(":") ? words.getFirst() : MachineInvocation.USUAL + ":" + words.getFirst();
-        RemotePath folder = RemotePath.of(call, typed);
-        String here = words.size() > 1 ? words.getLast() : folder.path();
-        int code = call.typed().truth("unmount")
-                ? InteractiveProcess.run(List.of("fusermount", "-u", here), "unmount option")
-                : InteractiveProcess.run(mounting(folder, here), "mount feature");
-        if (code != 0) {
-            throw MachineError.failed("exit status " + code);
+        String source = args.getFirst().contains(":") ? args.getFirst() : MachineInvocation.DEFAULT_MACHINE + ":" + args.getFirst();
+        RemotePath remote = RemotePath.parse(invocation, source);
+        String mountPoint = args.size() > 1 ? args.getLast() : remote.path();
+        int exitCode = invocation.arguments().bool("unmount")
+                ? InteractiveProcess.run(List.of("fusermount", "-u", mountPoint), "unmount option")
+                : InteractiveProcess.run(sshfsCommand(remote, mountPoint), "mount feature");
+        if (exitCode != 0) {
+            throw MachineError.failed("exit status " + exitCode);
         }
     }
 
-    static List<String> mounting(RemotePath folder, String here) {
-        List<String> words = new ArrayList<>(List.of("sshfs"));
-        words.addAll(folder.options());
-        words.add(folder.text());
-        words.add(here);
-        return words;
+    static List<String> sshfsCommand(RemotePath remote, String mountPoint) {
+        List<String> command = new ArrayList<>(List.of("sshfs"));
+        command.addAll(remote.sshOptions());
+        command.add(remote.toArgument());
+        command.add(mountPoint);
+        return command;
     }
 }

@@ -1,41 +1,42 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.host.MachineLifecycle;
 import io.skep.cli.machine.host.MachineState;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.util.Locale;
 
 /** The {@code start}, {@code stop}, {@code kill} and {@code restart} commands. */
-public record MachinePowerCommand(Act act) implements MachineCommand {
+public record MachinePowerCommand(Action action) implements MachineCommand {
 
     /** A power operation, with its help text and progress messages. */
-    public enum Act {
+    public enum Action {
         START("Start a machine", "Starting", "was started"),
         STOP("Stop a machine", "Stopping", "was stopped"),
         KILL("Kill a machine", "Killing", "was killed"),
         RESTART("Restart a machine", "Restarting", "was restarted");
 
         private final String usage;
-        private final String doing;
-        private final String done;
+        private final String progressVerb;
+        private final String completion;
 
-        Act(String usage, String doing, String done) {
+        Action(String usage, String progressVerb, String completion) {
             this.usage = usage;
-            this.doing = doing;
-            this.done = done;
+            this.progressVerb = progressVerb;
+            this.completion = completion;
         }
     }
 
     @Override
     public String name() {
-        return act.name().toLowerCase(Locale.ROOT);
+        return action.name().toLowerCase(Locale.ROOT);
     }
 
     @Override
     public String usage() {
-        return act.usage;
+        return action.usage;
     }
 
     @Override
@@ -44,41 +45,41 @@ public record MachinePowerCommand(Act act) implements MachineCommand {
     }
 
     @Override
-    public void run(MachineInvocation call) throws InterruptedException {
-        ParallelMachineAction.of(call, machine -> power(call, machine));
-        if (act == Act.START || act == Act.RESTART) {
-            call.out()
+    public void run(MachineInvocation invocation) throws InterruptedException {
+        ParallelMachineAction.runOnTargets(invocation, machine -> power(invocation, machine));
+        if (action == Action.START || action == Action.RESTART) {
+            invocation.out()
                     .println(
-                            (act == Act.START ? "Started" : "Restarted")
+                            (action == Action.START ? "Started" : "Restarted")
                                     + " machines may have new IP addresses. You may need to re-run the `docker-machine env` command.");
         }
     }
 
-    private void power(MachineInvocation call, MachineConfig machine) throws InterruptedException {
-        call.out().println(act.doing + " \"" + machine.name() + "\"...");
-        call.out().flush();
-        MachineLifecycle lifecycle = call.drivers().lifecycle(machine);
-        switch (act) {
+    private void power(MachineInvocation invocation, MachineConfig machine) throws InterruptedException {
+        invocation.out().println(action.progressVerb + " \"" + machine.name() + "\"...");
+        invocation.out().flush();
+        MachineLifecycle lifecycle = invocation.drivers().lifecycle(machine);
+        switch (action) {
             case START -> {
-                refuseWhen(MachineState.RUNNING, "running", lifecycle, machine);
+                failIfAlready(MachineState.RUNNING, "running", lifecycle, machine);
                 lifecycle.start();
             }
             case STOP -> {
-                refuseWhen(MachineState.STOPPED, "stopped", lifecycle, machine);
+                failIfAlready(MachineState.STOPPED, "stopped", lifecycle, machine);
                 lifecycle.stop();
             }
             case KILL -> {
-                refuseWhen(MachineState.STOPPED, "stopped", lifecycle, machine);
+                failIfAlready(MachineState.STOPPED, "stopped", lifecycle, machine);
                 lifecycle.kill();
             }
             case RESTART -> lifecycle.restart();
         }
-        call.out().println("Machine \"" + machine.name() + "\" " + act.done + ".");
+        invocation.out().println("Machine \"" + machine.name() + "\" " + action.completion + ".");
     }
 
-    private static void refuseWhen(MachineState state, String word, MachineLifecycle lifecycle, MachineConfig machine) {
+    private static void failIfAlready(MachineState state, String stateName, MachineLifecycle lifecycle, MachineConfig machine) {
         if (lifecycle.state() == state) {
-            throw MachineError.failed("Machine \"" + machine.name() + "\" is already " + word + ".");
+            throw MachineError.failed("Machine \"" + machine.name() + "\" is already " + stateName + ".");
         }
     }
 }

@@ -1,8 +1,9 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineInvocation;
-import io.skep.cli.machine.host.MachineLook;
+import io.skep.cli.machine.host.MachineReader;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,30 +12,30 @@ import java.util.List;
 public record MachinePropertyCommand(String name, String usage, String description) implements MachineCommand {
 
     @Override
-    public void run(MachineInvocation call) {
-        List<String> names = call.targets();
+    public void run(MachineInvocation invocation) {
+        List<String> names = invocation.targetNames();
         if (names.size() > 1 && !name.equals("ip")) {
             throw MachineError.failed("Error: Expected one machine name as an argument");
         }
-        List<MachineConfig> machines = names.stream().map(call::machine).toList();
-        List<String> wrong = new ArrayList<>();
+        List<MachineConfig> machines = names.stream().map(invocation::machine).toList();
+        List<String> errors = new ArrayList<>();
         for (MachineConfig machine : machines) {
             try {
-                call.out().println(line(call.drivers().of(machine), machine));
+                invocation.out().println(readProperty(invocation.drivers().reader(machine), machine));
             } catch (MachineError error) {
-                wrong.add(error.getMessage());
+                errors.add(error.getMessage());
             }
         }
-        if (!wrong.isEmpty()) {
-            throw MachineError.failed(String.join("\n", wrong));
+        if (!errors.isEmpty()) {
+            throw MachineError.failed(String.join("\n", errors));
         }
     }
 
-    private String line(MachineLook driver, MachineConfig machine) {
+    private String readProperty(MachineReader reader, MachineConfig machine) {
         return switch (name) {
-            case "ip" -> driver.address(machine);
-            case "status" -> driver.state(machine).toString();
-            default -> driver.url(machine);
+            case "ip" -> reader.address(machine);
+            case "status" -> reader.state(machine).toString();
+            default -> reader.url(machine);
         };
     }
 }

@@ -1,8 +1,9 @@
 package io.skep.cli.machine.command;
 
-import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.host.MachineProvisioner;
 import io.skep.cli.machine.host.StoreCertificates;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 
 /** The {@code provision} command, which resumes an interrupted creation and corrects drift on the machine. */
 public final class MachineProvisionCommand implements MachineCommand {
@@ -17,11 +18,11 @@ public final class MachineProvisionCommand implements MachineCommand {
     }
 
     @Override
-    public void run(MachineInvocation call) throws InterruptedException {
-        ParallelMachineAction.of(call, machine -> {
-            call.drivers().lifecycle(machine).create();
-            new MachineProvisioner(call, machine).apply();
-            new StoreCertificates(call).copyTo(machine);
+    public void run(MachineInvocation invocation) throws InterruptedException {
+        ParallelMachineAction.runOnTargets(invocation, machine -> {
+            invocation.drivers().lifecycle(machine).create();
+            new MachineProvisioner(invocation, machine).apply();
+            new StoreCertificates(invocation).copyTo(machine);
         });
     }
 }

@@ -1,10 +1,11 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.args.MachineInvocation;
-import io.skep.cli.machine.args.YesNoPrompt;
 import io.skep.cli.machine.host.MachineProvisioner;
 import io.skep.cli.machine.host.StoreCertificates;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
+import io.skep.cli.machine.invocation.YesNoPrompt;
 import java.util.List;
 
 /**
@@ -30,26 +31,26 @@ public final class MachineRegenerateCertsCommand implements MachineCommand {
     @Override
     public List<MachineFlag> flags() {
         return List.of(
-                MachineFlag.truth("force", "Force rebuild and do not prompt").orLetter("f"),
-                MachineFlag.truth("client-certs", "Also regenerate client certificates and CA."));
+                MachineFlag.bool("force", "Force rebuild and do not prompt").withShortName("f"),
+                MachineFlag.bool("client-certs", "Also regenerate client certificates and CA."));
     }
 
     @Override
-    public void run(MachineInvocation call) throws InterruptedException {
-        if (!call.typed().truth("force")
-                && !YesNoPrompt.given(call, "Regenerate TLS machine certs?  Warning: this is irreversible.")) {
+    public void run(MachineInvocation invocation) throws InterruptedException {
+        if (!invocation.arguments().bool("force")
+                && !YesNoPrompt.confirm(invocation, "Regenerate TLS machine certs?  Warning: this is irreversible.")) {
             return;
         }
-        call.out().println("Regenerating TLS certificates");
-        call.out().flush();
-        StoreCertificates certificates = new StoreCertificates(call);
-        call.targets().forEach(call::own);
-        if (call.typed().truth("client-certs")) {
-            call.out().println("Regenerating local certificates");
-            certificates.renew();
+        invocation.out().println("Regenerating TLS certificates");
+        invocation.out().flush();
+        StoreCertificates certificates = new StoreCertificates(invocation);
+        invocation.targetNames().forEach(invocation::modifiableMachine);
+        if (invocation.arguments().bool("client-certs")) {
+            invocation.out().println("Regenerating local certificates");
+            certificates.renewExpired();
         }
-        ParallelMachineAction.of(call, machine -> {
-            new MachineProvisioner(call, machine).renewCertificates();
+        ParallelMachineAction.runOnTargets(invocation, machine -> {
+            new MachineProvisioner(invocation, machine).renewCertificates();
             certificates.copyTo(machine);
         });
     }

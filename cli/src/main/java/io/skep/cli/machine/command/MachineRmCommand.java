@@ -2,8 +2,9 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.args.MachineInvocation;
-import io.skep.cli.machine.args.YesNoPrompt;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
+import io.skep.cli.machine.invocation.YesNoPrompt;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.plans.failure.UserError;
 import java.io.UncheckedIOException;
@@ -30,61 +31,61 @@ public final class MachineRmCommand implements MachineCommand {
     @Override
     public List<MachineFlag> flags() {
         return List.of(
-                MachineFlag.truth(
+                MachineFlag.bool(
                                 "force",
                                 "Remove local configuration even if machine cannot be removed, also implies an automatic"
                                         + " yes (`-y`)")
-                        .orLetter("f"),
-                MachineFlag.truth(
+                        .withShortName("f"),
+                MachineFlag.bool(
                         "y",
                         "Assumes automatic yes to proceed with remove, without prompting further user confirmation"));
     }
 
     @Override
-    public void run(MachineInvocation call) throws InterruptedException {
-        List<String> names = call.typed().words();
+    public void run(MachineInvocation invocation) throws InterruptedException {
+        List<String> names = invocation.arguments().positional();
         if (names.isEmpty()) {
-            call.help();
+            invocation.printHelp();
             throw MachineError.failed("Error: Expected to get one or more machine names as arguments");
         }
-        boolean force = call.typed().truth("force");
-        call.out().println("About to remove " + String.join(", ", names));
-        call.out().flush();
-        call.err().println("WARNING: This action will delete both local reference and remote instance.");
-        if (!force && !call.typed().truth("y") && !YesNoPrompt.given(call, "Are you sure?")) {
+        boolean force = invocation.arguments().bool("force");
+        invocation.out().println("About to remove " + String.join(", ", names));
+        invocation.out().flush();
+        invocation.err().println("WARNING: This action will delete both local reference and remote instance.");
+        if (!force && !invocation.arguments().bool("y") && !YesNoPrompt.confirm(invocation, "Are you sure?")) {
             return;
         }
-        List<String> wrong = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         for (String name : names) {
-            remove(call, name, force, wrong);
+            remove(invocation, name, force, errors);
         }
-        if (!wrong.isEmpty() && !force) {
-            throw MachineError.failed(String.join("\n", wrong));
+        if (!errors.isEmpty() && !force) {
+            throw MachineError.failed(String.join("\n", errors));
         }
-        wrong.forEach(call.err()::println);
+        errors.forEach(invocation.err()::println);
     }
 
-    private static void remove(MachineInvocation call, String name, boolean force, List<String> wrong) {
+    private static void remove(MachineInvocation invocation, String name, boolean force, List<String> errors) {
         boolean removed = false;
         try {
-            MachineConfig machine = call.own(name);
-            call.drivers().lifecycle(machine).remove();
+            MachineConfig machine = invocation.modifiableMachine(name);
+            invocation.drivers().lifecycle(machine).remove();
             removed = true;
         } catch (MachineError | UserError error) {
-            wrong.add("Error removing host \"" + name + "\": " + error.getMessage());
+            errors.add("Error removing host \"" + name + "\": " + error.getMessage());
         }
         if (!removed && !force) {
             return;
         }
-        if (!call.store().exists(name)) {
-            wrong.add("Can't remove \"" + name + "\"");
+        if (!invocation.store().exists(name)) {
+            errors.add("Can't remove \"" + name + "\"");
             return;
         }
         try {
-            call.store().remove(name);
-            call.out().println("Successfully removed " + name);
-        } catch (UncheckedIOException kept) {
-            wrong.add("Can't remove \"" + name + "\": " + kept.getCause());
+            invocation.store().remove(name);
+            invocation.out().println("Successfully removed " + name);
+        } catch (UncheckedIOException e) {
+            errors.add("Can't remove \"" + name + "\": " + e.getCause());
         }
     }
 }

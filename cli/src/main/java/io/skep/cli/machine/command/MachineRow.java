@@ -1,10 +1,10 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.host.LegacySwarmOptions;
-import io.skep.cli.machine.host.MachineLook;
+import io.skep.cli.machine.host.MachineReader;
 import io.skep.cli.machine.host.MachineState;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -28,10 +28,10 @@ record MachineRow(
         @Nullable Object engineOptions,
         String error,
         String version,
-        Duration took) {
+        Duration responseTime) {
 
     /** Returns the row for a machine whose config cannot be loaded. */
-    static MachineRow broken(String name, String error) {
+    static MachineRow unreadable(String name, String error) {
         return new MachineRow(
                 name,
                 false,
@@ -48,7 +48,7 @@ record MachineRow(
     }
 
     /** Returns the row for a machine that did not respond in time. */
-    static MachineRow silent(MachineConfig machine, Duration patience) {
+    static MachineRow timedOut(MachineConfig machine, Duration timeout) {
         return new MachineRow(
                 machine.name(),
                 false,
@@ -61,37 +61,37 @@ record MachineRow(
                 null,
                 "",
                 "",
-                patience);
+                timeout);
     }
 
     /** Queries the machine and returns its row. */
-    static MachineRow asked(MachineInvocation call, MachineConfig machine, String swarm) throws InterruptedException {
-        long begun = System.nanoTime();
+    static MachineRow query(MachineInvocation invocation, MachineConfig machine, String swarm) throws InterruptedException {
+        long start = System.nanoTime();
         MachineState state = MachineState.ERROR;
         String url = "";
         String version = "Unknown";
         String error = "";
         try {
-            MachineLook driver = call.drivers().of(machine);
-            state = driver.state(machine);
+            MachineReader reader = invocation.drivers().reader(machine);
+            state = reader.state(machine);
             if (state == MachineState.RUNNING) {
-                url = driver.url(machine);
-                version = "v" + call.drivers().version(machine, url);
+                url = reader.url(machine);
+                version = "v" + invocation.drivers().version(machine, url);
             }
-        } catch (MachineError failed) {
-            error = failed.getMessage();
+        } catch (MachineError e) {
+            error = e.getMessage();
         }
         // If the machine has no URL and DOCKER_HOST is unset, both are empty. That must not count as active.
         boolean running = state == MachineState.RUNNING && !url.isEmpty();
-        String current = call.around().environment().getOrDefault("DOCKER_HOST", "");
-        boolean master = machine.truth("HostOptions", "SwarmOptions", "Master");
+        String dockerHost = invocation.commandContext().environment().getOrDefault("DOCKER_HOST", "");
+        boolean master = machine.bool("HostOptions", "SwarmOptions", "Master");
         boolean activeSwarm = running
                 && master
-                && LegacySwarmOptions.beside(url, machine.text("HostOptions", "SwarmOptions", "Host"))
-                        .equals(current);
+                && LegacySwarmOptions.withManagerPort(url, machine.text("HostOptions", "SwarmOptions", "Host"))
+                        .equals(dockerHost);
         return new MachineRow(
                 machine.name(),
-                running && url.equals(current),
+                running && url.equals(dockerHost),
                 activeSwarm,
                 machine.driverName(),
                 state,
@@ -101,7 +101,7 @@ record MachineRow(
                 machine.value("HostOptions", "EngineOptions"),
                 error,
                 version,
-                Duration.ofMillis((System.nanoTime() - begun) / 1_000_000));
+                Duration.ofMillis((System.nanoTime() - start) / 1_000_000));
     }
 
     /** Returns the fields that a {@code --format} template can use. */
@@ -119,7 +119,7 @@ record MachineRow(
         fields.put("EngineOptions", engineOptions);
         fields.put("Error", error);
         fields.put("DockerVersion", version);
-        fields.put("ResponseTime", took.toMillis() + "ms");
+        fields.put("ResponseTime", responseTime.toMillis() + "ms");
         return fields;
     }
 }

@@ -2,7 +2,8 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,30 +29,30 @@ public final class MachineScpCommand implements MachineCommand {
     @Override
     public List<MachineFlag> flags() {
         return List.of(
-                MachineFlag.truth("recursive", "Copy files recursively (required to copy directories)")
-                        .orLetter("r"),
-                MachineFlag.truth(
+                MachineFlag.bool("recursive", "Copy files recursively (required to copy directories)")
+                        .withShortName("r"),
+                MachineFlag.bool(
                                 "delta",
                                 "Reduce amount of data sent over network by sending only the differences (uses rsync)")
-                        .orLetter("d"),
-                MachineFlag.truth("quiet", "Disables the progress meter as well as warning and diagnostic messages from ssh")
-                        .orLetter("q"));
+                        .withShortName("d"),
+                MachineFlag.bool("quiet", "Disables the progress meter as well as warning and diagnostic messages from ssh")
+                        .withShortName("q"));
     }
 
     @Override
-    public void run(MachineInvocation call) throws InterruptedException {
-        List<String> words = call.typed().words();
-        if (words.size() != 2) {
-            call.help();
+    public void run(MachineInvocation invocation) throws InterruptedException {
+        List<String> args = invocation.arguments().positional();
+        if (args.size() != 2) {
+            invocation.printHelp();
             throw MachineError.failed("Improper number of arguments");
         }
-        RemotePath from = RemotePath.of(call, words.getFirst());
-        RemotePath to = RemotePath.of(call, words.getLast());
-        int code = call.typed().truth("delta")
-                ? InteractiveProcess.run(delta(call, from, to), "--delta option")
-                : InteractiveProcess.run(whole(call, from, to), "scp feature");
-        if (code != 0) {
-            throw MachineError.failed("exit status " + code);
+        RemotePath from = RemotePath.parse(invocation, args.getFirst());
+        RemotePath to = RemotePath.parse(invocation, args.getLast());
+        int exitCode = invocation.arguments().bool("delta")
+                ? InteractiveProcess.run(rsyncCommand(invocation, from, to), "--delta option")
+                : InteractiveProcess.run(scpCommand(invocation, from, to), "scp feature");
+        if (exitCode != 0) {
+            throw MachineError.failed("exit status " + exitCode);
         }
     }
 
@@ -59,43 +60,43 @@ public final class MachineScpCommand implements MachineCommand {
      * Returns the scp command line. A copy between two machines goes through the local host, because neither machine
      * has the other's key.
      */
-    static List<String> whole(MachineInvocation call, RemotePath from, RemotePath to) {
-        List<String> words = new ArrayList<>(List.of("scp", "-3"));
-        if (call.typed().truth("recursive")) {
-            words.add("-r");
+    static List<String> scpCommand(MachineInvocation invocation, RemotePath from, RemotePath to) {
+        List<String> command = new ArrayList<>(List.of("scp", "-3"));
+        if (invocation.arguments().bool("recursive")) {
+            command.add("-r");
         }
-        if (call.typed().truth("quiet")) {
-            words.add("-q");
+        if (invocation.arguments().bool("quiet")) {
+            command.add("-q");
         }
-        words.addAll(SshArguments.options(
-                Stream.of(from, to).flatMap(each -> each.machine().stream()).toList()));
-        words.add(from.text());
-        words.add(to.text());
-        return words;
+        command.addAll(SshArguments.options(
+                Stream.of(from, to).flatMap(path -> path.machine().stream()).toList()));
+        command.add(from.toArgument());
+        command.add(to.toArgument());
+        return command;
     }
 
-    static List<String> delta(MachineInvocation call, RemotePath from, RemotePath to) {
+    static List<String> rsyncCommand(MachineInvocation invocation, RemotePath from, RemotePath to) {
         List<String> ssh = new ArrayList<>(List.of("ssh"));
-        ssh.addAll(from.options());
-        ssh.addAll(to.options());
-        List<String> words = new ArrayList<>(List.of("rsync"));
-        if (!call.typed().truth("quiet")) {
-            words.add("--progress");
+        ssh.addAll(from.sshOptions());
+        ssh.addAll(to.sshOptions());
+        List<String> command = new ArrayList<>(List.of("rsync"));
+        if (!invocation.arguments().bool("quiet")) {
+            command.add("--progress");
         }
-        words.addAll(List.of("-e", ssh.stream().map(MachineScpCommand::quoted).collect(Collectors.joining(" "))));
-        if (call.typed().truth("recursive")) {
-            words.add("-r");
+        command.addAll(List.of("-e", ssh.stream().map(MachineScpCommand::quoteForRsync).collect(Collectors.joining(" "))));
+        if (invocation.arguments().bool("recursive")) {
+            command.add("-r");
         }
-        words.add(from.text());
-        words.add(to.text());
-        return words;
+        command.add(from.toArgument());
+        command.add(to.toArgument());
+        return command;
     }
 
     /**
      * Wraps an argument that contains double quotes in single quotes. rsync strips one level of quoting, and ssh needs
      * the inner quotes for paths with spaces.
      */
-    private static String quoted(String word) {
-        return word.contains("\"") ? "'" + word + "'" : word;
+    private static String quoteForRsync(String arg) {
+        return arg.contains("\"") ? "'" + arg + "'" : arg;
     }
 }

@@ -17,21 +17,21 @@ enum MachineShell {
             "(setenv \"%s\" \"%s\")",
             "(setenv \"%s\" nil)", ";;", "(with-temp-buffer (shell-command \"%s\" (current-buffer)) (eval-buffer))");
 
-    private final String setting;
-    private final String forgetting;
-    private final String comment;
-    private final String running;
+    private final String setFormat;
+    private final String unsetFormat;
+    private final String commentPrefix;
+    private final String evalFormat;
 
-    MachineShell(String setting, String forgetting, String comment, String running) {
-        this.setting = setting;
-        this.forgetting = forgetting;
-        this.comment = comment;
-        this.running = running;
+    MachineShell(String setFormat, String unsetFormat, String commentPrefix, String evalFormat) {
+        this.setFormat = setFormat;
+        this.unsetFormat = unsetFormat;
+        this.commentPrefix = commentPrefix;
+        this.evalFormat = evalFormat;
     }
 
     /** Returns the requested shell, or else the user's shell. Unknown shells are treated as bash. */
-    static MachineShell of(String asked, Map<String, String> environment) {
-        String name = asked;
+    static MachineShell of(String requested, Map<String, String> environment) {
+        String name = requested;
         if (name.isEmpty()) {
             Path file = Path.of(environment.getOrDefault("SHELL", "bash")).getFileName();
             name = file == null ? "bash" : file.toString();
@@ -47,16 +47,16 @@ enum MachineShell {
     }
 
     String set(String variable, String value) {
-        return setting.formatted(variable, value);
+        return setFormat.formatted(variable, value);
     }
 
-    String forget(String variable) {
-        return forgetting.formatted(variable);
+    String unset(String variable) {
+        return unsetFormat.formatted(variable);
     }
 
     /** Returns two comment lines that tell the user how to evaluate the output of the command line. */
-    String hint(String commandLine) {
-        return comment + " Run this command to configure your shell: \n" + comment + " "
-                + running.formatted(commandLine);
+    String usageHint(String commandLine) {
+        return commentPrefix + " Run this command to configure your shell: \n" + commentPrefix + " "
+                + evalFormat.formatted(commandLine);
     }
 }

@@ -1,9 +1,10 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineInvocation;
-import io.skep.cli.machine.host.MachineLook;
+import io.skep.cli.machine.host.MachineReader;
 import io.skep.cli.machine.host.MachineState;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,28 +27,28 @@ public final class MachineSshCommand implements MachineCommand {
     }
 
     @Override
-    public boolean readsFlags() {
+    public boolean parsesFlags() {
         return false;
     }
 
     @Override
-    public void run(MachineInvocation call) throws InterruptedException {
-        MachineConfig machine = call.target();
-        MachineLook driver = call.drivers().of(machine);
-        if (!driver.reached()) {
+    public void run(MachineInvocation invocation) throws InterruptedException {
+        MachineConfig machine = invocation.target();
+        MachineReader reader = invocation.drivers().reader(machine);
+        if (!reader.hasSsh()) {
             throw MachineError.failed("hosts without a driver cannot be reached with SSH");
         }
-        if (driver.state(machine) != MachineState.RUNNING) {
+        if (reader.state(machine) != MachineState.RUNNING) {
             throw MachineError.failed("Error: Cannot run SSH command: Host \"" + machine.name() + "\" is not running");
         }
-        List<String> words = new ArrayList<>(List.of("ssh"));
-        SshArguments way = SshArguments.of(call, machine);
-        words.addAll(SshArguments.options(List.of(way)));
-        words.add(way.destination(""));
-        words.addAll(call.typed().words().stream().skip(1).toList());
-        int code = InteractiveProcess.run(words, "ssh feature");
-        if (code != 0) {
-            throw MachineError.failed("exit status " + code);
+        List<String> command = new ArrayList<>(List.of("ssh"));
+        SshArguments ssh = SshArguments.of(invocation, machine);
+        command.addAll(SshArguments.options(List.of(ssh)));
+        command.add(ssh.destination(""));
+        command.addAll(invocation.arguments().positional().stream().skip(1).toList());
+        int exitCode = InteractiveProcess.run(command, "ssh feature");
+        if (exitCode != 0) {
+            throw MachineError.failed("exit status " + exitCode);
         }
     }
 }

@@ -1,7 +1,8 @@
 package io.skep.cli.machine.command;
 
-import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.host.MachineProvisioner;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 
 /** The {@code upgrade} command, which installs the latest engine that the machine's package repositories offer. */
 public final class MachineUpgradeCommand implements MachineCommand {
@@ -21,7 +22,7 @@ public final class MachineUpgradeCommand implements MachineCommand {
     }
 
     @Override
-    public void run(MachineInvocation call) throws InterruptedException {
-        ParallelMachineAction.of(call, machine -> new MachineProvisioner(call, machine).upgrade());
+    public void run(MachineInvocation invocation) throws InterruptedException {
+        ParallelMachineAction.runOnTargets(invocation, machine -> new MachineProvisioner(invocation, machine).upgrade());
     }
 }

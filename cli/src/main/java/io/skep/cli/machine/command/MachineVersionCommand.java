@@ -2,7 +2,8 @@ package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.DockerMachine;
 import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 
 /** The {@code version} command, which prints the version of this tool or of a machine's engine. */
@@ -18,14 +19,14 @@ public final class MachineVersionCommand implements MachineCommand {
     }
 
     @Override
-    public void run(MachineInvocation call) throws InterruptedException {
-        switch (call.typed().words().size()) {
-            case 0 -> call.out().println(DockerMachine.version());
+    public void run(MachineInvocation invocation) throws InterruptedException {
+        switch (invocation.arguments().positional().size()) {
+            case 0 -> invocation.out().println(DockerMachine.version());
             case 1 -> {
-                MachineConfig machine = call.target();
-                call.out()
-                        .println(call.drivers()
-                                .version(machine, call.drivers().of(machine).url(machine)));
+                MachineConfig machine = invocation.target();
+                invocation.out()
+                        .println(invocation.drivers()
+                                .version(machine, invocation.drivers().reader(machine).url(machine)));
             }
             default -> throw MachineError.failed("Error: Expected one machine name as an argument");
         }

@@ -14,18 +14,18 @@ final class NaturalOrder {
 
     private NaturalOrder() {}
 
-    private static int compare(String one, String other) {
-        Matcher left = PART.matcher(one.toLowerCase(Locale.ROOT));
-        Matcher right = PART.matcher(other.toLowerCase(Locale.ROOT));
+    private static int compare(String first, String second) {
+        Matcher left = PART.matcher(first.toLowerCase(Locale.ROOT));
+        Matcher right = PART.matcher(second.toLowerCase(Locale.ROOT));
         while (true) {
-            boolean more = left.find();
-            if (!more || !right.find()) {
-                return more ? 1 : right.find() ? -1 : one.compareTo(other);
+            boolean leftHasMore = left.find();
+            if (!leftHasMore || !right.find()) {
+                return leftHasMore ? 1 : right.find() ? -1 : first.compareTo(second);
             }
-            String a = left.group();
-            String b = right.group();
-            boolean numbers = Character.isDigit(a.charAt(0)) && Character.isDigit(b.charAt(0));
-            int order = numbers ? new BigInteger(a).compareTo(new BigInteger(b)) : a.compareTo(b);
+            String leftPart = left.group();
+            String rightPart = right.group();
+            boolean bothNumeric = Character.isDigit(leftPart.charAt(0)) && Character.isDigit(rightPart.charAt(0));
+            int order = bothNumeric ? new BigInteger(leftPart).compareTo(new BigInteger(rightPart)) : leftPart.compareTo(rightPart);
             if (order != 0) {
                 return order;
             }

@@ -1,7 +1,7 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.plans.failure.UserError;
 import java.io.UncheckedIOException;
@@ -18,41 +18,41 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs an action on all targeted machines with limited concurrency, and reports all failures together. */
 final class ParallelMachineAction {
-    private static final int AT_ONCE = 10;
+    private static final int MAX_CONCURRENCY = 10;
 
     private ParallelMachineAction() {}
 
     /** The operation to run on one machine. */
     @FunctionalInterface
-    interface Act {
-        void on(MachineConfig machine) throws InterruptedException;
+    interface Action {
+        void run(MachineConfig machine) throws InterruptedException;
     }
 
-    static void of(MachineInvocation call, Act act) throws InterruptedException {
-        List<MachineConfig> machines = call.targets().stream().map(call::own).toList();
-        Map<MachineConfig, Future<?>> running = new LinkedHashMap<>();
-        List<String> wrong = new ArrayList<>();
-        try (ExecutorService threads =
-                Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
-            machines.forEach(machine -> running.put(machine, threads.submit(() -> {
-                act.on(machine);
+    static void runOnTargets(MachineInvocation invocation, Action action) throws InterruptedException {
+        List<MachineConfig> machines = invocation.targetNames().stream().map(invocation::modifiableMachine).toList();
+        Map<MachineConfig, Future<?>> futures = new LinkedHashMap<>();
+        List<String> errors = new ArrayList<>();
+        try (ExecutorService executor =
+                Executors.newFixedThreadPool(MAX_CONCURRENCY, Thread.ofVirtual().factory())) {
+            machines.forEach(machine -> futures.put(machine, executor.submit(() -> {
+                action.run(machine);
                 return machine;
             })));
-            for (Map.Entry<MachineConfig, Future<?>> each : running.entrySet()) {
+            for (Map.Entry<MachineConfig, Future<?>> entry : futures.entrySet()) {
                 try {
-                    each.getValue().get();
-                } catch (ExecutionException failed) {
-                    wrong.add(words(each.getKey(), failed.getCause()));
+                    entry.getValue().get();
+                } catch (ExecutionException e) {
+                    errors.add(errorMessage(entry.getKey(), e.getCause()));
                 }
             }
         }
-        if (!wrong.isEmpty()) {
-            throw MachineError.failed(wrong.stream().collect(Collectors.joining("\n")));
+        if (!errors.isEmpty()) {
+            throw MachineError.failed(errors.stream().collect(Collectors.joining("\n")));
         }
     }
 
     /** Returns the user-facing message of a failure. Any other exception is a bug in skep and is rethrown. */
-    private static String words(MachineConfig machine, @Nullable Throwable cause) {
+    private static String errorMessage(MachineConfig machine, @Nullable Throwable cause) {
         return switch (cause) {
             case MachineError error -> error.getMessage();
             case UserError error -> String.valueOf(error.getMessage());

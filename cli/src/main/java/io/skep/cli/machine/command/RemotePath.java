@@ -1,7 +1,7 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.util.List;
 import java.util.Optional;
@@ -15,13 +15,13 @@ import java.util.Optional;
 record RemotePath(Optional<SshArguments> machine, String user, String path) {
 
     /** Parses {@code [[user@]machine:]path}. */
-    static RemotePath of(MachineInvocation call, String typed) {
-        int colon = typed.indexOf(':');
+    static RemotePath parse(MachineInvocation invocation, String argument) {
+        int colon = argument.indexOf(':');
         if (colon < 0) {
-            return new RemotePath(Optional.empty(), "", typed);
+            return new RemotePath(Optional.empty(), "", argument);
         }
-        String host = typed.substring(0, colon);
-        String path = typed.substring(colon + 1);
+        String host = argument.substring(0, colon);
+        String path = argument.substring(colon + 1);
         int at = host.indexOf('@');
         String name = host.substring(at + 1);
         if (name.equals("localhost")) {
@@ -29,20 +29,20 @@ record RemotePath(Optional<SshArguments> machine, String user, String path) {
         }
         MachineConfig machine;
         try {
-            machine = call.machine(name);
+            machine = invocation.machine(name);
         } catch (MachineError error) {
             throw MachineError.failed("Error loading host: " + error.getMessage());
         }
-        return new RemotePath(Optional.of(SshArguments.of(call, machine)), at < 0 ? "" : host.substring(0, at), path);
+        return new RemotePath(Optional.of(SshArguments.of(invocation, machine)), at < 0 ? "" : host.substring(0, at), path);
     }
 
     /** Returns the ssh options that are needed to reach the path's machine. */
-    List<String> options() {
+    List<String> sshOptions() {
         return SshArguments.options(machine.stream().toList());
     }
 
     /** Returns the path in the syntax of scp and rsync. */
-    String text() {
-        return machine.map(each -> each.destination(user) + ":" + path).orElse(path);
+    String toArgument() {
+        return machine.map(ssh -> ssh.destination(user) + ":" + path).orElse(path);
     }
 }

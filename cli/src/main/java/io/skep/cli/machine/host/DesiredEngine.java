@@ -20,16 +20,16 @@ import java.util.Optional;
  * @param source the package source as written in an {@code engine} block, or empty for the default
  */
 public record DesiredEngine(String version, String source) {
-    private static final String DOCKER = EngineSource.DOCKER.word();
+    private static final String DOCKER_SOURCE = EngineSource.DOCKER.keyword();
 
     /** Parses the stored form. */
-    static DesiredEngine of(String text) {
-        String[] words = text.split(" ", 2);
-        return new DesiredEngine(words[0], words.length == 2 ? words[1] : "");
+    static DesiredEngine parse(String text) {
+        String[] parts = text.split(" ", 2);
+        return new DesiredEngine(parts[0], parts.length == 2 ? parts[1] : "");
     }
 
     /** Returns the stored form. */
-    String text() {
+    String format() {
         return (version + " " + source).strip();
     }
 
@@ -40,27 +40,27 @@ public record DesiredEngine(String version, String source) {
      * @param host the host's name, for messages
      * @param id the ID of the remote operation, which must be unique for each call
      */
-    static DesiredEngine newest(String host, Connection connection, String id)
+    static DesiredEngine latest(String host, Connection connection, String id)
             throws RemoteException, InterruptedException {
         HostFacts facts = HostFacts.of(connection);
-        Optional<EngineInstaller> own = EngineSources.find(facts, Entries.NONE);
-        Entries theirs = Entries.NONE.with("source", Values.text(DOCKER));
-        Optional<EngineInstaller> dockers = EngineSources.find(facts, theirs);
-        if (dockers.isEmpty() || cameFrom(own, connection) || !cameFrom(dockers, connection)) {
-            return new DesiredEngine(LatestEngine.of(host, connection, id), "");
+        Optional<EngineInstaller> defaultInstaller = EngineSources.find(facts, Entries.NONE);
+        Entries dockerSettings = Entries.NONE.with("source", Values.text(DOCKER_SOURCE));
+        Optional<EngineInstaller> dockerInstaller = EngineSources.find(facts, dockerSettings);
+        if (dockerInstaller.isEmpty() || isInstalledBy(defaultInstaller, connection) || !isInstalledBy(dockerInstaller, connection)) {
+            return new DesiredEngine(LatestEngine.findVersion(host, connection, id), "");
         }
-        EngineInstaller packages = dockers.get();
-        connection.runDetached(id, packages.prepare(facts, true), _ -> {});
+        EngineInstaller installer = dockerInstaller.get();
+        connection.runDetached(id, installer.prepare(facts, true), _ -> {});
         List<String> versions =
-                packages.versions(connection.look(packages.offer()).out());
+                installer.parseVersions(connection.look(installer.listVersions()).stdout());
         if (versions.isEmpty()) {
-            throw new UserError(host + ": no Docker Engine package is available from " + packages.source());
+            throw new UserError(host + ": no Docker Engine package is available from " + installer.source());
         }
-        return new DesiredEngine(versions.getFirst(), DOCKER);
+        return new DesiredEngine(versions.getFirst(), DOCKER_SOURCE);
     }
 
-    private static boolean cameFrom(Optional<EngineInstaller> packages, Connection connection)
+    private static boolean isInstalledBy(Optional<EngineInstaller> installer, Connection connection)
             throws RemoteException, InterruptedException {
-        return packages.isPresent() && connection.look(packages.get().came()).ok();
+        return installer.isPresent() && connection.look(installer.get().checkOrigin()).isSuccess();
     }
 }

@@ -15,7 +15,7 @@ import io.skep.plans.resource.Address;
 import java.nio.file.Path;
 
 /** Calls the {@link Driver} of a machine in the store, and reads the machine's status through it. */
-record DriverClient(MachineContext context, DriverMapping mapping) implements MachineLook {
+record DriverClient(MachineContext context, DriverMapping mapping) implements MachineReader {
     static final String NOT_RUNNING = "Host is not running";
 
     interface Operation<T> {
@@ -44,7 +44,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
 
     <T> T query(MachineConfig machine, Query<T> query) {
         Ownership owner = new Ownership("machine", machine.lineage());
-        Path directory = context.store().folder(machine.name());
+        Path directory = context.store().directory(machine.name());
         // docker-machine prints no driver progress for hosts that it only registers.
         boolean quiet = mapping.driver(machine).adopts();
         Site site = new Site(owner, directory, directory, mapping.settings(machine), line -> {
@@ -70,7 +70,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
     }
 
     @Override
-    public boolean reached() {
+    public boolean hasSsh() {
         return mapping.hasSsh();
     }
 
@@ -83,7 +83,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         // A driver that adopts hosts finds them whether they are up or not.
         boolean running = find(machine)
                 .endpoint()
-                .filter(ssh -> !driver.adopts() || OpenPort.answers(ssh.address(), ssh.port()))
+                .filter(ssh -> !driver.adopts() || TcpPortCheck.isOpen(ssh.address(), ssh.port()))
                 .isPresent();
         return running ? MachineState.RUNNING : MachineState.STOPPED;
     }
@@ -110,7 +110,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         }
         String address = address(machine);
         return "tcp://" + (address.contains(":") ? "[" + address + "]" : address) + ":"
-                + access(machine).engine();
+                + access(machine).enginePort();
     }
 
     @Override
@@ -124,6 +124,6 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
                 machine.number(BLOCK, "SSHPort"),
                 machine.text(BLOCK, "SSHUser"),
                 machine.text(BLOCK, "SSHKeyPath"),
-                enginePort == 0 ? MachineAccess.ENGINE : enginePort);
+                enginePort == 0 ? MachineAccess.DEFAULT_ENGINE_PORT : enginePort);
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EngineFlags {
     /** Flags that append to a list. The list's name is the flag's name plus "s". */
-    private static final Set<String> LISTS = Set.of(
+    private static final Set<String> LIST_FLAGS = Set.of(
             "authorization-plugin",
             "cdi-spec-dir",
             "default-address-pool",
@@ -34,9 +34,9 @@ final class EngineFlags {
             "storage-opt");
 
     /** Flags that add a {@code NAME=VALUE} entry to a map. The map's name is the flag's name plus "s". */
-    private static final Set<String> MAPS = Set.of("add-runtime", "default-ulimit", "feature", "log-opt");
+    private static final Set<String> MAP_FLAGS = Set.of("add-runtime", "default-ulimit", "feature", "log-opt");
 
-    private static final Map<String, String> OTHER_PLURALS = Map.of(
+    private static final Map<String, String> IRREGULAR_PLURALS = Map.of(
             "add-runtime",
             "runtimes",
             "dns",
@@ -46,7 +46,7 @@ final class EngineFlags {
             "insecure-registry",
             "insecure-registries");
 
-    private static final Set<String> NUMBERS = Set.of(
+    private static final Set<String> NUMERIC_FLAGS = Set.of(
             "max-concurrent-downloads",
             "max-concurrent-uploads",
             "max-download-attempts",
@@ -55,15 +55,15 @@ final class EngineFlags {
             "shutdown-timeout");
 
     /** Networking flags of legacy Swarm. Docker Engine 23.0 and later does not start with them. */
-    private static final Set<String> GONE = Set.of("cluster-advertise", "cluster-store", "cluster-store-opt");
+    private static final Set<String> REMOVED_FLAGS = Set.of("cluster-advertise", "cluster-store", "cluster-store-opt");
 
-    private static final Set<String> DATA_ROOT = Set.of("g", "graph", "data-root");
+    private static final Set<String> DATA_ROOT_FLAGS = Set.of("g", "graph", "data-root");
     private static final String LABEL = "label";
 
-    private static final Set<String> OURS = Set.of("H", "host", "tls", "tlsverify", "tlscacert", "tlscert", "tlskey");
+    private static final Set<String> RESERVED_FLAGS = Set.of("H", "host", "tls", "tlsverify", "tlscacert", "tlscert", "tlskey");
 
     /** Maps {@code daemon.json} fields to their dedicated attributes in an {@code engine} block. */
-    private static final Map<String, String> WORDS = Map.of(
+    private static final Map<String, String> DEDICATED_ATTRIBUTES = Map.of(
             "insecure-registries", "insecure_registries",
             "log-driver", "log_driver",
             "log-opts", "log_opts",
@@ -75,7 +75,7 @@ final class EngineFlags {
 
     /** Returns the data directory for images and containers, if an option sets one. */
     static Optional<String> dataRoot(List<String> options) {
-        return values(options, DATA_ROOT).reduce((_, last) -> last);
+        return values(options, DATA_ROOT_FLAGS).reduce((_, last) -> last);
     }
 
     /** Returns the engine labels that the options set, each as {@code NAME=VALUE}. */
@@ -94,36 +94,36 @@ final class EngineFlags {
      * Converts the options to attributes of an {@code engine} block. Fields without a dedicated attribute go into
      * {@code options}.
      */
-    static Map<String, @Nullable Object> written(List<String> options) {
-        Map<String, @Nullable Object> written = new LinkedHashMap<>();
+    static Map<String, @Nullable Object> toEngineAttributes(List<String> options) {
+        Map<String, @Nullable Object> attributes = new LinkedHashMap<>();
         Map<String, @Nullable Object> rest = new LinkedHashMap<>();
-        fields(options).forEach((name, value) -> {
-            String word = WORDS.getOrDefault(name, "");
-            (word.isEmpty() ? rest : written).put(word.isEmpty() ? name : word, value);
+        toDaemonFields(options).forEach((name, value) -> {
+            String attribute = DEDICATED_ATTRIBUTES.getOrDefault(name, "");
+            (attribute.isEmpty() ? rest : attributes).put(attribute.isEmpty() ? name : attribute, value);
         });
         if (!rest.isEmpty()) {
-            written.put("options", rest);
+            attributes.put("options", rest);
         }
-        return written;
+        return attributes;
     }
 
     /**
      * Converts the options to {@code daemon.json} fields, in order. Omits labels, and {@code graph} and its aliases.
      */
-    static Map<String, @Nullable Object> fields(List<String> options) {
+    static Map<String, @Nullable Object> toDaemonFields(List<String> options) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (String option : options) {
-            int equals = option.indexOf('=');
-            String name = (equals < 0 ? option : option.substring(0, equals)).replaceFirst("^--?", "");
-            String value = equals < 0 ? "true" : option.substring(equals + 1);
-            if (GONE.contains(name)) {
+            int equalsIndex = option.indexOf('=');
+            String name = (equalsIndex < 0 ? option : option.substring(0, equalsIndex)).replaceFirst("^--?", "");
+            String value = equalsIndex < 0 ? "true" : option.substring(equalsIndex + 1);
+            if (REMOVED_FLAGS.contains(name)) {
                 throw MachineError.failed(
                         "--engine-opt " + option + ": Docker Engine 23.0 and later does not start with " + name + ". Overlay networks now require swarm mode." + " Remove the option and see docs/guides/legacy-swarm.md.");
             }
-            if (OURS.contains(name)) {
+            if (RESERVED_FLAGS.contains(name)) {
                 throw MachineError.failed("--engine-opt " + option + ": skep manages the engine's listen address and TLS certificates. Remove the option.");
             }
-            if (!DATA_ROOT.contains(name) && !name.equals(LABEL)) {
+            if (!DATA_ROOT_FLAGS.contains(name) && !name.equals(LABEL)) {
                 add(fields, name, value);
             }
         }
@@ -131,54 +131,54 @@ final class EngineFlags {
     }
 
     private static void add(Map<String, @Nullable Object> fields, String name, String value) {
-        String plural = OTHER_PLURALS.getOrDefault(name, name + "s");
-        if (LISTS.contains(name)) {
+        String plural = IRREGULAR_PLURALS.getOrDefault(name, name + "s");
+        if (LIST_FLAGS.contains(name)) {
             List<Object> list = new ArrayList<>();
-            if (fields.get(plural) instanceof List<?> before) {
-                list.addAll(before);
+            if (fields.get(plural) instanceof List<?> existing) {
+                list.addAll(existing);
             }
-            list.add(name.equals("default-address-pool") ? pool(value) : value);
+            list.add(name.equals("default-address-pool") ? parseAddressPool(value) : value);
             fields.put(plural, list);
-        } else if (MAPS.contains(name)) {
+        } else if (MAP_FLAGS.contains(name)) {
             Map<String, @Nullable Object> map = new LinkedHashMap<>();
-            if (fields.get(plural) instanceof Map<?, ?> before) {
-                before.forEach((key, each) -> map.put(String.valueOf(key), each));
+            if (fields.get(plural) instanceof Map<?, ?> existing) {
+                existing.forEach((key, each) -> map.put(String.valueOf(key), each));
             }
             String[] parts = value.split("=", 2);
-            map.put(parts[0], entry(name, parts[0], parts.length == 2 ? parts[1] : ""));
+            map.put(parts[0], mapValue(name, parts[0], parts.length == 2 ? parts[1] : ""));
             fields.put(plural, map);
         } else if (value.equals("true") || value.equals("false")) {
             fields.put(name, Boolean.valueOf(value));
-        } else if (NUMBERS.contains(name) && value.matches("\\d{1,9}")) {
+        } else if (NUMERIC_FLAGS.contains(name) && value.matches("\\d{1,9}")) {
             fields.put(name, Integer.valueOf(value));
         } else {
             fields.put(name, value);
         }
     }
 
-    private static Object entry(String flag, String key, String value) {
+    private static Object mapValue(String flag, String key, String value) {
         return switch (flag) {
             case "add-runtime" -> Map.of("path", value);
-            case "default-ulimit" -> limit(key, value);
+            case "default-ulimit" -> parseUlimit(key, value);
             case "feature" -> !value.equals("false");
             default -> value;
         };
     }
 
-    private static Map<String, Object> limit(String name, String value) {
-        Matcher limit = matched("(-?\\d{1,18})(?::(-?\\d{1,18}))?", value, "default-ulimit=nofile=1024:2048");
+    private static Map<String, Object> parseUlimit(String name, String value) {
+        Matcher limit = matchOrFail("(-?\\d{1,18})(?::(-?\\d{1,18}))?", value, "default-ulimit=nofile=1024:2048");
         String hard = Objects.requireNonNullElse(limit.group(2), limit.group(1));
         return new TreeMap<>(Map.of("Name", name, "Soft", Long.valueOf(limit.group(1)), "Hard", Long.valueOf(hard)));
     }
 
-    private static Map<String, Object> pool(String value) {
-        Matcher pool = matched(
+    private static Map<String, Object> parseAddressPool(String value) {
+        Matcher pool = matchOrFail(
                 "(?=.*base=([^,]+))(?=.*size=(\\d{1,3})).*", value, "default-address-pool=base=10.8.0.0/16,size=24");
         return new TreeMap<>(Map.of("base", pool.group(1), "size", Integer.valueOf(pool.group(2))));
     }
 
-    private static Matcher matched(String form, String value, String example) {
-        Matcher matcher = Pattern.compile(form).matcher(value);
+    private static Matcher matchOrFail(String regex, String value, String example) {
+        Matcher matcher = Pattern.compile(regex).matcher(value);
         if (!matcher.matches()) {
             throw MachineError.failed("--engine-opt: invalid value \"" + value + "\". Use the format of this example: " + example);
         }

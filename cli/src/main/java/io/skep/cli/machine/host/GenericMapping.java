@@ -19,19 +19,19 @@ import java.util.stream.Stream;
 
 /** Maps the {@code generic} driver, which adopts an existing host that is reachable over SSH. */
 record GenericMapping(MachineContext context) implements DriverMapping {
-    private static final int SSH = 22;
+    private static final int DEFAULT_SSH_PORT = 22;
     private static final Driver DRIVER = new GenericDriver();
 
     @Override
     public List<MachineFlag> flags() {
         return List.of(
-                MachineFlag.number("generic-engine-port", MachineAccess.ENGINE, "Docker engine port")
-                        .orVariable("GENERIC_ENGINE_PORT"),
-                MachineFlag.text("generic-ip-address", "", "IP Address of machine").orVariable("GENERIC_IP_ADDRESS"),
-                MachineFlag.text("generic-ssh-user", "root", "SSH user").orVariable("GENERIC_SSH_USER"),
+                MachineFlag.number("generic-engine-port", MachineAccess.DEFAULT_ENGINE_PORT, "Docker engine port")
+                        .withEnvVar("GENERIC_ENGINE_PORT"),
+                MachineFlag.text("generic-ip-address", "", "IP Address of machine").withEnvVar("GENERIC_IP_ADDRESS"),
+                MachineFlag.text("generic-ssh-user", "root", "SSH user").withEnvVar("GENERIC_SSH_USER"),
                 MachineFlag.text("generic-ssh-key", "", "SSH private key path (if not provided, default SSH key will be used)")
-                        .orVariable("GENERIC_SSH_KEY"),
-                MachineFlag.number("generic-ssh-port", SSH, "SSH port").orVariable("GENERIC_SSH_PORT"));
+                        .withEnvVar("GENERIC_SSH_KEY"),
+                MachineFlag.number("generic-ssh-port", DEFAULT_SSH_PORT, "SSH port").withEnvVar("GENERIC_SSH_PORT"));
     }
 
     @Override
@@ -86,7 +86,7 @@ record GenericMapping(MachineContext context) implements DriverMapping {
 
     /** Returns the first identity file that ssh would try, or empty if an SSH agent is available. */
     private Optional<Path> defaultKey() {
-        if (!context.around().environment().getOrDefault("SSH_AUTH_SOCK", "").isEmpty()) {
+        if (!context.commandContext().environment().getOrDefault("SSH_AUTH_SOCK", "").isEmpty()) {
             return Optional.empty();
         }
         return Stream.of("id_rsa", "id_ecdsa", "id_ed25519")
@@ -99,7 +99,7 @@ record GenericMapping(MachineContext context) implements DriverMapping {
         String name = String.valueOf(Path.of(key).getFileName());
         // The docker client's TLS files go into the same directory and would overwrite a key of the same name.
         boolean reserved = List.of("ca.pem", "cert.pem", "key.pem").contains(name);
-        Path target = context.store().folder(machine.name()).resolve(reserved ? "ssh-" + name : name);
+        Path target = context.store().directory(machine.name()).resolve(reserved ? "ssh-" + name : name);
         copy(Path.of(key), target);
         if (Files.exists(Path.of(key + ".pub"))) {
             copy(Path.of(key + ".pub"), Path.of(target + ".pub"));

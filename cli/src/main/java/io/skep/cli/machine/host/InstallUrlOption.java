@@ -12,19 +12,19 @@ import java.util.Optional;
 public record InstallUrlOption(String url) {
 
     /** The value that is stored if the flag is not set. It selects the distribution's packages. */
-    public static final String USUAL = "https://get.docker.com";
+    public static final String DEFAULT_URL = "https://get.docker.com";
 
     static InstallUrlOption of(MachineConfig machine) {
         return new InstallUrlOption(machine.text("HostOptions", "EngineOptions", "InstallURL"));
     }
 
     /** Returns whether the machine's image already includes an engine, so that none is installed. */
-    boolean none() {
+    boolean isNone() {
         return url.equals("none");
     }
 
     /** Returns the custom install script, if the value names one. */
     Optional<InstallUrl> script() {
-        return url.isEmpty() || url.equals(USUAL) || none() ? Optional.empty() : Optional.of(new InstallUrl(url));
+        return url.isEmpty() || url.equals(DEFAULT_URL) || isNone() ? Optional.empty() : Optional.of(new InstallUrl(url));
     }
 }

@@ -16,17 +16,17 @@ public final class LegacySwarmOptions {
 
     private LegacySwarmOptions() {}
 
-    /** Validates the Swarm options before the machine is created. Fails with {@link MachineError#notCreated}. */
+    /** Validates the Swarm options before the machine is created. Fails with {@link MachineError#preCreateCheckFailed}. */
     public static void check(MachineConfig machine) {
-        if (!machine.truth(OPTIONS, SWARM, "IsSwarm")) {
+        if (!machine.bool(OPTIONS, SWARM, "IsSwarm")) {
             return;
         }
         if (machine.text(OPTIONS, SWARM, "Discovery").isEmpty()) {
-            throw MachineError.notCreated("Error with pre-create check: \"--swarm requires --swarm-discovery, such as" + " nodes://10.0.0.5:2376,10.0.0.6:2376\"");
+            throw MachineError.preCreateCheckFailed("Error with pre-create check: \"--swarm requires --swarm-discovery, such as" + " nodes://10.0.0.5:2376,10.0.0.6:2376\"");
         }
         String strategy = machine.text(OPTIONS, SWARM, "Strategy");
         if (!STRATEGIES.contains(strategy)) {
-            throw MachineError.notCreated("Error with pre-create check: \"unknown --swarm-strategy " + strategy + "; use one of " + String.join(", ", STRATEGIES) + "\"");
+            throw MachineError.preCreateCheckFailed("Error with pre-create check: \"unknown --swarm-strategy " + strategy + "; use one of " + String.join(", ", STRATEGIES) + "\"");
         }
     }
 
@@ -36,39 +36,39 @@ public final class LegacySwarmOptions {
      */
     static Map<String, @Nullable Object> block(MachineConfig machine, MachineAccess access) {
         Map<String, @Nullable Object> block = new LinkedHashMap<>();
-        if (!machine.truth(OPTIONS, SWARM, "IsSwarm")) {
+        if (!machine.bool(OPTIONS, SWARM, "IsSwarm")) {
             return block;
         }
-        boolean manager = machine.truth(OPTIONS, SWARM, "Master");
+        boolean manager = machine.bool(OPTIONS, SWARM, "Master");
         block.put("role", manager ? "manager" : "agent");
-        block.put("agent", !manager || machine.truth(OPTIONS, SWARM, "Agent"));
+        block.put("agent", !manager || machine.bool(OPTIONS, SWARM, "Agent"));
         block.put("discovery", machine.text(OPTIONS, SWARM, "Discovery"));
         block.put("strategy", machine.text(OPTIONS, SWARM, "Strategy"));
         block.put("image", machine.text(OPTIONS, SWARM, "Image"));
         block.put("listen", machine.text(OPTIONS, SWARM, "Host"));
-        block.put("options", undashed(machine.list(OPTIONS, SWARM, "ArbitraryFlags")));
-        block.put("join_options", undashed(machine.list(OPTIONS, SWARM, "ArbitraryJoinFlags")));
-        block.put("experimental", machine.truth(OPTIONS, SWARM, "IsExperimental"));
-        block.put("engine_port", access.engine());
+        block.put("options", stripDashes(machine.list(OPTIONS, SWARM, "ArbitraryFlags")));
+        block.put("join_options", stripDashes(machine.list(OPTIONS, SWARM, "ArbitraryJoinFlags")));
+        block.put("experimental", machine.bool(OPTIONS, SWARM, "IsExperimental"));
+        block.put("engine_port", access.enginePort());
         return block;
     }
 
-    private static List<String> undashed(List<String> options) {
-        return options.stream().map(each -> each.replaceFirst("^--?", "")).toList();
+    private static List<String> stripDashes(List<String> options) {
+        return options.stream().map(option -> option.replaceFirst("^--?", "")).toList();
     }
 
     /** Returns the URL of the machine's Swarm manager. Fails if the machine is not a Swarm master. */
-    public static String url(MachineConfig machine, String own) {
-        if (!machine.truth(OPTIONS, SWARM, "Master")) {
+    public static String managerUrl(MachineConfig machine, String engineUrl) {
+        if (!machine.bool(OPTIONS, SWARM, "Master")) {
             throw MachineError.failed("\"" + machine.name()
                     + "\" is not a swarm master. The --swarm flag is intended for use with swarm masters");
         }
-        return "tcp://" + URI.create(own).getHost() + ":" + port(machine.text(OPTIONS, SWARM, "Host"));
+        return "tcp://" + URI.create(engineUrl).getHost() + ":" + port(machine.text(OPTIONS, SWARM, "Host"));
     }
 
     /** Returns the engine's URL with its port replaced by the Swarm manager's port. */
-    public static String beside(String own, String manager) {
-        return own.replaceFirst(":" + port(own) + "$", ":" + port(manager));
+    public static String withManagerPort(String engineUrl, String managerHost) {
+        return engineUrl.replaceFirst(":" + port(engineUrl) + "$", ":" + port(managerHost));
     }
 
     private static String port(String url) {

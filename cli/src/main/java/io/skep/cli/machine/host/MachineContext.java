@@ -21,7 +21,7 @@ public interface MachineContext {
     /** Returns the command's flags that apply to every driver. */
     List<MachineFlag> commandFlags();
 
-    CommandContext around();
+    CommandContext commandContext();
 
     /** Returns the directory of the topology whose hosts are listed along with the store's machines, if any. */
     Optional<Path> topology();
@@ -34,7 +34,7 @@ public interface MachineContext {
 
     /** Returns the user's home directory. */
     default Path home() {
-        return Path.of(around().environment().getOrDefault("HOME", System.getProperty("user.home")));
+        return Path.of(commandContext().environment().getOrDefault("HOME", System.getProperty("user.home")));
     }
 
     default MachineDrivers drivers() {
@@ -42,18 +42,18 @@ public interface MachineContext {
     }
 
     default PrintWriter out() {
-        return around().out();
+        return commandContext().out();
     }
 
     default PrintWriter err() {
-        return around().err();
+        return commandContext().err();
     }
 
     /** Returns the path given by a global TLS flag, or else the file of that name in the store. */
     default Path certificate(String flag, String file) {
         String path = globals().text(flag);
         return path.isEmpty()
-                ? store().certificates().resolve(file)
+                ? store().certificateDirectory().resolve(file)
                 : Path.of(path).toAbsolutePath();
     }
 

@@ -17,11 +17,11 @@ public record MachineDrivers(MachineContext context) {
     public DriverMapping named(String name) {
         return switch (name) {
             case VirtualBoxMapping.NAME -> new VirtualBoxMapping(context);
-            default -> asInDockerMachine(name);
+            default -> dockerMachineDriver(name);
         };
     }
 
-    private DriverMapping asInDockerMachine(String name) {
+    private DriverMapping dockerMachineDriver(String name) {
         return switch (name) {
             case "none" -> new NoneMapping();
             case "generic" -> new GenericMapping(context);
@@ -30,8 +30,8 @@ public record MachineDrivers(MachineContext context) {
     }
 
     private DriverMapping plugin(String name) {
-        Plugins plugins = Plugins.onPath(context.around().environment().getOrDefault("PATH", ""));
-        if (!plugins.has(name)) {
+        Plugins plugins = Plugins.onPath(context.commandContext().environment().getOrDefault("PATH", ""));
+        if (!plugins.isInstalled(name)) {
             throw MachineError.failed("Driver \"" + name + "\" not found. Do you have the plugin binary"
                     + " \"docker-machine-driver-" + name + "\" accessible in your PATH?");
         }
@@ -39,10 +39,10 @@ public record MachineDrivers(MachineContext context) {
     }
 
     /** Returns the reader for a machine: the topology for one of its hosts, otherwise the machine's driver. */
-    public MachineLook of(MachineConfig machine) {
+    public MachineReader reader(MachineConfig machine) {
         return context.topology()
-                .filter(_ -> TopologyMachines.is(machine))
-                .<MachineLook>map(topology -> new TopologyMachines(topology, context.around()))
+                .filter(_ -> TopologyMachines.isTopologyHost(machine))
+                .<MachineReader>map(topology -> new TopologyMachines(topology, context.commandContext()))
                 .orElseGet(() -> new DriverClient(context, mapping(machine)));
     }
 
@@ -53,26 +53,26 @@ public record MachineDrivers(MachineContext context) {
 
     /** A machine that a plugin created stays with that plugin, even if skep has a driver of the same name. */
     private DriverMapping mapping(MachineConfig machine) {
-        return machine.hasLineage() ? named(machine.driverName()) : asInDockerMachine(machine.driverName());
+        return machine.hasLineage() ? named(machine.driverName()) : dockerMachineDriver(machine.driverName());
     }
 
     /** Returns the directory with the TLS files that the Docker client needs for the machine's engine. */
-    public Path certificates(MachineConfig machine) {
-        return of(machine).certificates(machine).orElseGet(() -> context.store().folder(machine.name()));
+    public Path certificateDirectory(MachineConfig machine) {
+        return reader(machine).certificateDirectory(machine).orElseGet(() -> context.store().directory(machine.name()));
     }
 
     /** Returns a TLS client for the machine's engine at the given URL. */
     public TlsEngineClient client(MachineConfig machine, String url) {
-        String engine = URI.create(url).getAuthority();
-        Optional<Path> own = of(machine).certificates(machine);
-        return own.isPresent()
+        String authority = URI.create(url).getAuthority();
+        Optional<Path> directory = reader(machine).certificateDirectory(machine);
+        return directory.isPresent()
                 ? new TlsEngineClient(
-                        engine,
-                        own.get().resolve("ca.pem"),
-                        own.get().resolve("cert.pem"),
-                        own.get().resolve("key.pem"))
+                        authority,
+                        directory.get().resolve("ca.pem"),
+                        directory.get().resolve("cert.pem"),
+                        directory.get().resolve("key.pem"))
                 : new TlsEngineClient(
-                        engine,
+                        authority,
                         context.certificate(machine, "tls-ca-cert", "ca.pem"),
                         context.certificate(machine, "tls-client-cert", "cert.pem"),
                         context.certificate(machine, "tls-client-key", "key.pem"));
@@ -82,10 +82,10 @@ public record MachineDrivers(MachineContext context) {
     public String version(MachineConfig machine, String url) throws InterruptedException {
         try {
             return client(machine, url).version();
-        } catch (IOException | IllegalArgumentException | NullPointerException away) {
+        } catch (IOException | IllegalArgumentException | NullPointerException e) {
             throw MachineError.failed("Unable to query docker version: Cannot connect to the docker engine endpoint");
-        } catch (GeneralSecurityException wrong) {
-            throw MachineError.failed("Unable to query docker version: " + wrong.getMessage());
+        } catch (GeneralSecurityException e) {
+            throw MachineError.failed("Unable to query docker version: " + e.getMessage());
         }
     }
 
@@ -93,33 +93,33 @@ public record MachineDrivers(MachineContext context) {
      * Returns the URL of the engine, or of the Swarm manager if {@code swarm} is true, after verifying the certificates
      * with a TLS handshake.
      */
-    public String checkedUrl(MachineConfig machine, boolean swarm) {
-        String own = of(machine).url(machine);
-        String url = swarm ? LegacySwarmOptions.url(machine, own) : own;
-        Optional<String> wrong = trouble(machine, url);
-        if (wrong.isEmpty()) {
+    public String verifiedUrl(MachineConfig machine, boolean swarm) {
+        String engineUrl = reader(machine).url(machine);
+        String url = swarm ? LegacySwarmOptions.managerUrl(machine, engineUrl) : engineUrl;
+        Optional<String> error = connectionError(machine, url);
+        if (error.isEmpty()) {
             return url;
         }
-        if (swarm && trouble(machine, own).isEmpty()) {
+        if (swarm && connectionError(machine, engineUrl).isEmpty()) {
             throw MachineError.failed(
                     "Connection to Swarm cannot be checked but the certs are valid. Maybe swarm is not started");
         }
         throw MachineError.failed("Error checking and/or regenerating the certs: There was an error validating"
-                + " certificates for host \"" + url.replaceFirst("^[^:]+://", "") + "\": " + wrong.get() + "\n"
+                + " certificates for host \"" + url.replaceFirst("^[^:]+://", "") + "\": " + error.get() + "\n"
                 + "You can attempt to regenerate them using 'docker-machine regenerate-certs [name]'.\n"
                 + "Be advised that this will trigger a Docker daemon restart which might stop running containers.\n");
     }
 
     /** Returns the reason why a TLS connection to the URL fails, or empty if it succeeds. */
-    private Optional<String> trouble(MachineConfig machine, String url) {
+    private Optional<String> connectionError(MachineConfig machine, String url) {
         try {
             if (URI.create(url).getPort() < 0) {
                 return Optional.of("missing port in address");
             }
-            client(machine, url).check();
+            client(machine, url).handshake();
             return Optional.empty();
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException wrong) {
-            return Optional.of(Objects.requireNonNullElse(wrong.getMessage(), wrong.toString()));
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            return Optional.of(Objects.requireNonNullElse(e.getMessage(), e.toString()));
         }
     }
 }

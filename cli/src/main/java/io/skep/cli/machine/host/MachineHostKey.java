@@ -18,24 +18,24 @@ import java.util.stream.Collectors;
  * @param machine the machine that the key belongs to
  */
 public record MachineHostKey(MachineContext context, MachineConfig machine) {
-    private static final Duration START = Duration.ofMinutes(3);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /**
      * Scans and stores the machine's host keys unless they are already known. Waits for a machine that is still
      * booting.
      */
-    void learn(MachineAccess access) throws InterruptedException {
+    void scanIfUnknown(MachineAccess access) throws InterruptedException {
         if (Files.exists(file())) {
-            follow(access);
+            updateAddress(access);
             return;
         }
-        List<String> words = List.of("ssh-keyscan", "-T", "10", "-p", String.valueOf(access.port()), access.address());
-        String lines = scanned(words);
-        long end = System.nanoTime() + START.toNanos();
-        while (lines.isEmpty() && System.nanoTime() < end) {
-            Thread.sleep(PAUSE);
-            lines = scanned(words);
+        List<String> command = List.of("ssh-keyscan", "-T", "10", "-p", String.valueOf(access.port()), access.address());
+        String lines = scan(command);
+        long deadline = System.nanoTime() + BOOT_TIMEOUT.toNanos();
+        while (lines.isEmpty() && System.nanoTime() < deadline) {
+            Thread.sleep(POLL_INTERVAL);
+            lines = scan(command);
         }
         if (lines.isEmpty()) {
             throw MachineError.failed("no SSH server responds at " + access.address() + " port " + access.port() + ". Check that the machine is running and that its SSH port is open.");
@@ -44,50 +44,50 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
     }
 
     /** Stores the host key that the machine was given when it was created. */
-    void know(MachineAccess access, String line) {
-        context.store().write(file(), access.known() + " " + line + "\n");
+    void store(MachineAccess access, String line) {
+        context.store().write(file(), access.knownHostsName() + " " + line + "\n");
     }
 
     /** Rewrites the stored keys for the machine's current address, which may have changed. */
-    public void follow(MachineAccess access) {
+    public void updateAddress(MachineAccess access) {
         if (!Files.exists(file())) {
             return;
         }
         try {
-            String before = Files.readString(file());
-            String now = before.lines()
-                    .map(line -> access.known() + line.substring(Math.max(0, line.indexOf(' '))) + "\n")
+            String current = Files.readString(file());
+            String updated = current.lines()
+                    .map(line -> access.knownHostsName() + line.substring(Math.max(0, line.indexOf(' '))) + "\n")
                     .collect(Collectors.joining());
-            if (!now.equals(before)) {
-                context.store().write(file(), now);
+            if (!updated.equals(current)) {
+                context.store().write(file(), updated);
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read " + file(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file(), e);
         }
     }
 
     /** Deletes the stored keys, so that the next host with this name may present different ones. */
-    void forget() {
+    void delete() {
         try {
             Files.deleteIfExists(file());
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot remove " + file(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot remove " + file(), e);
         }
     }
 
     /** Returns the machine's {@code known_hosts} file, which does not exist before the first connection. */
     public Path file() {
-        return context.store().folder(machine.name()).resolve("known_hosts");
+        return context.store().directory(machine.name()).resolve("known_hosts");
     }
 
-    private static String scanned(List<String> words) {
+    private static String scan(List<String> command) {
         String keys;
         try {
-            Process process = new ProcessBuilder(words)
+            Process process = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             keys = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException missing) {
+        } catch (IOException e) {
             throw MachineError.failed(
                     "You must have a copy of the ssh-keyscan binary locally (package openssh-client)");
         }

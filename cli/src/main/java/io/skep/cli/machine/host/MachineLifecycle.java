@@ -35,7 +35,7 @@ public final class MachineLifecycle {
         this.client = new DriverClient(context, mapping);
     }
 
-    /** Runs the pre-create check, which changes nothing. Fails with {@link MachineError#notCreated}. */
+    /** Runs the pre-create check, which changes nothing. Fails with {@link MachineError#preCreateCheckFailed}. */
     public void check() {
         try {
             List<String> problems = mapping.problems(machine);
@@ -45,7 +45,7 @@ public final class MachineLifecycle {
             // Fails if the provider is unreachable or the name is taken.
             client.query(machine, driver::find);
         } catch (MachineError e) {
-            throw MachineError.notCreated("Error with pre-create check: \"" + e.getMessage() + "\"");
+            throw MachineError.preCreateCheckFailed("Error with pre-create check: \"" + e.getMessage() + "\"");
         }
     }
 
@@ -66,7 +66,7 @@ public final class MachineLifecycle {
         machine.put(ssh.port(), BLOCK, "SSHPort");
         machine.put(ssh.credentials().key().map(Path::toString).orElse(""), BLOCK, "SSHKeyPath");
         if (ssh.trust() instanceof HostTrust.PublicKey(String line)) {
-            new MachineHostKey(context, machine).know(client.access(machine), line);
+            new MachineHostKey(context, machine).store(client.access(machine), line);
         }
         context.store().save(machine);
     }
@@ -116,12 +116,12 @@ public final class MachineLifecycle {
         client.run(machine, driver::destroy);
     }
 
-    private void power(Power wanted, String verb, String participle) {
-        if (!(driver instanceof PowerControl powered)
-                || !powered.powers(mapping.settings(machine)).contains(wanted)) {
+    private void power(Power desired, String verb, String participle) {
+        if (!(driver instanceof PowerControl powerControl)
+                || !powerControl.supportedPowerStates(mapping.settings(machine)).contains(desired)) {
             throw unsupported(verb, participle);
         }
-        client.run(machine, (site, tag) -> powered.power(site, tag, wanted));
+        client.run(machine, (site, tag) -> powerControl.setPower(site, tag, desired));
     }
 
     private MachineError unsupported(String verb, String participle) {
@@ -133,10 +133,10 @@ public final class MachineLifecycle {
 
     /** Checks the port only: {@code env} reports a certificate that does not match a new address. */
     private void awaitEngine() throws InterruptedException {
-        new MachineHostKey(context, machine).follow(client.access(machine));
+        new MachineHostKey(context, machine).updateAddress(client.access(machine));
         URI engine = URI.create(client.url(machine));
         await(
-                () -> OpenPort.answers(engine.getHost(), engine.getPort()),
+                () -> TcpPortCheck.isOpen(engine.getHost(), engine.getPort()),
                 "is running, but no Docker Engine is listening at " + engine + ". To provision the machine, run: " + context.program() + " provision " + machine.name());
     }
 
@@ -151,9 +151,9 @@ public final class MachineLifecycle {
 
     private boolean engineAcceptsClient() {
         try {
-            context.drivers().checkedUrl(machine, false);
+            context.drivers().verifiedUrl(machine, false);
             return true;
-        } catch (MachineError notYet) {
+        } catch (MachineError e) {
             return false;
         }
     }

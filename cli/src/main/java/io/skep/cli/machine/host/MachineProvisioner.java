@@ -32,38 +32,38 @@ import java.util.Optional;
  * @param machine the machine to provision
  */
 public record MachineProvisioner(MachineContext context, MachineConfig machine) {
-    private static final String FOLDER = "skep";
-    private static final Command REBOOT = Command.changing("systemctl", "reboot")
-            .or(Command.changing("systemctl", "reboot", "--force"))
-            .or(Command.changing("reboot"));
-    private static final String KEEP_NAME = """
+    private static final String DIRECTORY_NAME = "skep";
+    private static final Command REBOOT = Command.mutating("systemctl", "reboot")
+            .or(Command.mutating("systemctl", "reboot", "--force"))
+            .or(Command.mutating("reboot"));
+    private static final String PERSIST_HOSTNAME_SCRIPT = """
             echo "$1" > /etc/hostname && { grep -qx "127.0.1.1 $1" /etc/hosts || printf '\\n127.0.1.1 %s\\n' "$1" >> /etc/hosts; }""";
     private static final Address HOST = Address.of("host", MachineTopology.HOST);
 
     /** Brings the machine in line with its stored config. */
     public void apply() throws InterruptedException {
-        apply(kept("renewal"), engine());
+        apply(readSetting("renewal"), storedEngine());
     }
 
     /** Provisions the machine with a new key and certificate for the engine. */
     public void renewCertificates() throws InterruptedException {
-        apply(context.around().pace().now().toString(), engine());
+        apply(context.commandContext().pace().now().toString(), storedEngine());
     }
 
     /** Provisions the machine with the latest engine that its package repositories offer. */
     public void upgrade() throws InterruptedException {
-        refuseUnreached();
-        String id = "newest-engine-" + context.around().pace().now().toEpochMilli();
-        apply(kept("renewal"), connected(connection -> DesiredEngine.newest(machine.name(), connection, id)));
+        requireSsh();
+        String id = "newest-engine-" + context.commandContext().pace().now().toEpochMilli();
+        apply(readSetting("renewal"), withConnection(connection -> DesiredEngine.latest(machine.name(), connection, id)));
     }
 
     /** Reboots the machine, which drops its connections. */
     void reboot() throws InterruptedException {
-        refuseUnreached();
-        connected(connection -> {
+        requireSsh();
+        withConnection(connection -> {
             try {
                 connection.run(REBOOT);
-            } catch (RemoteException lost) {
+            } catch (RemoteException e) {
                 // The host went down before it could respond, which is what the command asked for.
             }
             return machine;
@@ -71,20 +71,20 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
     }
 
     /** An operation that uses a connection to the machine. */
-    private interface Doing<T> {
-        T on(Connection connection) throws RemoteException, InterruptedException;
+    private interface RemoteOperation<T> {
+        T run(Connection connection) throws RemoteException, InterruptedException;
     }
 
-    private <T> T connected(Doing<T> doing) throws InterruptedException {
-        Entries outputs = new LocalPaths(folder()).resolve(host());
-        try (HostConnections connections = context.around()
-                .rooms()
+    private <T> T withConnection(RemoteOperation<T> operation) throws InterruptedException {
+        Entries outputs = new LocalPaths(directory()).resolve(hostOutputs());
+        try (HostConnections connections = context.commandContext()
+                .components()
                 .get()
-                .connecting()
-                .apply(folder().resolve(".skep"), context.around().pace())) {
-            return doing.on(connections.connect(HOST, outputs));
-        } catch (RemoteException | UserError failed) {
-            throw MachineError.failed(String.valueOf(failed.getMessage()));
+                .connectionFactory()
+                .apply(directory().resolve(".skep"), context.commandContext().pace())) {
+            return operation.run(connections.connect(HOST, outputs));
+        } catch (RemoteException | UserError e) {
+            throw MachineError.failed(String.valueOf(e.getMessage()));
         }
     }
 
@@ -92,117 +92,117 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
      * Returns the host's outputs, which say how to connect to it. If Docker Machine created the host and skep has never
      * provisioned it, first adds it to the state without changing it.
      */
-    private Entries host() throws InterruptedException {
-        if (recorded().isEmpty()) {
-            write(kept("renewal"), engine());
-            run("apply", "-target=" + HOST);
+    private Entries hostOutputs() throws InterruptedException {
+        if (storedHostOutputs().isEmpty()) {
+            writeTopology(readSetting("renewal"), storedEngine());
+            runSkep("apply", "-target=" + HOST);
         }
-        return recorded().orElseThrow();
+        return storedHostOutputs().orElseThrow();
     }
 
-    private Optional<Entries> recorded() {
-        return SkepCommand.in(folder(), context.around())
+    private Optional<Entries> storedHostOutputs() {
+        return SkepCommand.inDirectory(directory(), context.commandContext())
                 .state()
                 .flatMap(state -> Optional.ofNullable(state.resources().get(HOST)))
                 .map(ResourceState::outputs);
     }
 
     private void apply(String renewal, DesiredEngine engine) throws InterruptedException {
-        refuseUnreached();
-        write(renewal, engine);
-        keep("renewal", renewal);
-        keep("version", engine.text());
-        if (kept("prepared").isEmpty()) {
+        requireSsh();
+        writeTopology(renewal, engine);
+        writeSetting("renewal", renewal);
+        writeSetting("version", engine.format());
+        if (readSetting("prepared").isEmpty()) {
             // The machine's address may differ from the one in the state.
-            run("apply", "-target=" + HOST);
-            name();
+            runSkep("apply", "-target=" + HOST);
+            setHostname();
             Optional<InstallUrl> script = InstallUrlOption.of(machine).script();
             if (script.isPresent()) {
-                install(script.get());
+                runInstallScript(script.get());
             }
-            keep("prepared", "yes");
+            writeSetting("prepared", "yes");
         }
-        run("apply");
+        runSkep("apply");
     }
 
     /** Sets the hostname to the machine name. Scripts rely on this, because a swarm node is named after its host. */
-    private void name() throws InterruptedException {
-        Command naming = Command.changing("hostname", machine.name())
-                .or(Command.changing("sysctl", "-qw", "kernel.hostname=" + machine.name()))
-                .and(Command.changing("sh", "-c", KEEP_NAME, "sh", machine.name()));
-        if (connected(connection -> connection.run(naming, _ -> {}, context.err()::println)) != 0) {
+    private void setHostname() throws InterruptedException {
+        Command command = Command.mutating("hostname", machine.name())
+                .or(Command.mutating("sysctl", "-qw", "kernel.hostname=" + machine.name()))
+                .and(Command.mutating("sh", "-c", PERSIST_HOSTNAME_SCRIPT, "sh", machine.name()));
+        if (withConnection(connection -> connection.run(command, _ -> {}, context.err()::println)) != 0) {
             throw failure("setting the hostname failed");
         }
     }
 
-    private void install(InstallUrl script) throws InterruptedException {
-        String id = "install-url-" + context.around().pace().now().toEpochMilli();
-        CommandResult ran =
-                connected(connection -> connection.runDetached(id, script.install(HostFacts.of(connection)), line -> {
+    private void runInstallScript(InstallUrl script) throws InterruptedException {
+        String id = "install-url-" + context.commandContext().pace().now().toEpochMilli();
+        CommandResult result =
+                withConnection(connection -> connection.runDetached(id, script.install(HostFacts.of(connection)), line -> {
                     context.out().println("(" + machine.name() + ") " + line);
                     context.out().flush();
                 }));
-        if (!ran.ok()) {
-            throw failure("the --engine-install-url script exited with code " + ran.exit());
+        if (!result.isSuccess()) {
+            throw failure("the --engine-install-url script exited with code " + result.exitCode());
         }
     }
 
-    private void write(String renewal, DesiredEngine engine) throws InterruptedException {
-        MachineAccess access = context.drivers().of(machine).access(machine);
-        new MachineHostKey(context, machine).learn(access);
+    private void writeTopology(String renewal, DesiredEngine engine) throws InterruptedException {
+        MachineAccess access = context.drivers().reader(machine).access(machine);
+        new MachineHostKey(context, machine).scanIfUnknown(access);
         MachineTopology topology = new MachineTopology(
                 machine,
                 access,
                 List.of(
                         context.certificate(machine, "tls-ca-cert", "ca.pem"),
                         context.certificate(machine, "tls-ca-key", "ca-key.pem")),
-                context.store().folder(machine.name()),
+                context.store().directory(machine.name()),
                 renewal,
                 engine);
-        context.store().write(folder().resolve("topology.json"), topology.text());
+        context.store().write(directory().resolve("topology.json"), topology.toJson());
     }
 
-    private void refuseUnreached() {
-        if (!context.drivers().of(machine).reached()) {
+    private void requireSsh() {
+        if (!context.drivers().reader(machine).hasSsh()) {
             throw MachineError.failed(
                     "Machine \"" + machine.name() + "\" has no driver, so skep cannot run commands on it.");
         }
     }
 
-    private void run(String act, String... more) {
-        List<String> words =
-                new ArrayList<>(List.of("-chdir=" + folder(), act, "-auto-approve", "-input=false", "-summary"));
-        words.addAll(List.of(more));
-        int code = Main.run(words, context.around());
-        if (code != ExitCode.SUCCESS.number()) {
+    private void runSkep(String command, String... extraArgs) {
+        List<String> args =
+                new ArrayList<>(List.of("-chdir=" + directory(), command, "-auto-approve", "-input=false", "-summary"));
+        args.addAll(List.of(extraArgs));
+        int exitCode = Main.run(args, context.commandContext());
+        if (exitCode != ExitCode.SUCCESS.number()) {
             throw failure("provisioning failed with the errors above");
         }
     }
 
-    private MachineError failure(String what) {
-        return MachineError.failed("Machine \"" + machine.name() + "\": " + what + ". To resume, run: " + context.program() + " provision " + machine.name());
+    private MachineError failure(String reason) {
+        return MachineError.failed("Machine \"" + machine.name() + "\": " + reason + ". To resume, run: " + context.program() + " provision " + machine.name());
     }
 
-    private Path folder() {
-        return context.store().folder(machine.name()).resolve(FOLDER);
+    private Path directory() {
+        return context.store().directory(machine.name()).resolve(DIRECTORY_NAME);
     }
 
-    private DesiredEngine engine() {
-        return DesiredEngine.of(kept("version"));
+    private DesiredEngine storedEngine() {
+        return DesiredEngine.parse(readSetting("version"));
     }
 
-    private String kept(String name) {
-        Path file = folder().resolve(name);
+    private String readSetting(String name) {
+        Path file = directory().resolve(name);
         try {
             return Files.exists(file) ? Files.readString(file).strip() : "";
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read " + file, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
         }
     }
 
-    private void keep(String name, String value) {
+    private void writeSetting(String name, String value) {
         if (!value.isEmpty()) {
-            context.store().write(folder().resolve(name), value + "\n");
+            context.store().write(directory().resolve(name), value + "\n");
         }
     }
 }

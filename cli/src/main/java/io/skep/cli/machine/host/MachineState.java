@@ -14,10 +14,10 @@ public enum MachineState {
     ERROR("Error"),
     TIMEOUT("Timeout");
 
-    private final String word;
+    private final String displayName;
 
-    MachineState(String word) {
-        this.word = word;
+    MachineState(String displayName) {
+        this.displayName = displayName;
     }
 
     /** Converts the power state that a plugin reports. */
@@ -37,6 +37,6 @@ public enum MachineState {
 
     @Override
     public String toString() {
-        return word;
+        return displayName;
     }
 }

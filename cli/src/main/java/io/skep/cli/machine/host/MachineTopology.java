@@ -15,84 +15,84 @@ import org.jspecify.annotations.Nullable;
  *
  * @param machine the machine to describe
  * @param access the machine's connection details
- * @param authority the paths of the store's CA certificate and CA key, in that order
- * @param folder the machine's directory, which holds its SSH key and host keys
- * @param renewal a token that causes a new engine certificate whenever it changes; initially empty
- * @param wanted the engine version that the machine was upgraded to; without one, the installed engine is kept or the
+ * @param caFiles the paths of the store's CA certificate and CA key, in that order
+ * @param directory the machine's directory, which holds its SSH key and host keys
+ * @param renewalToken a token that causes a new engine certificate whenever it changes; initially empty
+ * @param desiredEngine the engine version that the machine was upgraded to; without one, the installed engine is kept or the
  *     packaged one is installed
  */
 public record MachineTopology(
-        MachineConfig machine, MachineAccess access, List<Path> authority, Path folder, String renewal, DesiredEngine wanted) {
+        MachineConfig machine, MachineAccess access, List<Path> caFiles, Path directory, String renewalToken, DesiredEngine desiredEngine) {
 
     /** The name of the host resource in the topology, which is the same for every machine. */
     static final String HOST = "machine";
 
     /** Returns the topology as JSON, which skep accepts as an alternative to HCL. */
-    public String text() {
+    public String toJson() {
         Map<String, @Nullable Object> topology = new LinkedHashMap<>();
         topology.put("skep", Map.of("name", "machine-" + machine.name().replace('.', '-')));
         topology.put("tls", tls());
         topology.put("host", Map.of(HOST, host()));
-        return GoJson.document(topology) + "\n";
+        return GoJson.pretty(topology) + "\n";
     }
 
     private Map<String, @Nullable Object> tls() {
-        Map<String, @Nullable Object> own = new LinkedHashMap<>();
-        own.put("certificate", "${file(" + quoted(authority.getFirst()) + ")}");
-        own.put("key", "${sensitive(file(" + quoted(authority.getLast()) + "))}");
+        Map<String, @Nullable Object> ca = new LinkedHashMap<>();
+        ca.put("certificate", "${file(" + quote(caFiles.getFirst()) + ")}");
+        ca.put("key", "${sensitive(file(" + quote(caFiles.getLast()) + "))}");
         Map<String, @Nullable Object> tls = new LinkedHashMap<>();
         tls.put("clients", List.of());
-        tls.put("ca", own);
-        if (!renewal.isEmpty()) {
-            tls.put("rotate", Map.of("servers", renewal));
+        tls.put("ca", ca);
+        if (!renewalToken.isEmpty()) {
+            tls.put("rotate", Map.of("servers", renewalToken));
         }
         return tls;
     }
 
     private Map<String, @Nullable Object> host() {
-        Map<String, @Nullable Object> way = new LinkedHashMap<>();
-        way.put("address", plain(access.address()));
-        way.put("user", plain(access.user()));
-        way.put("port", access.port());
+        Map<String, @Nullable Object> generic = new LinkedHashMap<>();
+        generic.put("address", escape(access.address()));
+        generic.put("user", escape(access.user()));
+        generic.put("port", access.port());
         if (!access.key().isEmpty()) {
-            way.put("key", plain(access.key()));
+            generic.put("key", escape(access.key()));
         }
-        way.put("known_hosts", plain(folder.resolve("known_hosts").toString()));
+        generic.put("known_hosts", escape(directory.resolve("known_hosts").toString()));
         Map<String, @Nullable Object> host = new LinkedHashMap<>();
-        host.put("name", plain(machine.name()));
+        host.put("name", escape(machine.name()));
         // The host already exists at this point, so the generic driver adopts it, whichever driver created it.
-        host.put("driver", Map.of("generic", way));
+        host.put("driver", Map.of("generic", generic));
         host.put("engine", engine());
         Map<String, @Nullable Object> legacy = LegacySwarmOptions.block(machine, access);
         if (!legacy.isEmpty()) {
-            host.put("legacy_swarm", plainly(legacy));
+            host.put("legacy_swarm", escapeAll(legacy));
         }
         return host;
     }
 
     private Map<String, @Nullable Object> engine() {
         Map<String, @Nullable Object> engine = new LinkedHashMap<>();
-        put(engine, "version", wanted.version());
-        put(
+        putIfNotEmpty(engine, "version", desiredEngine.version());
+        putIfNotEmpty(
                 engine,
                 "source",
-                wanted.version().isEmpty() && InstallUrlOption.of(machine).none() ? "none" : wanted.source());
+                desiredEngine.version().isEmpty() && InstallUrlOption.of(machine).isNone() ? "none" : desiredEngine.source());
         if (machine.hasLineage() && machine.driverName().equals(VirtualBoxMapping.NAME)) {
             // As on boot2docker, scripts can run docker over ssh without sudo.
-            put(engine, "users", List.of(access.user()));
+            putIfNotEmpty(engine, "users", List.of(access.user()));
         }
         List<String> flags = machine.list("HostOptions", "EngineOptions", "ArbitraryFlags");
-        EngineFlags.dataRoot(flags).ifPresent(root -> put(engine, "data_root", root));
-        EngineFlags.written(flags).forEach((name, value) -> engine.put(name, plainly(value)));
-        put(engine, "storage_driver", machine.text("HostOptions", "EngineOptions", "StorageDriver"));
-        put(engine, "labels", pairs(labels(flags)));
-        put(engine, "environment", pairs(machine.list("HostOptions", "EngineOptions", "Env")));
-        add(engine, "registry_mirrors", machine.list("HostOptions", "EngineOptions", "RegistryMirror"));
-        add(engine, "insecure_registries", machine.list("HostOptions", "EngineOptions", "InsecureRegistry"));
+        EngineFlags.dataRoot(flags).ifPresent(root -> putIfNotEmpty(engine, "data_root", root));
+        EngineFlags.toEngineAttributes(flags).forEach((name, value) -> engine.put(name, escapeAll(value)));
+        putIfNotEmpty(engine, "storage_driver", machine.text("HostOptions", "EngineOptions", "StorageDriver"));
+        putIfNotEmpty(engine, "labels", toMap(labels(flags)));
+        putIfNotEmpty(engine, "environment", toMap(machine.list("HostOptions", "EngineOptions", "Env")));
+        append(engine, "registry_mirrors", machine.list("HostOptions", "EngineOptions", "RegistryMirror"));
+        append(engine, "insecure_registries", machine.list("HostOptions", "EngineOptions", "InsecureRegistry"));
         Map<String, @Nullable Object> tls = new LinkedHashMap<>();
-        tls.put("listen", "0.0.0.0:" + access.engine());
-        put(tls, "sans", machine.list("HostOptions", "AuthOptions", "ServerCertSANs"));
-        if (machine.truth("HostOptions", "SwarmOptions", "Master")) {
+        tls.put("listen", "0.0.0.0:" + access.enginePort());
+        putIfNotEmpty(tls, "sans", machine.list("HostOptions", "AuthOptions", "ServerCertSANs"));
+        if (machine.bool("HostOptions", "SwarmOptions", "Master")) {
             tls.put("peer", true);
         }
         engine.put("tls", tls);
@@ -107,8 +107,8 @@ public record MachineTopology(
         return labels;
     }
 
-    private static Map<String, String> pairs(List<String> texts) {
-        return texts.stream()
+    private static Map<String, String> toMap(List<String> assignments) {
+        return assignments.stream()
                 .map(text -> text.split("=", 2))
                 .collect(Collectors.toMap(
                         pair -> pair[0],
@@ -117,44 +117,44 @@ public record MachineTopology(
                         LinkedHashMap::new));
     }
 
-    private static void put(Map<String, @Nullable Object> map, String name, Object value) {
+    private static void putIfNotEmpty(Map<String, @Nullable Object> map, String name, Object value) {
         boolean empty = value.equals("") || value.equals(List.of()) || value.equals(Map.of());
         if (!empty) {
-            map.put(name, plainly(value));
+            map.put(name, escapeAll(value));
         }
     }
 
     /** Appends values to a list, after those that {@code --engine-opt} set for the same attribute. */
-    private static void add(Map<String, @Nullable Object> map, String name, List<String> values) {
-        List<Object> all = new ArrayList<>();
-        if (map.get(name) instanceof List<?> before) {
-            all.addAll(before);
+    private static void append(Map<String, @Nullable Object> map, String name, List<String> values) {
+        List<Object> merged = new ArrayList<>();
+        if (map.get(name) instanceof List<?> existing) {
+            merged.addAll(existing);
         }
-        values.forEach(each -> all.add(plain(each)));
-        if (!all.isEmpty()) {
-            map.put(name, all);
+        values.forEach(each -> merged.add(escape(each)));
+        if (!merged.isEmpty()) {
+            map.put(name, merged);
         }
     }
 
-    private static @Nullable Object plainly(@Nullable Object value) {
+    private static @Nullable Object escapeAll(@Nullable Object value) {
         return switch (value) {
-            case String text -> plain(text);
-            case List<?> list -> list.stream().map(MachineTopology::plainly).toList();
+            case String text -> escape(text);
+            case List<?> list -> list.stream().map(MachineTopology::escapeAll).toList();
             case Map<?, ?> map -> {
-                Map<String, @Nullable Object> plain = new LinkedHashMap<>();
-                map.forEach((name, each) -> plain.put(String.valueOf(name), plainly(each)));
-                yield plain;
+                Map<String, @Nullable Object> escaped = new LinkedHashMap<>();
+                map.forEach((name, each) -> escaped.put(String.valueOf(name), escapeAll(each)));
+                yield escaped;
             }
             case null, default -> value;
         };
     }
 
     /** Escapes template sequences, so that no part of the string is evaluated as an expression. */
-    private static String plain(String text) {
+    private static String escape(String text) {
         return text.replace("${", "$${").replace("%{", "%%{");
     }
 
-    private static String quoted(Path path) {
-        return "\"" + plain(path.toString().replace("\\", "\\\\").replace("\"", "\\\"")) + "\"";
+    private static String quote(Path path) {
+        return "\"" + escape(path.toString().replace("\\", "\\\\").replace("\"", "\\\"")) + "\"";
     }
 }

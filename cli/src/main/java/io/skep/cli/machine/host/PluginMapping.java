@@ -27,7 +27,7 @@ final class PluginMapping implements DriverMapping {
     private final Plugins plugins;
 
     /** The process configured for a new machine. It must also create it, because a plugin may keep flag values only in memory. */
-    private Optional<Plugin> configured = Optional.empty();
+    private Optional<Plugin> configuredPlugin = Optional.empty();
 
     PluginMapping(String name, MachineContext context, Plugins plugins) {
         this.name = name;
@@ -49,16 +49,16 @@ final class PluginMapping implements DriverMapping {
         String config = DriverClient.orFail("Error setting machine configuration from flags provided: ", () -> {
             StoredPluginDriver driver = driver(machine);
             Plugin plugin = driver.launch(context.out());
-            configured = Optional.of(plugin);
+            configuredPlugin = Optional.of(plugin);
             driver.configure(plugin, options(flags, plugin.flags()));
             return plugin.config();
         });
-        GoJson.read(config).forEach((field, value) -> machine.put(value, BLOCK, field));
+        GoJson.parseObject(config).forEach((field, value) -> machine.put(value, BLOCK, field));
     }
 
     @Override
     public StoredPluginDriver driver(MachineConfig machine) {
-        return new StoredPluginDriver(context, plugins, machine, configured);
+        return new StoredPluginDriver(context, plugins, machine, configuredPlugin);
     }
 
     /** A plugin reads its own block of {@code config.json}, which skep does not interpret. */
@@ -69,25 +69,25 @@ final class PluginMapping implements DriverMapping {
 
     @Override
     public void close() {
-        configured.ifPresent(Plugin::close);
-        configured = Optional.empty();
+        configuredPlugin.ifPresent(Plugin::close);
+        configuredPlugin = Optional.empty();
     }
 
     private static MachineFlag toFlag(PluginFlag flag) {
-        String preset = switch (flag.usual()) {
+        String defaultValue = switch (flag.defaultValue()) {
             case Text(String text) -> text;
             case Numeric number -> number.plain();
             default -> "";
         };
-        return new MachineFlag(flag.name(), "", kind(flag.kind()), preset, String.join(", $", flag.variables()), flag.usage());
+        return new MachineFlag(flag.name(), "", kind(flag.kind()), defaultValue, String.join(", $", flag.environmentVariables()), flag.usage());
     }
 
     private static MachineFlag.Kind kind(PluginFlag.Kind kind) {
         return switch (kind) {
-            case TEXT -> MachineFlag.Kind.TEXT;
-            case WHOLE -> MachineFlag.Kind.NUMBER;
-            case TRUTH -> MachineFlag.Kind.TRUTH;
-            case TEXTS -> MachineFlag.Kind.LIST;
+            case STRING -> MachineFlag.Kind.TEXT;
+            case INT -> MachineFlag.Kind.NUMBER;
+            case BOOL -> MachineFlag.Kind.BOOLEAN;
+            case STRING_LIST -> MachineFlag.Kind.LIST;
         };
     }
 
@@ -95,37 +95,37 @@ final class PluginMapping implements DriverMapping {
      * Returns what docker-machine sends to a plugin: the values of the flags that all drivers share, and of the
      * plugin's own flags.
      */
-    private Entries options(ParsedArguments typed, List<PluginFlag> own) {
+    private Entries options(ParsedArguments arguments, List<PluginFlag> pluginFlags) {
         Entries options = Entries.NONE;
         for (MachineFlag flag : context.commandFlags()) {
-            options = options.with(flag.name(), value(typed, flag).toEntries());
+            options = options.with(flag.name(), value(arguments, flag).toEntries());
         }
-        for (PluginFlag flag : own) {
+        for (PluginFlag flag : pluginFlags) {
             options = options.with(
-                    flag.name(), flag.sent(value(typed, flag, context.around().environment())));
+                    flag.name(), flag.encode(value(arguments, flag, context.commandContext().environment())));
         }
         return options;
     }
 
-    private static GobInterfaceValue value(ParsedArguments typed, MachineFlag flag) {
+    private static GobInterfaceValue value(ParsedArguments arguments, MachineFlag flag) {
         return switch (flag.kind()) {
-            case TEXT -> new GobInterfaceValue("string", Values.text(typed.text(flag.name())));
-            case NUMBER -> new GobInterfaceValue("int", Values.number(typed.number(flag.name())));
-            case TRUTH -> new GobInterfaceValue("bool", Values.bool(typed.truth(flag.name())));
-            case LIST -> new GobInterfaceValue("[]string", Values.texts(typed.list(flag.name())));
+            case TEXT -> new GobInterfaceValue("string", Values.text(arguments.text(flag.name())));
+            case NUMBER -> new GobInterfaceValue("int", Values.number(arguments.number(flag.name())));
+            case BOOLEAN -> new GobInterfaceValue("bool", Values.bool(arguments.bool(flag.name())));
+            case LIST -> new GobInterfaceValue("[]string", Values.texts(arguments.list(flag.name())));
         };
     }
 
     /** Returns the value from the command line, else from the environment, else the default. */
-    private static Value value(ParsedArguments typed, PluginFlag flag, Map<String, String> environment) {
-        List<String> given = typed.given(flag.name());
-        if (given.isEmpty()) {
-            return flag.from(environment).orElse(flag.usual());
+    private static Value value(ParsedArguments arguments, PluginFlag flag, Map<String, String> environment) {
+        List<String> explicit = arguments.explicitValues(flag.name());
+        if (explicit.isEmpty()) {
+            return flag.fromEnvironment(environment).orElse(flag.defaultValue());
         }
         return switch (flag.kind()) {
-            case TEXT, WHOLE -> flag.read(Values.text(given.getLast())).orElse(flag.usual());
-            case TRUTH -> Values.bool(typed.truth(flag.name()));
-            case TEXTS -> Values.texts(given);
+            case STRING, INT -> flag.convert(Values.text(explicit.getLast())).orElse(flag.defaultValue());
+            case BOOL -> Values.bool(arguments.bool(flag.name()));
+            case STRING_LIST -> Values.texts(explicit);
         };
     }
 }

@@ -34,9 +34,9 @@ import java.util.TreeMap;
  * docker-machine. Until the host is complete, a {@code Making} block, which docker-machine ignores, holds the plugin's options and the process
  * that is creating the host, so that an interrupted creation can be cleaned up and repeated.
  *
- * @param configured the process that was configured for this machine, if the machine is new
+ * @param configuredPlugin the process that was configured for this machine, if the machine is new
  */
-record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig machine, Optional<Plugin> configured)
+record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig machine, Optional<Plugin> configuredPlugin)
         implements Driver, PowerControl, Restartable, StatusReporter {
     private static final String PENDING = "Making";
     private static final String OPTIONS = "Options";
@@ -58,8 +58,8 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
     @Override
     public List<String> problems(Entries settings) {
         try {
-            if (configured.isPresent()) {
-                configured.get().check();
+            if (configuredPlugin.isPresent()) {
+                configuredPlugin.get().preCreateCheck();
             }
             return List.of();
         } catch (RemoteException e) {
@@ -73,11 +73,11 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
             return Optional.empty();
         }
         try (Plugin plugin = load()) {
-            return Optional.of(found(plugin));
+            return Optional.of(describeHost(plugin));
         }
     }
 
-    private Found found(Plugin plugin) throws RemoteException {
+    private Found describeHost(Plugin plugin) throws RemoteException {
         Optional<Endpoint> endpoint = Optional.empty();
         if (plugin.power() == Plugin.Power.RUNNING) {
             Login login = plugin.login();
@@ -86,24 +86,24 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
             HostTrust trust = new HostTrust.KnownHosts(new MachineHostKey(context, machine).file());
             endpoint = Optional.of(new Endpoint(login.address(), login.port(), login.user(), key, trust));
         }
-        return new Found(machine.name(), endpoint.isPresent() && !pending(), endpoint, Optional.empty(), Entries.NONE);
+        return new Found(machine.name(), endpoint.isPresent() && !isPending(), endpoint, Optional.empty(), Entries.NONE);
     }
 
     /** A plugin cannot resume a creation, so a partial host is replaced. A complete host is left as it is, even if stopped. */
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        if (!pending()) {
+        if (!isPending()) {
             return find(site, tag).orElseThrow();
         }
-        if (configured.isPresent()) {
-            return DriverClient.orFail(CREATE_FAILED, () -> createWith(configured.get()));
+        if (configuredPlugin.isPresent()) {
+            return DriverClient.orFail(CREATE_FAILED, () -> createWith(configuredPlugin.get()));
         }
         destroy(site, tag);
-        new MachineHostKey(context, machine).forget();
+        new MachineHostKey(context, machine).delete();
         return DriverClient.orFail(CREATE_FAILED, () -> {
             try (Plugin plugin = launch(context.out())) {
-                configure(plugin, (Entries) JsonDecoder.value(machine.text(PENDING, OPTIONS)));
-                plugin.check();
+                configure(plugin, (Entries) JsonDecoder.decode(machine.text(PENDING, OPTIONS)));
+                plugin.preCreateCheck();
                 return createWith(plugin);
             }
         });
@@ -111,24 +111,24 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
 
     /** Sends a plugin the options of the host to create, and marks the machine as pending. */
     void configure(Plugin plugin, Entries options) throws RemoteException {
-        plugin.load(GoJson.line(Map.of(
+        plugin.load(GoJson.compact(Map.of(
                 "MachineName",
                 machine.name(),
                 "StorePath",
                 context.store().root().toString())));
         plugin.configure(options);
-        machine.replace(PENDING, new TreeMap<>(Map.of(OPTIONS, JsonEncoder.of(options), PROCESS, "")));
+        machine.replace(PENDING, new TreeMap<>(Map.of(OPTIONS, JsonEncoder.encode(options), PROCESS, "")));
     }
 
     private Found createWith(Plugin plugin) throws RemoteException, InterruptedException {
-        machine.put(JsonEncoder.of(plugin.process()), PENDING, PROCESS);
+        machine.put(JsonEncoder.encode(plugin.process()), PENDING, PROCESS);
         save(plugin.config());
         plugin.createOrRemove(this::save, this::markRemoved);
         machine.replace(PENDING, null);
         save(plugin.config());
         context.out().println("Waiting for machine to be running, this may take a few minutes...");
         await(plugin, Plugin.Power.RUNNING);
-        return found(plugin);
+        return describeHost(plugin);
     }
 
     @Override
@@ -136,15 +136,15 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
         if (neverStarted()) {
             return;
         }
-        if (pending()) {
+        if (isPending()) {
             // Only the process that an interrupted run left behind may know what the cloud created.
-            plugins.ended((Entries) JsonDecoder.value(machine.text(PENDING, PROCESS)))
+            plugins.terminateOrphan((Entries) JsonDecoder.decode(machine.text(PENDING, PROCESS)))
                     .ifPresentOrElse(this::save, this::warnOfOrphan);
         }
         try (Plugin plugin = load()) {
             plugin.remove();
         }
-        if (pending()) {
+        if (isPending()) {
             markRemoved();
         }
     }
@@ -155,20 +155,20 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
     }
 
     @Override
-    public Set<Power> powers(Entries settings) {
+    public Set<Power> supportedPowerStates(Entries settings) {
         return Set.of(Power.ON, Power.OFF, Power.KILLED);
     }
 
     @Override
-    public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
+    public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
         try (Plugin plugin = load()) {
-            switch (wanted) {
+            switch (desired) {
                 case ON -> plugin.start();
                 case OFF -> plugin.stop();
                 case KILLED -> plugin.kill();
                 case SAVED -> throw new IllegalArgumentException("a plugin cannot suspend a host");
             }
-            await(plugin, wanted == Power.ON ? Plugin.Power.RUNNING : Plugin.Power.STOPPED);
+            await(plugin, desired == Power.ON ? Plugin.Power.RUNNING : Plugin.Power.STOPPED);
         }
     }
 
@@ -216,7 +216,7 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
             Login login = plugin.login();
             int port = URI.create(plugin.url()).getPort();
             return new MachineAccess(
-                    login.address(), login.port(), login.user(), login.key(), port < 0 ? MachineAccess.ENGINE : port);
+                    login.address(), login.port(), login.user(), login.key(), port < 0 ? MachineAccess.DEFAULT_ENGINE_PORT : port);
         }
     }
 
@@ -229,7 +229,7 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
     private Plugin load() throws RemoteException, InterruptedException {
         Plugin plugin = launch(context.err());
         try {
-            plugin.load(GoJson.line(machine.value(BLOCK)));
+            plugin.load(GoJson.compact(machine.value(BLOCK)));
             return plugin;
         } catch (RemoteException | RuntimeException e) {
             plugin.close();
@@ -238,12 +238,12 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
     }
 
     /** Waits for a power state, then saves the plugin's state. */
-    private void await(Plugin plugin, Plugin.Power wanted) throws RemoteException, InterruptedException {
+    private void await(Plugin plugin, Plugin.Power desired) throws RemoteException, InterruptedException {
         long deadline = System.nanoTime() + POWER_TIMEOUT.toNanos();
-        while (plugin.power() != wanted) {
+        while (plugin.power() != desired) {
             if (System.nanoTime() > deadline) {
                 throw new RemoteException(
-                        "Machine \"" + machine.name() + "\" is not " + MachineState.of(wanted) + " after " + POWER_TIMEOUT.toMinutes() + " minutes. Its plugin reports: " + MachineState.of(plugin.power()),
+                        "Machine \"" + machine.name() + "\" is not " + MachineState.of(desired) + " after " + POWER_TIMEOUT.toMinutes() + " minutes. Its plugin reports: " + MachineState.of(plugin.power()),
                         false);
             }
             Thread.sleep(POLL_INTERVAL);
@@ -251,12 +251,12 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
         save(plugin.config());
     }
 
-    private boolean pending() {
+    private boolean isPending() {
         return machine.value(PENDING) != null;
     }
 
     private boolean neverStarted() {
-        return pending() && machine.text(PENDING, PROCESS).isEmpty();
+        return isPending() && machine.text(PENDING, PROCESS).isEmpty();
     }
 
     private void markRemoved() {
@@ -265,7 +265,7 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
     }
 
     private void save(String pluginState) {
-        machine.replace(BLOCK, GoJson.read(pluginState));
+        machine.replace(BLOCK, GoJson.parseObject(pluginState));
         context.store().save(machine);
     }
 }

@@ -32,23 +32,23 @@ import tools.jackson.databind.json.JsonMapper;
  * A minimal client for an engine that listens on a TCP port and requires a TLS client certificate.
  *
  * @param host the host and port, as in a URL
- * @param authority the file of CA certificates to trust
+ * @param caCertificate the file of CA certificates to trust
  * @param certificate the client certificate file
  * @param key the client's private key file
  */
-public record TlsEngineClient(String host, Path authority, Path certificate, Path key) {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final String PKCS1 = "RSA PRIVATE KEY";
+public record TlsEngineClient(String host, Path caCertificate, Path certificate, Path key) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final String PKCS1_LABEL = "RSA PRIVATE KEY";
 
     /** Performs a TLS handshake, which verifies that each side accepts the other's certificate. */
-    public void check() throws IOException, GeneralSecurityException {
+    public void handshake() throws IOException, GeneralSecurityException {
         URI address = URI.create("tcp://" + host);
-        try (SSLSocket socket = (SSLSocket) context().getSocketFactory().createSocket()) {
+        try (SSLSocket socket = (SSLSocket) sslContext().getSocketFactory().createSocket()) {
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             socket.setSSLParameters(parameters);
-            socket.setSoTimeout((int) PATIENCE.toMillis());
-            socket.connect(new InetSocketAddress(address.getHost(), address.getPort()), (int) PATIENCE.toMillis());
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
+            socket.connect(new InetSocketAddress(address.getHost(), address.getPort()), (int) TIMEOUT.toMillis());
             socket.startHandshake();
         }
     }
@@ -56,69 +56,69 @@ public record TlsEngineClient(String host, Path authority, Path certificate, Pat
     /** Returns the version that the engine reports. */
     public String version() throws IOException, GeneralSecurityException, InterruptedException {
         try (HttpClient client = HttpClient.newBuilder()
-                .sslContext(context())
-                .connectTimeout(PATIENCE)
+                .sslContext(sslContext())
+                .connectTimeout(TIMEOUT)
                 .version(HttpClient.Version.HTTP_1_1)
                 .build()) {
-            HttpResponse<String> answer = client.send(
+            HttpResponse<String> response = client.send(
                     HttpRequest.newBuilder(URI.create("https://" + host + "/version"))
-                            .timeout(PATIENCE)
+                            .timeout(TIMEOUT)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
             String version =
-                    JsonMapper.shared().readTree(answer.body()).path("Version").asString("");
+                    JsonMapper.shared().readTree(response.body()).path("Version").asString("");
             if (version.isEmpty()) {
-                throw new IOException(host + " returned HTTP status " + answer.statusCode() + " without a version");
+                throw new IOException(host + " returned HTTP status " + response.statusCode() + " without a version");
             }
             return version;
-        } catch (JacksonException another) {
-            throw new IOException("the server at " + host + " is not a Docker Engine", another);
+        } catch (JacksonException e) {
+            throw new IOException("the server at " + host + " is not a Docker Engine", e);
         }
     }
 
-    private SSLContext context() throws IOException, GeneralSecurityException {
-        return context(authority, certificate, key);
+    private SSLContext sslContext() throws IOException, GeneralSecurityException {
+        return sslContext(caCertificate, certificate, key);
     }
 
     /** Returns an SSL context that presents the given certificate and trusts the given CA. */
-    public static SSLContext context(Path authority, Path certificate, Path key)
+    public static SSLContext sslContext(Path caCertificate, Path certificate, Path key)
             throws IOException, GeneralSecurityException {
-        char[] none = {};
-        KeyStore trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, none);
-        int number = 0;
-        for (Certificate each : certificates(authority)) {
-            trusted.setCertificateEntry("ca" + number++, each);
+        char[] noPassword = {};
+        KeyStore trustStore = KeyStore.getInstance("PKCS12");
+        trustStore.load(null, noPassword);
+        int index = 0;
+        for (Certificate ca : readCertificates(caCertificate)) {
+            trustStore.setCertificateEntry("ca" + index++, ca);
         }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(trusted);
-        KeyStore own = KeyStore.getInstance("PKCS12");
-        own.load(null, none);
-        own.setKeyEntry("own", privateKey(key), none, certificates(certificate).toArray(Certificate[]::new));
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(own, none);
+        TrustManagerFactory trustManagers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trustManagers.init(trustStore);
+        KeyStore keyStore = KeyStore.getInstance("PKCS12");
+        keyStore.load(null, noPassword);
+        keyStore.setKeyEntry("own", readPrivateKey(key), noPassword, readCertificates(certificate).toArray(Certificate[]::new));
+        KeyManagerFactory keyManagers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keyManagers.init(keyStore, noPassword);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        context.init(keyManagers.getKeyManagers(), trustManagers.getTrustManagers(), null);
         return context;
     }
 
-    private static Collection<? extends Certificate> certificates(Path file)
+    private static Collection<? extends Certificate> readCertificates(Path file)
             throws IOException, GeneralSecurityException {
         return CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(file)));
     }
 
-    private static PrivateKey privateKey(Path key) throws IOException, GeneralSecurityException {
+    private static PrivateKey readPrivateKey(Path key) throws IOException, GeneralSecurityException {
         String pem = Files.readString(key);
-        byte[] inner = Base64.getMimeDecoder()
+        byte[] der = Base64.getMimeDecoder()
                 .decode(pem.replaceAll("-----[^-]*-----", "").getBytes(StandardCharsets.US_ASCII));
-        if (pem.contains(PKCS1)) {
-            return KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(Pkcs8.ofRsa(inner)));
+        if (pem.contains(PKCS1_LABEL)) {
+            return KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(Pkcs8.wrapRsaKey(der)));
         }
-        PKCS8EncodedKeySpec spec = new PKCS8EncodedKeySpec(inner);
+        PKCS8EncodedKeySpec spec = new PKCS8EncodedKeySpec(der);
         try {
             return KeyFactory.getInstance("EC").generatePrivate(spec);
-        } catch (GeneralSecurityException notThis) {
+        } catch (GeneralSecurityException notEc) {
             return KeyFactory.getInstance("RSA").generatePrivate(spec);
         }
     }

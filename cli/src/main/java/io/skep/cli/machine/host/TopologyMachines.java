@@ -1,8 +1,6 @@
 package io.skep.cli.machine.host;
 
 import io.skep.cli.access.SshConfig;
-import io.skep.cli.access.SshSyntax;
-import io.skep.cli.access.TlsEngine;
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.Checkout;
 import io.skep.cli.context.CommandContext;
@@ -14,6 +12,8 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.ssh.config.SshSyntax;
+import io.skep.provision.tls.context.TlsEngine;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Presents the hosts of a topology as machines, using the data in the state. Docker Machine's commands can inspect
  * these hosts and log in to them, but only the topology can change them.
  */
-public final class TopologyMachines implements MachineLook {
-    private static final String DRIVER = "skep:";
+public final class TopologyMachines implements MachineReader {
+    private static final String DRIVER_PREFIX = "skep:";
     private static final String BLOCK = "Driver";
 
     private final SkepCommand skep;
@@ -34,15 +34,15 @@ public final class TopologyMachines implements MachineLook {
     /**
      * Creates a view of one topology's hosts.
      *
-     * @param folder the topology's directory
+     * @param directory the topology's directory
      */
-    public TopologyMachines(Path folder, CommandContext around) {
-        this.skep = SkepCommand.in(folder, around);
+    public TopologyMachines(Path directory, CommandContext context) {
+        this.skep = SkepCommand.inDirectory(directory, context);
     }
 
     /** Returns whether the machine is a host of a topology. */
-    public static boolean is(MachineConfig machine) {
-        return machine.driverName().startsWith(DRIVER);
+    public static boolean isTopologyHost(MachineConfig machine) {
+        return machine.driverName().startsWith(DRIVER_PREFIX);
     }
 
     /** Returns the alias of a topology's host in the generated ssh_config. */
@@ -51,38 +51,38 @@ public final class TopologyMachines implements MachineLook {
     }
 
     /** Returns the error for a command that would modify a host of a topology. */
-    public static MachineError refusal(MachineConfig machine) {
+    public static MachineError readOnlyError(MachineConfig machine) {
         return MachineError.failed("\"" + machine.name() + "\" is managed by a topology as " + machine.text(BLOCK, "Address") + ". To change it, edit the topology and run `skep apply`." + " To power it off or on, run `skep stop`, `skep start` or `skep restart`.");
     }
 
     /** Returns all hosts in the state, sorted by name, or an empty list if there is no state. */
     public List<MachineConfig> machines() {
-        return Checkout.state(skep, List.of()).stream()
-                .flatMap(state -> SshConfig.recorded(state).entrySet().stream())
-                .map(each -> machine(each.getKey(), each.getValue()))
+        return Checkout.loadState(skep, List.of()).stream()
+                .flatMap(state -> SshConfig.sshHosts(state).entrySet().stream())
+                .map(entry -> toConfig(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
-    private MachineConfig machine(String name, ResourceState host) {
-        Map<String, @Nullable Object> way = new LinkedHashMap<>();
-        way.put("Address", host.address().toString());
-        way.put("MachineName", name);
+    private MachineConfig toConfig(String name, ResourceState host) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("Address", host.address().toString());
+        fields.put("MachineName", name);
         Endpoint.fromOutputs(new LocalPaths(skep.directory()).resolve(host.outputs()))
                 .ifPresent(endpoint -> {
-                    way.put("IPAddress", endpoint.address());
-                    way.put("SSHUser", endpoint.user());
-                    way.put("SSHPort", endpoint.port());
-                    way.put(
+                    fields.put("IPAddress", endpoint.address());
+                    fields.put("SSHUser", endpoint.user());
+                    fields.put("SSHPort", endpoint.port());
+                    fields.put(
                             "SSHKeyPath",
                             endpoint.credentials().key().map(Path::toString).orElse(""));
-                    way.put("Jump", endpoint.via().isPresent());
+                    fields.put("Jump", endpoint.via().isPresent());
                 });
         String driver = Values.textOf(host.spec(), "driver").orElse("");
-        return MachineConfig.of(name, DRIVER + driver, way, new LinkedHashMap<>());
+        return MachineConfig.of(name, DRIVER_PREFIX + driver, fields, new LinkedHashMap<>());
     }
 
     @Override
-    public boolean reached() {
+    public boolean hasSsh() {
         return true;
     }
 
@@ -93,26 +93,26 @@ public final class TopologyMachines implements MachineLook {
                 machine.number(BLOCK, "SSHPort"),
                 machine.text(BLOCK, "SSHUser"),
                 machine.text(BLOCK, "SSHKeyPath"),
-                MachineAccess.ENGINE);
+                MachineAccess.DEFAULT_ENGINE_PORT);
     }
 
     /** Writes and returns the topology's ssh_config, which also includes any jump hosts. */
     @Override
     public Optional<Path> sshConfig(MachineConfig machine) {
         SshConfig config = new SshConfig(skep);
-        Checkout.state(skep, List.of()).ifPresent(config::write);
+        Checkout.loadState(skep, List.of()).ifPresent(config::write);
         return Optional.of(config.file());
     }
 
     @Override
-    public Optional<Path> certificates(MachineConfig machine) {
-        return Optional.of(engine(machine).files());
+    public Optional<Path> certificateDirectory(MachineConfig machine) {
+        return Optional.of(engine(machine).certificateDirectory());
     }
 
     /** Probes the SSH port. A host behind a jump host cannot be probed directly and is assumed to be running. */
     @Override
     public MachineState state(MachineConfig machine) {
-        return machine.truth(BLOCK, "Jump") || OpenPort.answers(address(machine), machine.number(BLOCK, "SSHPort"))
+        return machine.bool(BLOCK, "Jump") || TcpPortCheck.isOpen(address(machine), machine.number(BLOCK, "SSHPort"))
                 ? MachineState.RUNNING
                 : MachineState.STOPPED;
     }
@@ -125,8 +125,8 @@ public final class TopologyMachines implements MachineLook {
     private TlsEngine engine(MachineConfig machine) {
         try {
             return TlsEngines.find(skep, Optional.of(machine.name()), Optional.empty());
-        } catch (UserError none) {
-            throw MachineError.failed(String.valueOf(none.getMessage()));
+        } catch (UserError e) {
+            throw MachineError.failed(String.valueOf(e.getMessage()));
         }
     }
 

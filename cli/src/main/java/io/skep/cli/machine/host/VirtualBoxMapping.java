@@ -21,27 +21,27 @@ import java.util.stream.Stream;
  */
 record VirtualBoxMapping(MachineContext context) implements DriverMapping {
     static final String NAME = "virtualbox";
-    private static final String UNUSED = "Accepted for compatibility and ignored";
+    private static final String IGNORED_USAGE = "Accepted for compatibility and ignored";
 
-    private static final List<MachineFlag> ALL = Stream.of(
+    private static final List<MachineFlag> FLAGS = Stream.of(
                     Stream.of(
                             MachineFlag.number(
                                             "virtualbox-cpu-count",
                                             1,
                                             "number of CPUs for the machine (-1 to use all available CPUs)")
-                                    .orVariable("VIRTUALBOX_CPU_COUNT"),
+                                    .withEnvVar("VIRTUALBOX_CPU_COUNT"),
                             MachineFlag.number("virtualbox-memory", 1024, "Size of memory for host in MB")
-                                    .orVariable("VIRTUALBOX_MEMORY_SIZE"),
+                                    .withEnvVar("VIRTUALBOX_MEMORY_SIZE"),
                             MachineFlag.number("virtualbox-disk-size", 20000, "Size of disk for host in MB")
-                                    .orVariable("VIRTUALBOX_DISK_SIZE"),
+                                    .withEnvVar("VIRTUALBOX_DISK_SIZE"),
                             MachineFlag.text("virtualbox-image", "", "File or URL of a cloud image; Debian 13's by default")
-                                    .orVariable("VIRTUALBOX_IMAGE"),
+                                    .withEnvVar("VIRTUALBOX_IMAGE"),
                             MachineFlag.text(
                                             "virtualbox-share-folder",
                                             "",
                                             "Directory to share, as dir:name; it is mounted at /name")
-                                    .orVariable("VIRTUALBOX_SHARE_FOLDER"),
-                            MachineFlag.truth("virtualbox-no-share", "Do not share a directory").orVariable("VIRTUALBOX_NO_SHARE")),
+                                    .withEnvVar("VIRTUALBOX_SHARE_FOLDER"),
+                            MachineFlag.bool("virtualbox-no-share", "Do not share a directory").withEnvVar("VIRTUALBOX_NO_SHARE")),
                     Stream.of(
                                     "boot2docker-url",
                                     "import-boot2docker-vm",
@@ -50,35 +50,35 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
                                     "hostonly-nicpromisc",
                                     "nat-nictype",
                                     "ui-type")
-                            .map(name -> MachineFlag.text("virtualbox-" + name, "", UNUSED)),
+                            .map(name -> MachineFlag.text("virtualbox-" + name, "", IGNORED_USAGE)),
                     Stream.of("host-dns-resolver", "hostonly-no-dhcp", "no-dns-proxy", "no-vtx-check")
-                            .map(name -> MachineFlag.truth("virtualbox-" + name, UNUSED)))
+                            .map(name -> MachineFlag.bool("virtualbox-" + name, IGNORED_USAGE)))
             .flatMap(flags -> flags)
             .toList();
 
     @Override
     public List<MachineFlag> flags() {
-        return ALL;
+        return FLAGS;
     }
 
     @Override
-    public void configure(MachineConfig machine, ParsedArguments typed) {
-        ALL.stream()
+    public void configure(MachineConfig machine, ParsedArguments arguments) {
+        FLAGS.stream()
                 .filter(flag ->
-                        flag.usage().equals(UNUSED) && !typed.given(flag.name()).isEmpty())
+                        flag.usage().equals(IGNORED_USAGE) && !arguments.explicitValues(flag.name()).isEmpty())
                 .forEach(
                         flag -> context.err()
                                 .println(
                                         "WARNING: --" + flag.name() + " is ignored. The machine boots from a cloud image, and skep selects its network."));
-        int cpus = typed.number("virtualbox-cpu-count");
-        String image = typed.text("virtualbox-image");
-        String share = typed.truth("virtualbox-no-share") ? "" : typed.text("virtualbox-share-folder");
+        int cpus = arguments.number("virtualbox-cpu-count");
+        String image = arguments.text("virtualbox-image");
+        String share = arguments.bool("virtualbox-no-share") ? "" : arguments.text("virtualbox-share-folder");
         if (!share.isEmpty() && !share.matches(".+:[^:]+")) {
             throw MachineError.failed("--virtualbox-share-folder must have the format dir:name, such as /home/me/src:src");
         }
         machine.put(cpus < 1 ? Runtime.getRuntime().availableProcessors() : cpus, BLOCK, "CPU");
-        machine.put(typed.number("virtualbox-memory"), BLOCK, "Memory");
-        machine.put(typed.number("virtualbox-disk-size"), BLOCK, "DiskSize");
+        machine.put(arguments.number("virtualbox-memory"), BLOCK, "Memory");
+        machine.put(arguments.number("virtualbox-disk-size"), BLOCK, "DiskSize");
         machine.put(image.contains("://") ? image : absolute(image), BLOCK, "Image");
         machine.put(absolute(share), BLOCK, "ShareFolder");
         machine.assignLineage();
@@ -136,7 +136,7 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
             return settings;
         }
         int colon = share.lastIndexOf(':');
-        String place = Path.of("/").resolve(share.substring(colon + 1)).toString();
-        return settings.with("folders", Values.textEntries(Map.of(place, share.substring(0, colon))));
+        String mountPoint = Path.of("/").resolve(share.substring(colon + 1)).toString();
+        return settings.with("folders", Values.textEntries(Map.of(mountPoint, share.substring(0, colon))));
     }
 }

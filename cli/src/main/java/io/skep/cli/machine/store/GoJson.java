@@ -15,12 +15,12 @@ import tools.jackson.databind.json.JsonMapper;
 public final class GoJson {
     private static final String INDENT = "    ";
 
-    private final StringBuilder text = new StringBuilder();
-    private final boolean sorted;
+    private final StringBuilder out = new StringBuilder();
+    private final boolean sortKeys;
     private final boolean pretty;
 
-    private GoJson(boolean sorted, boolean pretty) {
-        this.sorted = sorted;
+    private GoJson(boolean sortKeys, boolean pretty) {
+        this.sortKeys = sortKeys;
         this.pretty = pretty;
     }
 
@@ -28,103 +28,103 @@ public final class GoJson {
      * Parses a JSON object and preserves the order of its keys. Throws Jackson's exception if the text is not a JSON
      * object.
      */
-    public static Map<String, @Nullable Object> read(String text) {
+    public static Map<String, @Nullable Object> parseObject(String text) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        Map<?, ?> read = JsonMapper.shared().readValue(text, Map.class);
-        read.forEach((name, value) -> fields.put(String.valueOf(name), value));
+        Map<?, ?> parsed = JsonMapper.shared().readValue(text, Map.class);
+        parsed.forEach((name, value) -> fields.put(String.valueOf(name), value));
         return fields;
     }
 
     /** Writes the value on one line with sorted keys, as Go writes a map. */
-    public static String line(@Nullable Object value) {
+    public static String compact(@Nullable Object value) {
         return new GoJson(true, false).write(value);
     }
 
     /** Writes the value indented, with sorted keys. */
-    public static String lines(@Nullable Object value) {
+    public static String prettySorted(@Nullable Object value) {
         return new GoJson(true, true).write(value);
     }
 
     /** Writes the value indented, with keys in their existing order. */
-    public static String document(@Nullable Object value) {
+    public static String pretty(@Nullable Object value) {
         return new GoJson(false, true).write(value);
     }
 
     private String write(@Nullable Object value) {
-        value(value, 0);
-        return text.toString();
+        writeValue(value, 0);
+        return out.toString();
     }
 
-    private void value(@Nullable Object value, int depth) {
+    private void writeValue(@Nullable Object value, int depth) {
         switch (value) {
-            case null -> text.append("null");
-            case Map<?, ?> map -> object(map, depth);
-            case List<?> list -> array(list, depth);
-            case String word -> string(word);
-            default -> text.append(value);
+            case null -> out.append("null");
+            case Map<?, ?> map -> writeObject(map, depth);
+            case List<?> list -> writeArray(list, depth);
+            case String string -> writeString(string);
+            default -> out.append(value);
         }
     }
 
-    private void object(Map<?, ?> map, int depth) {
-        Map<String, @Nullable Object> named = sorted ? new TreeMap<>() : new LinkedHashMap<>();
-        map.forEach((name, value) -> named.put(String.valueOf(name), value));
-        text.append('{');
-        Iterator<Map.Entry<String, @Nullable Object>> entries = named.entrySet().iterator();
+    private void writeObject(Map<?, ?> map, int depth) {
+        Map<String, @Nullable Object> fields = sortKeys ? new TreeMap<>() : new LinkedHashMap<>();
+        map.forEach((name, value) -> fields.put(String.valueOf(name), value));
+        out.append('{');
+        Iterator<Map.Entry<String, @Nullable Object>> entries = fields.entrySet().iterator();
         while (entries.hasNext()) {
             Map.Entry<String, @Nullable Object> entry = entries.next();
             newLine(depth + 1);
-            string(entry.getKey());
-            text.append(pretty ? ": " : ":");
-            value(entry.getValue(), depth + 1);
-            text.append(entries.hasNext() ? "," : "");
+            writeString(entry.getKey());
+            out.append(pretty ? ": " : ":");
+            writeValue(entry.getValue(), depth + 1);
+            out.append(entries.hasNext() ? "," : "");
         }
-        end(named.isEmpty(), depth).append('}');
+        beforeClose(fields.isEmpty(), depth).append('}');
     }
 
-    private void array(List<?> list, int depth) {
-        text.append('[');
+    private void writeArray(List<?> list, int depth) {
+        out.append('[');
         for (int i = 0; i < list.size(); i++) {
             newLine(depth + 1);
-            value(list.get(i), depth + 1);
-            text.append(i < list.size() - 1 ? "," : "");
+            writeValue(list.get(i), depth + 1);
+            out.append(i < list.size() - 1 ? "," : "");
         }
-        end(list.isEmpty(), depth).append(']');
+        beforeClose(list.isEmpty(), depth).append(']');
     }
 
-    private StringBuilder end(boolean empty, int depth) {
+    private StringBuilder beforeClose(boolean empty, int depth) {
         if (!empty) {
             newLine(depth);
         }
-        return text;
+        return out;
     }
 
     private void newLine(int depth) {
         if (pretty) {
-            text.append('\n').append(INDENT.repeat(depth));
+            out.append('\n').append(INDENT.repeat(depth));
         }
     }
 
-    private void string(String word) {
-        text.append('"');
-        for (int i = 0; i < word.length(); i++) {
-            char each = word.charAt(i);
-            switch (each) {
-                case '"' -> text.append("\\\"");
-                case '\\' -> text.append("\\\\");
-                case '\n' -> text.append("\\n");
-                case '\r' -> text.append("\\r");
-                case '\t' -> text.append("\\t");
+    private void writeString(String string) {
+        out.append('"');
+        for (int i = 0; i < string.length(); i++) {
+            char c = string.charAt(i);
+            switch (c) {
+                case '"' -> out.append("\\\"");
+                case '\\' -> out.append("\\\\");
+                case '\n' -> out.append("\\n");
+                case '\r' -> out.append("\\r");
+                case '\t' -> out.append("\\t");
                 default -> {
-                    boolean escaped = each < ' '
-                            || each == '<'
-                            || each == '>'
-                            || each == '&'
-                            || each == '\u2028'
-                            || each == '\u2029';
-                    text.append(escaped ? String.format("\\u%04x", (int) each) : String.valueOf(each));
+                    boolean escaped = c < ' '
+                            || c == '<'
+                            || c == '>'
+                            || c == '&'
+                            || c == '\u2028'
+                            || c == '\u2029';
+                    out.append(escaped ? String.format("\\u%04x", (int) c) : String.valueOf(c));
                 }
             }
         }
-        text.append('"');
+        out.append('"');
     }
 }

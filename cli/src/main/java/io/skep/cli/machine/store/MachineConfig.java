@@ -25,7 +25,7 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
             Map<String, @Nullable Object> driverFields,
             Map<String, @Nullable Object> options) {
         Map<String, @Nullable Object> document = new LinkedHashMap<>();
-        document.put("ConfigVersion", MachineStore.VERSION);
+        document.put("ConfigVersion", MachineStore.CONFIG_VERSION);
         document.put("Driver", driverFields);
         document.put("DriverName", driver);
         document.put("HostOptions", options);
@@ -70,17 +70,17 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
     }
 
     /** Returns the boolean at the path, or false if there is none. */
-    public boolean truth(String... path) {
-        return value(path) instanceof Boolean truth && truth;
+    public boolean bool(String... path) {
+        return value(path) instanceof Boolean bool && bool;
     }
 
     /** Returns the list at the path as strings, or an empty list if there is none. */
     public List<String> list(String... path) {
-        List<String> texts = new ArrayList<>();
+        List<String> strings = new ArrayList<>();
         if (value(path) instanceof List<?> list) {
-            list.forEach(each -> texts.add(String.valueOf(each)));
+            list.forEach(each -> strings.add(String.valueOf(each)));
         }
-        return texts;
+        return strings;
     }
 
     /** Returns the value at the path, or null if there is none. */
@@ -107,10 +107,10 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
     /** Sets a field of a top-level block. Does nothing if the block does not exist. */
     public void put(@Nullable Object value, String block, String name) {
         if (document.get(block) instanceof Map<?, ?> fields) {
-            Map<String, @Nullable Object> changed = new LinkedHashMap<>();
-            fields.forEach((key, each) -> changed.put(String.valueOf(key), each));
-            changed.put(name, value);
-            document.put(block, changed);
+            Map<String, @Nullable Object> updated = new LinkedHashMap<>();
+            fields.forEach((key, each) -> updated.put(String.valueOf(key), each));
+            updated.put(name, value);
+            document.put(block, updated);
         }
     }
 }

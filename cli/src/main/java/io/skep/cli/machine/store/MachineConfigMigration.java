@@ -15,35 +15,35 @@ final class MachineConfigMigration {
      * Returns the document with its paths pointing into this store, even if the machine's directory was copied from
      * another store. Fails unless the config version is 3.
      */
-    static Map<String, @Nullable Object> latest(Map<String, @Nullable Object> document, Path file, MachineStore store) {
+    static Map<String, @Nullable Object> migrate(Map<String, @Nullable Object> document, Path file, MachineStore store) {
         int version = document.get("ConfigVersion") instanceof Number number ? number.intValue() : 0;
-        if (version > MachineStore.VERSION) {
-            throw MachineError.failed("Error loading host: " + file + " has config version " + version + ", but this version of skep supports only up to version " + MachineStore.VERSION + ". Use a newer version of skep.");
+        if (version > MachineStore.CONFIG_VERSION) {
+            throw MachineError.failed("Error loading host: " + file + " has config version " + version + ", but this version of skep supports only up to version " + MachineStore.CONFIG_VERSION + ". Use a newer version of skep.");
         }
-        if (version < MachineStore.VERSION) {
-            throw MachineError.failed("Error loading host: " + file + " has config version " + version + ". Run any docker-machine 0.16 command on this machine once to migrate it to version " + MachineStore.VERSION + ".");
+        if (version < MachineStore.CONFIG_VERSION) {
+            throw MachineError.failed("Error loading host: " + file + " has config version " + version + ". Run any docker-machine 0.16 command on this machine once to migrate it to version " + MachineStore.CONFIG_VERSION + ".");
         }
-        Object written = document.get("Driver") instanceof Map<?, ?> driver ? driver.get("StorePath") : null;
-        String here = store.root().toString();
-        if (!(written instanceof String there) || there.isEmpty() || there.equals(here)) {
+        Object storedRoot = document.get("Driver") instanceof Map<?, ?> driver ? driver.get("StorePath") : null;
+        String newRoot = store.root().toString();
+        if (!(storedRoot instanceof String oldRoot) || oldRoot.isEmpty() || oldRoot.equals(newRoot)) {
             return document;
         }
-        return rebased(document, there, here);
+        return rebase(document, oldRoot, newRoot);
     }
 
-    private static Map<String, @Nullable Object> rebased(Map<?, ?> map, String there, String here) {
-        Map<String, @Nullable Object> moved = new LinkedHashMap<>();
-        map.forEach((name, value) -> moved.put(String.valueOf(name), rebasedValue(value, there, here)));
-        return moved;
+    private static Map<String, @Nullable Object> rebase(Map<?, ?> map, String oldRoot, String newRoot) {
+        Map<String, @Nullable Object> rebased = new LinkedHashMap<>();
+        map.forEach((name, value) -> rebased.put(String.valueOf(name), rebaseValue(value, oldRoot, newRoot)));
+        return rebased;
     }
 
-    private static @Nullable Object rebasedValue(@Nullable Object value, String there, String here) {
+    private static @Nullable Object rebaseValue(@Nullable Object value, String oldRoot, String newRoot) {
         return switch (value) {
-            case Map<?, ?> map -> rebased(map, there, here);
+            case Map<?, ?> map -> rebase(map, oldRoot, newRoot);
             case List<?> list ->
-                list.stream().map(each -> rebasedValue(each, there, here)).toList();
+                list.stream().map(element -> rebaseValue(element, oldRoot, newRoot)).toList();
             case String path
-            when path.equals(there) || path.startsWith(there + "/") -> here + path.substring(there.length());
+            when path.equals(oldRoot) || path.startsWith(oldRoot + "/") -> newRoot + path.substring(oldRoot.length());
             case null, default -> value;
         };
     }

@@ -24,29 +24,29 @@ import tools.jackson.core.JacksonException;
 public record MachineStore(Path root) {
 
     /** The version of {@code config.json} that skep reads and writes. */
-    static final int VERSION = 3;
+    static final int CONFIG_VERSION = 3;
 
     /** Returns the names of all machines in alphabetical order. */
     public List<String> names() {
-        if (!Files.isDirectory(machines())) {
+        if (!Files.isDirectory(machinesDirectory())) {
             return List.of();
         }
-        try (Stream<Path> folders = Files.list(machines())) {
-            return folders.filter(Files::isDirectory)
-                    .map(folder -> folder.getFileName().toString())
+        try (Stream<Path> entries = Files.list(machinesDirectory())) {
+            return entries.filter(Files::isDirectory)
+                    .map(directory -> directory.getFileName().toString())
                     .filter(name -> !name.startsWith("."))
                     .sorted()
                     .toList();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read " + machines(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + machinesDirectory(), e);
         }
     }
 
     /** Returns whether a machine with this name exists. */
     public boolean exists(String name) {
         try {
-            return !name.isEmpty() && !name.startsWith(".") && !name.contains("/") && Files.isDirectory(folder(name));
-        } catch (InvalidPathException no) {
+            return !name.isEmpty() && !name.startsWith(".") && !name.contains("/") && Files.isDirectory(directory(name));
+        } catch (InvalidPathException e) {
             return false;
         }
     }
@@ -58,13 +58,13 @@ public record MachineStore(Path root) {
                     "Docker machine \"" + name + "\" does not exist. Use \"docker-machine ls\" to list"
                             + " machines. Use \"docker-machine create\" to add a new one.");
         }
-        Path file = folder(name).resolve("config.json");
+        Path file = directory(name).resolve("config.json");
         try {
-            return new MachineConfig(name, MachineConfigMigration.latest(GoJson.read(Files.readString(file)), file, this));
-        } catch (JacksonException broken) {
+            return new MachineConfig(name, MachineConfigMigration.migrate(GoJson.parseObject(Files.readString(file)), file, this));
+        } catch (JacksonException e) {
             throw MachineError.failed(
-                    "Error loading host \"" + name + "\": " + file + " is not JSON: " + broken.getOriginalMessage());
-        } catch (IOException unreadable) {
+                    "Error loading host \"" + name + "\": " + file + " is not JSON: " + e.getOriginalMessage());
+        } catch (IOException e) {
             throw MachineError.failed(
                     "Error loading host \"" + name + "\": open " + file + ": no such file or directory");
         }
@@ -72,55 +72,55 @@ public record MachineStore(Path root) {
 
     /** Writes a machine's {@code config.json}. */
     public void save(MachineConfig machine) {
-        write(folder(machine.name()).resolve("config.json"), GoJson.document(machine.document()));
+        write(directory(machine.name()).resolve("config.json"), GoJson.pretty(machine.document()));
     }
 
     /** Atomically writes a file in the store that only its owner can read. */
     public void write(Path file, String text) {
-        makeFolderOf(file);
+        createParentDirectory(file);
         AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Creates the file's parent directory, accessible only to its owner. */
-    private void makeFolderOf(Path file) {
-        Path folder = Objects.requireNonNull(file.getParent(), "the file must have a parent directory");
+    private void createParentDirectory(Path file) {
+        Path directory = Objects.requireNonNull(file.getParent(), "the file must have a parent directory");
         try {
             Files.createDirectories(root);
             Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot write " + file, failed);
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
         }
     }
 
     /** Deletes a machine's directory from the store. */
     public void remove(String name) {
         try {
-            LocalDirectory.remove(folder(name));
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot remove " + folder(name), failed);
+            LocalDirectory.deleteRecursively(directory(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot remove " + directory(name), e);
         }
     }
 
     /** Returns the directory that contains all machines. */
-    public Path machines() {
+    public Path machinesDirectory() {
         return root.resolve("machines");
     }
 
     /** Returns the directory that contains a machine's files. */
-    public Path folder(String name) {
-        return machines().resolve(name);
+    public Path directory(String name) {
+        return machinesDirectory().resolve(name);
     }
 
     /** Returns the directory that contains the certificate authority and the client certificate. */
-    public Path certificates() {
+    public Path certificateDirectory() {
         return root.resolve("certs");
     }
 
     /** Returns the lock file that guards the creation of certificates, after creating its directory. */
     public Path certificatesLock() {
-        Path lock = certificates().resolve(".lock");
-        makeFolderOf(lock);
+        Path lock = certificateDirectory().resolve(".lock");
+        createParentDirectory(lock);
         return lock;
     }
 }

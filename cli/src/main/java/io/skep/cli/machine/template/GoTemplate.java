@@ -17,73 +17,73 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GoTemplate {
     private final List<GoTemplateNode> nodes;
-    private final boolean exact;
+    private final boolean strict;
 
-    private GoTemplate(List<GoTemplateNode> nodes, boolean exact) {
+    private GoTemplate(List<GoTemplateNode> nodes, boolean strict) {
         this.nodes = nodes;
-        this.exact = exact;
+        this.strict = strict;
     }
 
     /** Parses a template that renders a missing field as {@code <no value>}, as Go does for a map. */
-    public static GoTemplate ofDocument(String text) {
-        return new GoTemplate(new GoTemplateParser(text).nodes(), false);
+    public static GoTemplate parseLenient(String text) {
+        return new GoTemplate(new GoTemplateParser(text).parse(), false);
     }
 
     /** Parses a template that treats a missing field as an error, as Go does for a struct. */
-    public static GoTemplate ofRecord(String text) {
-        return new GoTemplate(new GoTemplateParser(text).nodes(), true);
+    public static GoTemplate parseStrict(String text) {
+        return new GoTemplate(new GoTemplateParser(text).parse(), true);
     }
 
     /** Renders the template with the given value as dot. */
-    public String text(@Nullable Object dot) {
+    public String render(@Nullable Object dot) {
         Map<String, @Nullable Object> variables = new HashMap<>();
         variables.put("$", dot);
-        StringBuilder text = new StringBuilder();
-        show(nodes, dot, variables, text);
-        return text.toString();
+        StringBuilder out = new StringBuilder();
+        renderNodes(nodes, dot, variables, out);
+        return out.toString();
     }
 
-    private void show(
-            List<GoTemplateNode> body, @Nullable Object dot, Map<String, @Nullable Object> variables, StringBuilder text) {
+    private void renderNodes(
+            List<GoTemplateNode> body, @Nullable Object dot, Map<String, @Nullable Object> variables, StringBuilder out) {
         for (GoTemplateNode node : body) {
             switch (node) {
-                case GoTemplateNode.Text(var plain) -> text.append(plain);
-                case GoTemplateNode.Show(var pipeline) -> {
-                    Object value = value(pipeline, dot, variables);
+                case GoTemplateNode.Text(var literal) -> out.append(literal);
+                case GoTemplateNode.Output(var pipeline) -> {
+                    Object value = evaluate(pipeline, dot, variables);
                     if (pipeline.variables().isEmpty()) {
-                        text.append(GoValueFormat.of(value));
+                        out.append(GoValueFormat.format(value));
                     }
                 }
                 case GoTemplateNode.Branch branch -> {
-                    Object value = value(branch.pipeline(), dot, variables);
-                    boolean holds = GoTemplateFunctions.truth(value);
-                    show(
-                            holds ? branch.then() : branch.otherwise(),
-                            holds && branch.moves() ? value : dot,
+                    Object value = evaluate(branch.pipeline(), dot, variables);
+                    boolean condition = GoTemplateFunctions.isTruthy(value);
+                    renderNodes(
+                            condition ? branch.then() : branch.otherwise(),
+                            condition && branch.setsDot() ? value : dot,
                             new HashMap<>(variables),
-                            text);
+                            out);
                 }
-                case GoTemplateNode.Loop loop -> loop(loop, dot, variables, text);
+                case GoTemplateNode.Loop loop -> renderLoop(loop, dot, variables, out);
             }
         }
     }
 
-    private void loop(
-            GoTemplateNode.Loop loop, @Nullable Object dot, Map<String, @Nullable Object> variables, StringBuilder text) {
-        Map<Object, @Nullable Object> elements = elements(value(loop.pipeline(), dot, variables));
+    private void renderLoop(
+            GoTemplateNode.Loop loop, @Nullable Object dot, Map<String, @Nullable Object> variables, StringBuilder out) {
+        Map<Object, @Nullable Object> elements = elements(evaluate(loop.pipeline(), dot, variables));
         if (elements.isEmpty()) {
-            show(loop.otherwise(), dot, variables, text);
+            renderNodes(loop.otherwise(), dot, variables, out);
         }
         List<String> names = loop.pipeline().variables();
         elements.forEach((index, element) -> {
-            Map<String, @Nullable Object> inner = new HashMap<>(variables);
+            Map<String, @Nullable Object> scope = new HashMap<>(variables);
             if (!names.isEmpty()) {
-                inner.put(names.getLast(), element);
+                scope.put(names.getLast(), element);
             }
             if (names.size() > 1) {
-                inner.put(names.getFirst(), index);
+                scope.put(names.getFirst(), index);
             }
-            show(loop.body(), element, inner, text);
+            renderNodes(loop.body(), element, scope, out);
         });
     }
 
@@ -97,16 +97,16 @@ public final class GoTemplate {
                     elements.put(i, list.get(i));
                 }
             }
-            default -> throw new GoTemplateException("template: range can't iterate over " + GoValueFormat.of(value));
+            default -> throw new GoTemplateException("template: range can't iterate over " + GoValueFormat.format(value));
         }
         return elements;
     }
 
-    private @Nullable Object value(Pipeline pipeline, @Nullable Object dot, Map<String, @Nullable Object> variables) {
+    private @Nullable Object evaluate(Pipeline pipeline, @Nullable Object dot, Map<String, @Nullable Object> variables) {
         Optional<Object> piped = Optional.empty();
         boolean first = true;
         for (Command command : pipeline.commands()) {
-            piped = Optional.ofNullable(value(command, first ? List.of() : List.of(piped), dot, variables));
+            piped = Optional.ofNullable(evaluate(command, first ? List.of() : List.of(piped), dot, variables));
             first = false;
         }
         Object value = piped.orElse(null);
@@ -116,51 +116,51 @@ public final class GoTemplate {
         return value;
     }
 
-    private @Nullable Object value(
+    private @Nullable Object evaluate(
             Command command,
             List<Optional<Object>> piped,
             @Nullable Object dot,
             Map<String, @Nullable Object> variables) {
-        Operand first = command.words().getFirst();
+        Operand first = command.operands().getFirst();
         if (first instanceof Operand.Function(String name)) {
             List<@Nullable Object> arguments = new ArrayList<>();
-            command.words().stream().skip(1).forEach(each -> arguments.add(value(each, dot, variables)));
+            command.operands().stream().skip(1).forEach(each -> arguments.add(evaluate(each, dot, variables)));
             piped.forEach(each -> arguments.add(each.orElse(null)));
             return GoTemplateFunctions.call(name, arguments);
         }
-        if (command.words().size() > 1 || !piped.isEmpty()) {
+        if (command.operands().size() > 1 || !piped.isEmpty()) {
             throw new GoTemplateException("template: :1: can't give argument to non-function");
         }
-        return value(first, dot, variables);
+        return evaluate(first, dot, variables);
     }
 
-    private @Nullable Object value(Operand operand, @Nullable Object dot, Map<String, @Nullable Object> variables) {
+    private @Nullable Object evaluate(Operand operand, @Nullable Object dot, Map<String, @Nullable Object> variables) {
         return switch (operand) {
             case Operand.Literal(var value) -> value.orElse(null);
-            case Operand.Field(var names) -> fields(dot, names);
+            case Operand.Field(var names) -> resolveFields(dot, names);
             case Operand.Variable(var name, var names) -> {
                 if (!variables.containsKey(name)) {
                     throw new GoTemplateException("template: :1: undefined variable \"" + name + "\"");
                 }
-                yield fields(variables.get(name), names);
+                yield resolveFields(variables.get(name), names);
             }
             case Operand.Function(var name) -> GoTemplateFunctions.call(name, List.of());
-            case Operand.Nested(var pipeline, var names) -> fields(value(pipeline, dot, variables), names);
+            case Operand.Nested(var pipeline, var names) -> resolveFields(evaluate(pipeline, dot, variables), names);
         };
     }
 
-    private @Nullable Object fields(@Nullable Object value, List<String> names) {
-        Object inner = value;
+    private @Nullable Object resolveFields(@Nullable Object value, List<String> names) {
+        Object current = value;
         for (String name : names) {
-            if (inner == null) {
+            if (current == null) {
                 throw new GoTemplateException("template: :1: nil pointer evaluating interface {}." + name);
             }
-            if (!(inner instanceof Map<?, ?> map) || (exact && !map.containsKey(name))) {
+            if (!(current instanceof Map<?, ?> map) || (strict && !map.containsKey(name))) {
                 throw new GoTemplateException("template: :1: executing \"\" at <." + String.join(".", names)
                         + ">: can't evaluate field " + name);
             }
-            inner = map.get(name);
+            current = map.get(name);
         }
-        return inner;
+        return current;
     }
 }

@@ -48,10 +48,10 @@ final class GoTemplateFunctions {
     }
 
     /** Returns whether Go treats the value as true, meaning that it is not null, false, zero or empty. */
-    static boolean truth(@Nullable Object value) {
+    static boolean isTruthy(@Nullable Object value) {
         return switch (value) {
             case null -> false;
-            case Boolean truth -> truth;
+            case Boolean bool -> bool;
             case String text -> !text.isEmpty();
             case Number number -> new BigDecimal(number.toString()).signum() != 0;
             case List<?> list -> !list.isEmpty();
@@ -60,82 +60,82 @@ final class GoTemplateFunctions {
         };
     }
 
-    static @Nullable Object call(String name, List<@Nullable Object> given) {
+    static @Nullable Object call(String name, List<@Nullable Object> args) {
         return switch (name) {
-            case "and" -> firstOr(given, false);
-            case "or" -> firstOr(given, true);
-            case "not" -> !truth(argument(name, given, 1, 0));
+            case "and" -> shortCircuit(args, false);
+            case "or" -> shortCircuit(args, true);
+            case "not" -> !isTruthy(argument(name, args, 1, 0));
             case "eq" -> {
-                Object first = argument(name, given, 2, 0);
-                yield given.stream().skip(1).anyMatch(each -> equal(first, each));
+                Object first = argument(name, args, 2, 0);
+                yield args.stream().skip(1).anyMatch(each -> equal(first, each));
             }
-            case "ne" -> !equal(argument(name, given, 2, 0), given.get(1));
-            case "lt" -> compared(name, given) < 0;
-            case "le" -> compared(name, given) <= 0;
-            case "gt" -> compared(name, given) > 0;
-            case "ge" -> compared(name, given) >= 0;
-            case "len" -> length(argument(name, given, 1, 0));
-            case "index" -> indexed(given);
-            case "print" -> given.stream().map(GoValueFormat::of).collect(Collectors.joining());
-            case "println" -> given.stream().map(GoValueFormat::of).collect(Collectors.joining(" ")) + "\n";
-            case "printf" -> formatted(given);
-            case "json" -> GoJson.line(argument(name, given, 1, 0));
-            case "prettyjson" -> GoJson.lines(argument(name, given, 1, 0));
+            case "ne" -> !equal(argument(name, args, 2, 0), args.get(1));
+            case "lt" -> compare(name, args) < 0;
+            case "le" -> compare(name, args) <= 0;
+            case "gt" -> compare(name, args) > 0;
+            case "ge" -> compare(name, args) >= 0;
+            case "len" -> length(argument(name, args, 1, 0));
+            case "index" -> index(args);
+            case "print" -> args.stream().map(GoValueFormat::format).collect(Collectors.joining());
+            case "println" -> args.stream().map(GoValueFormat::format).collect(Collectors.joining(" ")) + "\n";
+            case "printf" -> printf(args);
+            case "json" -> GoJson.compact(argument(name, args, 1, 0));
+            case "prettyjson" -> GoJson.prettySorted(argument(name, args, 1, 0));
             case "join" -> {
-                Object list = argument(name, given, 2, 0);
-                yield list instanceof List<?> all
-                        ? all.stream().map(GoValueFormat::of).collect(Collectors.joining(GoValueFormat.of(given.get(1))))
-                        : GoValueFormat.of(list);
+                Object list = argument(name, args, 2, 0);
+                yield list instanceof List<?> elements
+                        ? elements.stream().map(GoValueFormat::format).collect(Collectors.joining(GoValueFormat.format(args.get(1))))
+                        : GoValueFormat.format(list);
             }
             case "split" ->
-                Arrays.asList(GoValueFormat.of(argument(name, given, 2, 0)).split(Pattern.quote(GoValueFormat.of(given.get(1))), -1));
-            case "lower" -> GoValueFormat.of(argument(name, given, 1, 0)).toLowerCase(Locale.ROOT);
-            case "upper" -> GoValueFormat.of(argument(name, given, 1, 0)).toUpperCase(Locale.ROOT);
+                Arrays.asList(GoValueFormat.format(argument(name, args, 2, 0)).split(Pattern.quote(GoValueFormat.format(args.get(1))), -1));
+            case "lower" -> GoValueFormat.format(argument(name, args, 1, 0)).toLowerCase(Locale.ROOT);
+            case "upper" -> GoValueFormat.format(argument(name, args, 1, 0)).toUpperCase(Locale.ROOT);
             case "title" -> {
-                String text = GoValueFormat.of(argument(name, given, 1, 0));
+                String text = GoValueFormat.format(argument(name, args, 1, 0));
                 yield text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
             }
             default -> throw new IllegalArgumentException(name);
         };
     }
 
-    private static @Nullable Object argument(String name, List<@Nullable Object> given, int wanted, int place) {
-        if (given.size() < wanted) {
+    private static @Nullable Object argument(String name, List<@Nullable Object> args, int required, int position) {
+        if (args.size() < required) {
             throw new GoTemplateException("template: :1:2: executing \"\" at <" + name + ">: wrong number of args for " + name
-                    + ": want " + wanted + " got " + given.size());
+                    + ": want " + required + " got " + args.size());
         }
-        return given.get(place);
+        return args.get(position);
     }
 
     /** Returns the first argument whose truth value equals {@code target}, or else the last argument. */
-    private static @Nullable Object firstOr(List<@Nullable Object> given, boolean settles) {
-        for (Object each : given) {
-            if (truth(each) == settles) {
+    private static @Nullable Object shortCircuit(List<@Nullable Object> args, boolean target) {
+        for (Object each : args) {
+            if (isTruthy(each) == target) {
                 return each;
             }
         }
-        return given.isEmpty() ? null : given.getLast();
+        return args.isEmpty() ? null : args.getLast();
     }
 
-    private static boolean equal(@Nullable Object one, @Nullable Object other) {
-        return (one instanceof Number && other instanceof Number)
-                ? number(one).compareTo(number(other)) == 0
-                : Objects.equals(one, other);
+    private static boolean equal(@Nullable Object left, @Nullable Object right) {
+        return (left instanceof Number && right instanceof Number)
+                ? toDecimal(left).compareTo(toDecimal(right)) == 0
+                : Objects.equals(left, right);
     }
 
-    private static int compared(String name, List<@Nullable Object> given) {
-        Object one = argument(name, given, 2, 0);
-        Object other = given.get(1);
-        if (one instanceof Number && other instanceof Number) {
-            return number(one).compareTo(number(other));
+    private static int compare(String name, List<@Nullable Object> args) {
+        Object left = argument(name, args, 2, 0);
+        Object right = args.get(1);
+        if (left instanceof Number && right instanceof Number) {
+            return toDecimal(left).compareTo(toDecimal(right));
         }
-        if (one instanceof String text && other instanceof String than) {
-            return text.compareTo(than);
+        if (left instanceof String text && right instanceof String otherText) {
+            return text.compareTo(otherText);
         }
         throw new GoTemplateException("template: :1: error calling " + name + ": incompatible types for comparison");
     }
 
-    private static BigDecimal number(Object value) {
+    private static BigDecimal toDecimal(Object value) {
         return new BigDecimal(value.toString());
     }
 
@@ -145,48 +145,48 @@ final class GoTemplateFunctions {
             case List<?> list -> list.size();
             case Map<?, ?> map -> map.size();
             case null, default ->
-                throw new GoTemplateException("template: :1: error calling len: len of " + GoValueFormat.of(value));
+                throw new GoTemplateException("template: :1: error calling len: len of " + GoValueFormat.format(value));
         };
     }
 
-    private static @Nullable Object indexed(List<@Nullable Object> given) {
-        Object value = argument("index", given, 1, 0);
-        for (Object index : given.subList(1, given.size())) {
+    private static @Nullable Object index(List<@Nullable Object> args) {
+        Object value = argument("index", args, 1, 0);
+        for (Object index : args.subList(1, args.size())) {
             value = switch (value) {
                 case Map<?, ?> map -> map.get(String.valueOf(index));
                 case List<?> list -> {
-                    int place = index instanceof Number number ? number.intValue() : -1;
-                    if (place < 0 || place >= list.size()) {
+                    int position = index instanceof Number number ? number.intValue() : -1;
+                    if (position < 0 || position >= list.size()) {
                         throw new GoTemplateException("template: :1: error calling index: index out of range: " + index);
                     }
-                    yield list.get(place);
+                    yield list.get(position);
                 }
                 case null, default ->
                     throw new GoTemplateException(
-                            "template: :1: error calling index: can't index item of " + GoValueFormat.of(value));
+                            "template: :1: error calling index: can't index item of " + GoValueFormat.format(value));
             };
         }
         return value;
     }
 
     /** Implements {@code printf} with the verbs {@code %v %s %d %q %t %f} and widths. */
-    private static String formatted(List<@Nullable Object> given) {
-        List<@Nullable Object> left = new ArrayList<>(given);
-        String format = GoValueFormat.of(left.isEmpty() ? "" : left.removeFirst());
-        Collections.reverse(left);
+    private static String printf(List<@Nullable Object> args) {
+        List<@Nullable Object> remaining = new ArrayList<>(args);
+        String format = GoValueFormat.format(remaining.isEmpty() ? "" : remaining.removeFirst());
+        Collections.reverse(remaining);
         return VERB.matcher(format)
-                .replaceAll(verb -> Matcher.quoteReplacement(shown(verb.group(1), verb.group(2), left)));
+                .replaceAll(verb -> Matcher.quoteReplacement(formatVerb(verb.group(1), verb.group(2), remaining)));
     }
 
-    private static String shown(String width, String verb, List<@Nullable Object> left) {
+    private static String formatVerb(String width, String verb, List<@Nullable Object> remaining) {
         if (verb.equals("%")) {
             return "%";
         }
-        if (left.isEmpty()) {
+        if (remaining.isEmpty()) {
             return "%!" + verb + "(MISSING)";
         }
-        String text = GoValueFormat.of(left.removeLast());
-        String quoted = verb.equals("q") ? GoJson.line(text) : text;
+        String text = GoValueFormat.format(remaining.removeLast());
+        String quoted = verb.equals("q") ? GoJson.compact(text) : text;
         return width.isEmpty() || width.equals("-") ? quoted : String.format(Locale.ROOT, "%" + width + "s", quoted);
     }
 }

@@ -10,103 +10,103 @@ import java.util.List;
 final class GoTemplateLexer {
     private static final String OPEN = "{{";
     private static final String CLOSE = "}}";
-    private static final String SIGNS = "|(),";
+    private static final String PUNCTUATION = "|(),";
 
     private final String text;
     private final List<GoTemplateToken> tokens = new ArrayList<>();
-    private int place;
-    private boolean trims;
+    private int position;
+    private boolean trimAfter;
 
     private GoTemplateLexer(String text) {
         this.text = text;
     }
 
-    static List<GoTemplateToken> tokens(String text) {
+    static List<GoTemplateToken> tokenize(String text) {
         return new GoTemplateLexer(text).run();
     }
 
     private List<GoTemplateToken> run() {
-        while (place < text.length()) {
-            int open = text.indexOf(OPEN, place);
-            String before = text.substring(place, open < 0 ? text.length() : open);
-            place = open < 0 ? text.length() : open + OPEN.length();
-            boolean trimsBefore = open >= 0 && text.startsWith("- ", place);
-            if (trims) {
-                before = before.stripLeading();
+        while (position < text.length()) {
+            int open = text.indexOf(OPEN, position);
+            String literal = text.substring(position, open < 0 ? text.length() : open);
+            position = open < 0 ? text.length() : open + OPEN.length();
+            boolean trimBefore = open >= 0 && text.startsWith("- ", position);
+            if (trimAfter) {
+                literal = literal.stripLeading();
             }
-            trims = false;
-            if (trimsBefore) {
-                before = before.stripTrailing();
-                place += 1;
+            trimAfter = false;
+            if (trimBefore) {
+                literal = literal.stripTrailing();
+                position += 1;
             }
-            if (!before.isEmpty()) {
-                tokens.add(new GoTemplateToken(Kind.TEXT, before));
+            if (!literal.isEmpty()) {
+                tokens.add(new GoTemplateToken(Kind.TEXT, literal));
             }
             if (open >= 0) {
-                action();
+                readAction();
             }
         }
         tokens.add(new GoTemplateToken(Kind.END, ""));
         return tokens;
     }
 
-    private void action() {
-        if (text.startsWith("/*", place)) {
-            int end = text.indexOf("*/", place);
+    private void readAction() {
+        if (text.startsWith("/*", position)) {
+            int end = text.indexOf("*/", position);
             if (end < 0) {
                 throw new GoTemplateException("template: :1: unclosed comment");
             }
-            place = end + 2;
-            if (!closes()) {
+            position = end + 2;
+            if (!consumeClose()) {
                 throw new GoTemplateException("template: :1: comment ends before closing delimiter");
             }
             return;
         }
-        while (!closes()) {
-            if (place >= text.length()) {
+        while (!consumeClose()) {
+            if (position >= text.length()) {
                 throw new GoTemplateException("template: :1: unclosed action");
             }
-            tokens.add(word());
+            tokens.add(readToken());
         }
         tokens.add(new GoTemplateToken(Kind.CLOSE, CLOSE));
     }
 
     /** Consumes the closing delimiter if it is at the current position, and returns whether it was. */
-    private boolean closes() {
-        int end = place;
+    private boolean consumeClose() {
+        int end = position;
         if (text.startsWith(" -" + CLOSE, end)) {
-            trims = true;
+            trimAfter = true;
             end += 2;
         }
         if (!text.startsWith(CLOSE, end)) {
             return false;
         }
-        place = end + CLOSE.length();
+        position = end + CLOSE.length();
         return true;
     }
 
-    private GoTemplateToken word() {
-        int start = place;
-        char first = text.charAt(place++);
+    private GoTemplateToken readToken() {
+        int start = position;
+        char first = text.charAt(position++);
         if (Character.isWhitespace(first)) {
             return new GoTemplateToken(Kind.SPACE, " ");
         }
         if (first == '"' || first == '`') {
-            return quoted(first);
+            return readString(first);
         }
-        if (SIGNS.indexOf(first) >= 0 || first == '=') {
-            return new GoTemplateToken(Kind.SIGN, String.valueOf(first));
+        if (PUNCTUATION.indexOf(first) >= 0 || first == '=') {
+            return new GoTemplateToken(Kind.PUNCTUATION, String.valueOf(first));
         }
-        if (first == ':' && place < text.length() && text.charAt(place) == '=') {
-            place++;
-            return new GoTemplateToken(Kind.SIGN, ":=");
+        if (first == ':' && position < text.length() && text.charAt(position) == '=') {
+            position++;
+            return new GoTemplateToken(Kind.PUNCTUATION, ":=");
         }
         boolean number = Character.isDigit(first)
-                || ((first == '-' || first == '+') && place < text.length() && Character.isDigit(text.charAt(place)));
-        while (place < text.length() && continues(text.charAt(place), number)) {
-            place++;
+                || ((first == '-' || first == '+') && position < text.length() && Character.isDigit(text.charAt(position)));
+        while (position < text.length() && isTokenPart(text.charAt(position), number)) {
+            position++;
         }
-        String word = text.substring(start, place);
+        String word = text.substring(start, position);
         if (number) {
             return new GoTemplateToken(Kind.NUMBER, word);
         }
@@ -117,28 +117,28 @@ final class GoTemplateLexer {
                 if (!Character.isLetter(first) && first != '_') {
                     throw new GoTemplateException("template: :1: unexpected \"" + first + "\" in command");
                 }
-                yield new GoTemplateToken(Kind.WORD, word);
+                yield new GoTemplateToken(Kind.IDENTIFIER, word);
             }
         };
     }
 
-    private static boolean continues(char next, boolean number) {
+    private static boolean isTokenPart(char next, boolean number) {
         return Character.isLetterOrDigit(next) || next == '_' || (number && next == '.');
     }
 
-    private GoTemplateToken quoted(char quote) {
-        StringBuilder inner = new StringBuilder();
+    private GoTemplateToken readString(char quote) {
+        StringBuilder content = new StringBuilder();
         while (true) {
-            if (place >= text.length()) {
+            if (position >= text.length()) {
                 throw new GoTemplateException("template: :1: unterminated quoted string");
             }
-            char next = text.charAt(place++);
+            char next = text.charAt(position++);
             if (next == quote) {
-                return new GoTemplateToken(Kind.STRING, inner.toString());
+                return new GoTemplateToken(Kind.STRING, content.toString());
             }
-            if (next == '\\' && quote == '"' && place < text.length()) {
-                char escaped = text.charAt(place++);
-                inner.append(
+            if (next == '\\' && quote == '"' && position < text.length()) {
+                char escaped = text.charAt(position++);
+                content.append(
                         switch (escaped) {
                             case 'n' -> '\n';
                             case 't' -> '\t';
@@ -146,7 +146,7 @@ final class GoTemplateLexer {
                             default -> escaped;
                         });
             } else {
-                inner.append(next);
+                content.append(next);
             }
         }
     }

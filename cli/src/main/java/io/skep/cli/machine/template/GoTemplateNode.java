@@ -10,14 +10,14 @@ sealed interface GoTemplateNode {
     record Text(String text) implements GoTemplateNode {}
 
     /** Renders the result of a pipeline, or only assigns it if the pipeline declares a variable. */
-    record Show(Pipeline pipeline) implements GoTemplateNode {}
+    record Output(Pipeline pipeline) implements GoTemplateNode {}
 
     /**
      * An {@code if} or {@code with} action.
      *
-     * @param moves true for {@code with}, which sets dot to the pipeline's result
+     * @param setsDot true for {@code with}, which sets dot to the pipeline's result
      */
-    record Branch(boolean moves, Pipeline pipeline, List<GoTemplateNode> then, List<GoTemplateNode> otherwise) implements GoTemplateNode {}
+    record Branch(boolean setsDot, Pipeline pipeline, List<GoTemplateNode> then, List<GoTemplateNode> otherwise) implements GoTemplateNode {}
 
     /** A {@code range} action. Renders the body for each element, or {@code otherwise} if there are no elements. */
     record Loop(Pipeline pipeline, List<GoTemplateNode> body, List<GoTemplateNode> otherwise) implements GoTemplateNode {}
@@ -31,7 +31,7 @@ sealed interface GoTemplateNode {
     record Pipeline(List<String> variables, List<Command> commands) {}
 
     /** A single operand, or a function with its arguments. */
-    record Command(List<Operand> words) {}
+    record Command(List<Operand> operands) {}
 
     /** An expression that evaluates to a value. */
     sealed interface Operand {

@@ -12,14 +12,14 @@ import java.util.Optional;
 /** Parses the tokens of a template into a syntax tree. */
 final class GoTemplateParser {
     private final List<GoTemplateToken> tokens;
-    private int place;
+    private int position;
 
     GoTemplateParser(String text) {
-        this.tokens = GoTemplateLexer.tokens(text);
+        this.tokens = GoTemplateLexer.tokenize(text);
     }
 
-    List<GoTemplateNode> nodes() {
-        List<GoTemplateNode> nodes = body();
+    List<GoTemplateNode> parse() {
+        List<GoTemplateNode> nodes = parseBody();
         if (peek().kind() != Kind.END) {
             throw new GoTemplateException("template: :1: unexpected {{" + peek().text() + "}}");
         }
@@ -29,117 +29,117 @@ final class GoTemplateParser {
     /**
      * Parses nodes up to the next {@code end} or {@code else}, which it does not consume, or to the end of the text.
      */
-    private List<GoTemplateNode> body() {
+    private List<GoTemplateNode> parseBody() {
         List<GoTemplateNode> nodes = new ArrayList<>();
         while (true) {
-            spaces();
+            skipSpaces();
             GoTemplateToken token = peek();
-            if (token.kind() == Kind.END || token.is(Kind.WORD, "end") || token.is(Kind.WORD, "else")) {
+            if (token.kind() == Kind.END || token.is(Kind.IDENTIFIER, "end") || token.is(Kind.IDENTIFIER, "else")) {
                 return nodes;
             }
             if (token.kind() == Kind.TEXT) {
-                place++;
+                position++;
                 nodes.add(new GoTemplateNode.Text(token.text()));
-            } else if (token.is(Kind.WORD, "if") || token.is(Kind.WORD, "with")) {
-                place++;
-                nodes.add(branch(token.is(Kind.WORD, "with")));
-            } else if (token.is(Kind.WORD, "range")) {
-                place++;
-                Pipeline pipeline = pipeline();
-                close();
-                List<GoTemplateNode> body = body();
-                nodes.add(new GoTemplateNode.Loop(pipeline, body, otherwise(false)));
+            } else if (token.is(Kind.IDENTIFIER, "if") || token.is(Kind.IDENTIFIER, "with")) {
+                position++;
+                nodes.add(parseBranch(token.is(Kind.IDENTIFIER, "with")));
+            } else if (token.is(Kind.IDENTIFIER, "range")) {
+                position++;
+                Pipeline pipeline = parsePipeline();
+                expectClose();
+                List<GoTemplateNode> body = parseBody();
+                nodes.add(new GoTemplateNode.Loop(pipeline, body, parseElse(false)));
             } else {
-                nodes.add(new GoTemplateNode.Show(pipeline()));
-                close();
+                nodes.add(new GoTemplateNode.Output(parsePipeline()));
+                expectClose();
             }
         }
     }
 
-    private GoTemplateNode branch(boolean moves) {
-        Pipeline pipeline = pipeline();
-        close();
-        List<GoTemplateNode> then = body();
-        return new GoTemplateNode.Branch(moves, pipeline, then, otherwise(moves));
+    private GoTemplateNode parseBranch(boolean setsDot) {
+        Pipeline pipeline = parsePipeline();
+        expectClose();
+        List<GoTemplateNode> then = parseBody();
+        return new GoTemplateNode.Branch(setsDot, pipeline, then, parseElse(setsDot));
     }
 
     /** Parses the optional {@code else} part and consumes the closing {@code end}. */
-    private List<GoTemplateNode> otherwise(boolean moves) {
+    private List<GoTemplateNode> parseElse(boolean setsDot) {
         List<GoTemplateNode> otherwise = List.of();
-        if (peek().is(Kind.WORD, "else")) {
-            place++;
-            spaces();
-            if (peek().is(Kind.WORD, "if") || peek().is(Kind.WORD, "with")) {
-                place++;
-                return List.of(branch(moves));
+        if (peek().is(Kind.IDENTIFIER, "else")) {
+            position++;
+            skipSpaces();
+            if (peek().is(Kind.IDENTIFIER, "if") || peek().is(Kind.IDENTIFIER, "with")) {
+                position++;
+                return List.of(parseBranch(setsDot));
             }
-            close();
-            otherwise = body();
+            expectClose();
+            otherwise = parseBody();
         }
-        if (!peek().is(Kind.WORD, "end")) {
+        if (!peek().is(Kind.IDENTIFIER, "end")) {
             throw new GoTemplateException("template: :1: unexpected EOF");
         }
-        place++;
-        close();
+        position++;
+        expectClose();
         return otherwise;
     }
 
-    private Pipeline pipeline() {
-        List<String> variables = declared();
+    private Pipeline parsePipeline() {
+        List<String> variables = parseDeclarations();
         List<Command> commands = new ArrayList<>();
         do {
-            commands.add(command());
-        } while (passes("|"));
+            commands.add(parseCommand());
+        } while (accept("|"));
         return new Pipeline(variables, commands);
     }
 
-    private List<String> declared() {
-        int start = place;
+    private List<String> parseDeclarations() {
+        int start = position;
         List<String> names = new ArrayList<>();
         do {
-            spaces();
+            skipSpaces();
             if (peek().kind() != Kind.VARIABLE) {
-                place = start;
+                position = start;
                 return List.of();
             }
             names.add(next().text());
-            spaces();
-        } while (passes(","));
-        if (passes(":=") || passes("=")) {
+            skipSpaces();
+        } while (accept(","));
+        if (accept(":=") || accept("=")) {
             return names;
         }
-        place = start;
+        position = start;
         return List.of();
     }
 
-    private Command command() {
-        List<Operand> words = new ArrayList<>();
+    private Command parseCommand() {
+        List<Operand> operands = new ArrayList<>();
         while (true) {
-            spaces();
+            skipSpaces();
             GoTemplateToken token = peek();
-            if (token.kind() == Kind.CLOSE || token.is(Kind.SIGN, "|") || token.is(Kind.SIGN, ")")) {
-                if (words.isEmpty()) {
+            if (token.kind() == Kind.CLOSE || token.is(Kind.PUNCTUATION, "|") || token.is(Kind.PUNCTUATION, ")")) {
+                if (operands.isEmpty()) {
                     throw new GoTemplateException("template: :1: missing value for command");
                 }
-                return new Command(words);
+                return new Command(operands);
             }
-            words.add(operand());
+            operands.add(parseOperand());
         }
     }
 
-    private Operand operand() {
+    private Operand parseOperand() {
         GoTemplateToken token = next();
         return switch (token.kind()) {
             case STRING -> new Operand.Literal(Optional.of(token.text()));
-            case NUMBER -> new Operand.Literal(Optional.of(number(token.text())));
+            case NUMBER -> new Operand.Literal(Optional.of(parseNumber(token.text())));
             case DOT -> new Operand.Field(List.of());
             case FIELD -> {
                 List<String> names = new ArrayList<>(List.of(token.text()));
-                names.addAll(fields());
+                names.addAll(parseFields());
                 yield new Operand.Field(names);
             }
-            case VARIABLE -> new Operand.Variable(token.text(), fields());
-            case WORD ->
+            case VARIABLE -> new Operand.Variable(token.text(), parseFields());
+            case IDENTIFIER ->
                 switch (token.text()) {
                     case "true" -> new Operand.Literal(Optional.of(true));
                     case "false" -> new Operand.Literal(Optional.of(false));
@@ -151,31 +151,31 @@ final class GoTemplateParser {
                         yield new Operand.Function(token.text());
                     }
                 };
-            case SIGN -> {
+            case PUNCTUATION -> {
                 if (!token.text().equals("(")) {
                     throw unexpected(token);
                 }
-                Pipeline nested = pipeline();
-                spaces();
-                if (!passes(")")) {
+                Pipeline nested = parsePipeline();
+                skipSpaces();
+                if (!accept(")")) {
                     throw new GoTemplateException("template: :1: unclosed left paren");
                 }
-                yield new Operand.Nested(nested, fields());
+                yield new Operand.Nested(nested, parseFields());
             }
             case TEXT, CLOSE, SPACE, END -> throw unexpected(token);
         };
     }
 
-    private static Object number(String text) {
+    private static Object parseNumber(String text) {
         try {
             return new BigDecimal(text);
-        } catch (NumberFormatException wrong) {
+        } catch (NumberFormatException e) {
             throw new GoTemplateException("template: :1: bad number syntax: \"" + text + "\"");
         }
     }
 
     /** Parses the chain of fields that directly follows an operand. */
-    private List<String> fields() {
+    private List<String> parseFields() {
         List<String> names = new ArrayList<>();
         while (peek().kind() == Kind.FIELD) {
             names.add(next().text());
@@ -183,37 +183,37 @@ final class GoTemplateParser {
         return names;
     }
 
-    private void close() {
-        spaces();
+    private void expectClose() {
+        skipSpaces();
         GoTemplateToken token = next();
         if (token.kind() != Kind.CLOSE) {
             throw unexpected(token);
         }
     }
 
-    private boolean passes(String sign) {
-        spaces();
-        boolean there = peek().is(Kind.SIGN, sign);
-        if (there) {
-            place++;
+    private boolean accept(String punctuation) {
+        skipSpaces();
+        boolean matches = peek().is(Kind.PUNCTUATION, punctuation);
+        if (matches) {
+            position++;
         }
-        return there;
+        return matches;
     }
 
-    private void spaces() {
+    private void skipSpaces() {
         while (peek().kind() == Kind.SPACE) {
-            place++;
+            position++;
         }
     }
 
     private GoTemplateToken peek() {
-        return tokens.get(place);
+        return tokens.get(position);
     }
 
     private GoTemplateToken next() {
         GoTemplateToken token = peek();
         if (token.kind() != Kind.END) {
-            place++;
+            position++;
         }
         return token;
     }

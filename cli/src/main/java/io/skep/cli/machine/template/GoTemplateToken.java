@@ -22,15 +22,15 @@ record GoTemplateToken(Kind kind, String text) {
         DOT,
         /** A variable name, including the dollar sign. */
         VARIABLE,
-        WORD,
+        IDENTIFIER,
         /** One of {@code | ( ) , := =}. */
-        SIGN,
+        PUNCTUATION,
         /** Whitespace within an action. */
         SPACE,
         END
     }
 
-    boolean is(Kind expected, String word) {
-        return kind == expected && text.equals(word);
+    boolean is(Kind expectedKind, String expectedText) {
+        return kind == expectedKind && text.equals(expectedText);
     }
 }

@@ -9,18 +9,18 @@ import java.util.List;
 public sealed interface DiffRow {
 
     /** A single-line value, such as {@code ~ replicas = 3 -> 1}. A list element has an empty name. */
-    record Leaf(String sign, String name, String text, boolean replaces) implements DiffRow {}
+    record Leaf(String symbol, String name, String text, boolean forcesReplacement) implements DiffRow {}
 
     /** A value that contains further rows, such as {@code ~ update = { ... }}. A list element has an empty name. */
-    record Nest(String sign, String name, String open, List<DiffRow> rows, String close, boolean replaces) implements DiffRow {
-        public Nest {
+    record Group(String symbol, String name, String open, List<DiffRow> rows, String close, boolean forcesReplacement) implements DiffRow {
+        public Group {
             rows = List.copyOf(rows);
         }
     }
 
     /** One line of a multi-line string. */
-    record Line(String sign, String text) implements DiffRow {}
+    record Line(String symbol, String text) implements DiffRow {}
 
     /** A placeholder for unchanged attributes or elements that are not shown. */
-    record Hidden(int count, String what) implements DiffRow {}
+    record Hidden(int count, String noun) implements DiffRow {}
 }

@@ -6,13 +6,13 @@ import java.util.List;
 
 /** Renders diff rows with the symbols in their own column and the {@code =} signs aligned. */
 public final class DiffRowRenderer {
-    private static final int STEP = 4;
+    private static final int INDENT = 4;
 
-    private final AnsiStyle paint;
+    private final AnsiStyle style;
     private final StringBuilder out;
 
-    public DiffRowRenderer(AnsiStyle paint, StringBuilder out) {
-        this.paint = paint;
+    public DiffRowRenderer(AnsiStyle style, StringBuilder out) {
+        this.style = style;
         this.out = out;
     }
 
@@ -27,38 +27,38 @@ public final class DiffRowRenderer {
         }
         for (DiffRow row : rows) {
             switch (row) {
-                case DiffRow.Leaf(String sign, String name, String text, boolean replaces) ->
-                    line(
+                case DiffRow.Leaf(String symbol, String name, String text, boolean forcesReplacement) ->
+                    writeLine(
                             column,
-                            sign,
+                            symbol,
                             name,
                             width,
-                            coloured(ControlCharacters.escape(text)) + note(replaces) + comma(name));
-                case DiffRow.Line(String sign, String text) -> line(column, sign, ControlCharacters.escape(text));
-                case DiffRow.Hidden(int count, String what) ->
-                    line(
+                            highlightArrows(ControlCharacters.escape(text)) + replacementNote(forcesReplacement) + trailingComma(name));
+                case DiffRow.Line(String symbol, String text) -> writeLine(column, symbol, ControlCharacters.escape(text));
+                case DiffRow.Hidden(int count, String noun) ->
+                    writeLine(
                             column,
                             " ",
-                            paint.faint("# (" + count + " unchanged " + what + (count == 1 ? "" : "s") + " hidden)"));
-                case DiffRow.Nest nest -> {
-                    line(column, nest.sign(), nest.name(), width, nest.open() + note(nest.replaces()));
-                    write(nest.rows(), column + STEP);
-                    line(column, nest.sign().isEmpty() ? "" : " ", nest.close() + comma(nest.name()));
+                            style.faint("# (" + count + " unchanged " + noun + (count == 1 ? "" : "s") + " hidden)"));
+                case DiffRow.Group group -> {
+                    writeLine(column, group.symbol(), group.name(), width, group.open() + replacementNote(group.forcesReplacement()));
+                    write(group.rows(), column + INDENT);
+                    writeLine(column, group.symbol().isEmpty() ? "" : " ", group.close() + trailingComma(group.name()));
                 }
             }
         }
     }
 
-    private void line(int column, String sign, String text) {
-        line(column, sign, "", 0, text);
+    private void writeLine(int column, String symbol, String text) {
+        writeLine(column, symbol, "", 0, text);
     }
 
-    private void line(int column, String sign, String name, int width, String text) {
+    private void writeLine(int column, String symbol, String name, int width, String text) {
         int start = out.length();
-        if (sign.isEmpty()) {
+        if (symbol.isEmpty()) {
             out.repeat(' ', column + 1);
         } else {
-            out.repeat(' ', column).append(paint.sign(sign)).append(' ');
+            out.repeat(' ', column).append(style.symbol(symbol)).append(' ');
         }
         if (!name.isEmpty()) {
             out.append(ControlCharacters.escape(name))
@@ -72,22 +72,22 @@ public final class DiffRowRenderer {
         out.append('\n');
     }
 
-    private String coloured(String text) {
-        return text.contains(" -> ") ? text.replace(" -> ", " " + paint.yellow("->") + " ") : text;
+    private String highlightArrows(String text) {
+        return text.contains(" -> ") ? text.replace(" -> ", " " + style.yellow("->") + " ") : text;
     }
 
-    private String note(boolean replaces) {
-        return replaces ? paint.red(" # forces replacement") : "";
+    private String replacementNote(boolean forcesReplacement) {
+        return forcesReplacement ? style.red(" # forces replacement") : "";
     }
 
-    private static String comma(String name) {
+    private static String trailingComma(String name) {
         return name.isEmpty() ? "," : "";
     }
 
     private static int nameWidth(DiffRow row) {
         return switch (row) {
             case DiffRow.Leaf leaf -> leaf.name().length();
-            case DiffRow.Nest nest -> nest.name().length();
+            case DiffRow.Group group -> group.name().length();
             case DiffRow.Line _, DiffRow.Hidden _ -> 0;
         };
     }

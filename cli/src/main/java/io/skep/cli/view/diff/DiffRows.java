@@ -17,78 +17,78 @@ public final class DiffRows {
      * Returns a row for each entry, all with the same symbol. The symbol {@code -} appends {@code -> null}. Empty lists
      * and maps are omitted.
      */
-    public static List<DiffRow> whole(String sign, Entries entries) {
+    public static List<DiffRow> ofValue(String symbol, Entries entries) {
         List<DiffRow> rows = new ArrayList<>();
         entries.entries().forEach((key, value) -> {
             if (!ValueLayout.isEmpty(value)) {
-                rows.add(whole(sign, ValuePrinter.key(key), value, false));
+                rows.add(ofValue(symbol, ValuePrinter.printKey(key), value, false));
             }
         });
         return rows;
     }
 
     /** Returns the row for one value with the given symbol. */
-    static DiffRow whole(String sign, String name, Value value, boolean replaces) {
-        String gone = sign.equals("-") && !name.isEmpty() ? " -> null" : "";
+    static DiffRow ofValue(String symbol, String name, Value value, boolean forcesReplacement) {
+        String removalSuffix = symbol.equals("-") && !name.isEmpty() ? " -> null" : "";
         if (ValueLayout.fitsOneLine(value)) {
-            return new DiffRow.Leaf(sign, name, ValueLayout.line(value) + gone, replaces);
+            return new DiffRow.Leaf(symbol, name, ValueLayout.singleLine(value) + removalSuffix, forcesReplacement);
         }
         return switch (value) {
-            case Entries entries -> new DiffRow.Nest(sign, name, "{", whole(sign, entries), "}" + gone, replaces);
+            case Entries entries -> new DiffRow.Group(symbol, name, "{", ofValue(symbol, entries), "}" + removalSuffix, forcesReplacement);
             case Value.Text(String text) ->
-                new DiffRow.Nest(sign, name, "<<-EOT", LineDiff.same(text), "EOT" + gone, replaces);
+                new DiffRow.Group(symbol, name, "<<-EOT", LineDiff.unchanged(text), "EOT" + removalSuffix, forcesReplacement);
             case Value.Items _, Value.Unique _ ->
-                new DiffRow.Nest(sign, name, "[", elements(sign, value), "]" + gone, replaces);
+                new DiffRow.Group(symbol, name, "[", elements(symbol, value), "]" + removalSuffix, forcesReplacement);
             case Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _, Value.Secret _, Value.Masked _ ->
                 throw new IllegalStateException("a scalar value must fit on one line");
         };
     }
 
     /** Returns the row for an attribute whose value changes. */
-    public static DiffRow changed(String name, Value before, Value after, boolean replaces) {
+    public static DiffRow changed(String name, Value before, Value after, boolean forcesReplacement) {
         if (before instanceof Value.Nothing) {
-            return whole("+", name, after, replaces);
+            return ofValue("+", name, after, forcesReplacement);
         }
         if (after instanceof Value.Nothing) {
-            return whole("-", name, before, replaces);
+            return ofValue("-", name, before, forcesReplacement);
         }
-        if (before instanceof Entries old && after instanceof Entries young) {
-            return new DiffRow.Nest("~", name, "{", changed(old, young), "}", replaces);
+        if (before instanceof Entries oldValue && after instanceof Entries newValue) {
+            return new DiffRow.Group("~", name, "{", changed(oldValue, newValue), "}", forcesReplacement);
         }
-        boolean tall = !ValueLayout.fitsOneLine(before) || !ValueLayout.fitsOneLine(after);
-        if (tall && ValueLayout.isList(before) && ValueLayout.isList(after)) {
+        boolean multiLine = !ValueLayout.fitsOneLine(before) || !ValueLayout.fitsOneLine(after);
+        if (multiLine && ValueLayout.isList(before) && ValueLayout.isList(after)) {
             List<DiffRow> rows = LineDiff.of(ValueLayout.elements(before), ValueLayout.elements(after), DiffRows::element);
-            return new DiffRow.Nest("~", name, "[", rows, "]", replaces);
+            return new DiffRow.Group("~", name, "[", rows, "]", forcesReplacement);
         }
-        if (tall && before instanceof Value.Text(String old) && after instanceof Value.Text(String young)) {
-            return new DiffRow.Nest("~", name, "<<-EOT", LineDiff.lines(old, young), "EOT", replaces);
+        if (multiLine && before instanceof Value.Text(String oldValue) && after instanceof Value.Text(String newValue)) {
+            return new DiffRow.Group("~", name, "<<-EOT", LineDiff.lines(oldValue, newValue), "EOT", forcesReplacement);
         }
-        return new DiffRow.Leaf("~", name, ValueLayout.line(before) + " -> " + ValueLayout.line(after), replaces);
+        return new DiffRow.Leaf("~", name, ValueLayout.singleLine(before) + " -> " + ValueLayout.singleLine(after), forcesReplacement);
     }
 
     private static List<DiffRow> changed(Entries before, Entries after) {
         SortedSet<String> keys = new TreeSet<>(before.entries().keySet());
         keys.addAll(after.entries().keySet());
         List<DiffRow> rows = new ArrayList<>();
-        int same = 0;
+        int unchanged = 0;
         for (String key : keys) {
             if (Objects.equals(before.get(key), after.get(key))) {
-                same++;
+                unchanged++;
             } else {
-                rows.add(changed(ValuePrinter.key(key), before.get(key), after.get(key), false));
+                rows.add(changed(ValuePrinter.printKey(key), before.get(key), after.get(key), false));
             }
         }
-        if (same > 0) {
-            rows.add(new DiffRow.Hidden(same, "attribute"));
+        if (unchanged > 0) {
+            rows.add(new DiffRow.Hidden(unchanged, "attribute"));
         }
         return rows;
     }
 
-    private static List<DiffRow> elements(String sign, Value list) {
-        return ValueLayout.elements(list).stream().map(each -> element(sign, each)).toList();
+    private static List<DiffRow> elements(String symbol, Value list) {
+        return ValueLayout.elements(list).stream().map(each -> element(symbol, each)).toList();
     }
 
-    private static DiffRow element(String sign, Value value) {
-        return whole(sign, "", value, false);
+    private static DiffRow element(String symbol, Value value) {
+        return ofValue(symbol, "", value, false);
     }
 }

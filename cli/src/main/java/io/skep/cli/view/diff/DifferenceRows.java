@@ -29,7 +29,7 @@ public final class DifferenceRows {
         DifferenceRows root = new DifferenceRows();
         for (Difference each : differences) {
             DifferenceRows node = root;
-            for (String segment : segments(each.path())) {
+            for (String segment : splitPath(each.path())) {
                 node = node.children.computeIfAbsent(segment, _ -> new DifferenceRows());
             }
             node.difference = Optional.of(each);
@@ -37,52 +37,52 @@ public final class DifferenceRows {
         return root.rows(after);
     }
 
-    private List<DiffRow> rows(Value around) {
+    private List<DiffRow> rows(Value parent) {
         List<DiffRow> rows = new ArrayList<>();
-        children.forEach((segment, child) -> rows.add(child.row(segment, around)));
-        int hidden = unchanged(around);
+        children.forEach((segment, child) -> rows.add(child.row(segment, parent)));
+        int hidden = countUnchanged(parent);
         if (hidden > 0) {
-            rows.add(new DiffRow.Hidden(hidden, around instanceof Entries ? "attribute" : "element"));
+            rows.add(new DiffRow.Hidden(hidden, parent instanceof Entries ? "attribute" : "element"));
         }
         return rows;
     }
 
-    private DiffRow row(String segment, Value around) {
-        String name = ValueLayout.isList(around) ? "" : ValuePrinter.key(segment);
+    private DiffRow row(String segment, Value parent) {
+        String name = ValueLayout.isList(parent) ? "" : ValuePrinter.printKey(segment);
         if (difference.isPresent()) {
-            Difference found = difference.get();
-            return DiffRows.changed(name, found.before(), found.after(), found.replaces());
+            Difference leaf = difference.get();
+            return DiffRows.changed(name, leaf.before(), leaf.after(), leaf.forcesReplacement());
         }
-        Value here = inside(around, segment);
-        boolean list = ValueLayout.isList(here);
-        return new DiffRow.Nest("~", name, list ? "[" : "{", rows(here), list ? "]" : "}", false);
+        Value value = childOf(parent, segment);
+        boolean isList = ValueLayout.isList(value);
+        return new DiffRow.Group("~", name, isList ? "[" : "{", rows(value), isList ? "]" : "}", false);
     }
 
-    private int unchanged(Value around) {
-        if (around instanceof Entries entries) {
+    private int countUnchanged(Value parent) {
+        if (parent instanceof Entries entries) {
             return (int) entries.entries().entrySet().stream()
                     .filter(entry -> !ValueLayout.isEmpty(entry.getValue()))
                     .filter(entry -> !children.containsKey(entry.getKey()))
                     .count();
         }
-        List<Value> elements = ValueLayout.elements(around);
+        List<Value> elements = ValueLayout.elements(parent);
         return (int) java.util.stream.IntStream.range(0, elements.size())
                 .filter(index -> !children.containsKey(Integer.toString(index)))
                 .count();
     }
 
-    private static Value inside(Value around, String segment) {
-        if (around instanceof Entries entries) {
+    private static Value childOf(Value parent, String segment) {
+        if (parent instanceof Entries entries) {
             return entries.get(segment);
         }
-        List<Value> elements = ValueLayout.elements(around);
-        boolean index = !segment.isEmpty() && segment.chars().allMatch(Character::isDigit);
-        return index && Integer.parseInt(segment) < elements.size()
+        List<Value> elements = ValueLayout.elements(parent);
+        boolean isIndex = !segment.isEmpty() && segment.chars().allMatch(Character::isDigit);
+        return isIndex && Integer.parseInt(segment) < elements.size()
                 ? elements.get(Integer.parseInt(segment))
                 : Value.NOTHING;
     }
 
-    private static List<String> segments(String path) {
+    private static List<String> splitPath(String path) {
         List<String> segments = new ArrayList<>();
         Matcher matcher = SEGMENT.matcher(path);
         while (matcher.find()) {

@@ -9,7 +9,7 @@ final class LineDiff {
     private LineDiff() {}
 
     /** Returns the lines of a string as unchanged rows. */
-    static List<DiffRow> same(String text) {
+    static List<DiffRow> unchanged(String text) {
         return text.lines().<DiffRow>map(line -> new DiffRow.Line(" ", line)).toList();
     }
 
@@ -22,21 +22,21 @@ final class LineDiff {
      * Returns the diff of two sequences. {@code row} receives the symbol of each element, which is a space if the
      * element is unchanged.
      */
-    static <T> List<DiffRow> of(List<T> before, List<T> after, BiFunction<String, T, DiffRow> row) {
+    static <T> List<DiffRow> of(List<T> before, List<T> after, BiFunction<String, T, DiffRow> rowFactory) {
         int[][] common = commonLengths(before, after);
         List<DiffRow> rows = new ArrayList<>();
-        int old = 0;
-        int young = 0;
-        while (old < before.size() || young < after.size()) {
-            if (old < before.size() && young < after.size() && before.get(old).equals(after.get(young))) {
-                rows.add(row.apply(" ", after.get(young)));
-                old++;
-                young++;
-            } else if (old < before.size()
-                    && (young == after.size() || common[old + 1][young] >= common[old][young + 1])) {
-                rows.add(row.apply("-", before.get(old++)));
+        int beforeIndex = 0;
+        int afterIndex = 0;
+        while (beforeIndex < before.size() || afterIndex < after.size()) {
+            if (beforeIndex < before.size() && afterIndex < after.size() && before.get(beforeIndex).equals(after.get(afterIndex))) {
+                rows.add(rowFactory.apply(" ", after.get(afterIndex)));
+                beforeIndex++;
+                afterIndex++;
+            } else if (beforeIndex < before.size()
+                    && (afterIndex == after.size() || common[beforeIndex + 1][afterIndex] >= common[beforeIndex][afterIndex + 1])) {
+                rows.add(rowFactory.apply("-", before.get(beforeIndex++)));
             } else {
-                rows.add(row.apply("+", after.get(young++)));
+                rows.add(rowFactory.apply("+", after.get(afterIndex++)));
             }
         }
         return rows;
@@ -45,11 +45,11 @@ final class LineDiff {
     /** Returns the length of the longest common subsequence for each pair of suffixes. */
     private static <T> int[][] commonLengths(List<T> before, List<T> after) {
         int[][] common = new int[before.size() + 1][after.size() + 1];
-        for (int old = before.size() - 1; old >= 0; old--) {
-            for (int young = after.size() - 1; young >= 0; young--) {
-                common[old][young] = before.get(old).equals(after.get(young))
-                        ? common[old + 1][young + 1] + 1
-                        : Math.max(common[old + 1][young], common[old][young + 1]);
+        for (int beforeIndex = before.size() - 1; beforeIndex >= 0; beforeIndex--) {
+            for (int afterIndex = after.size() - 1; afterIndex >= 0; afterIndex--) {
+                common[beforeIndex][afterIndex] = before.get(beforeIndex).equals(after.get(afterIndex))
+                        ? common[beforeIndex + 1][afterIndex + 1] + 1
+                        : Math.max(common[beforeIndex + 1][afterIndex], common[beforeIndex][afterIndex + 1]);
             }
         }
         return common;

@@ -9,14 +9,14 @@ public final class OutputView {
     private OutputView() {}
 
     /** Renders each output as {@code name = value}, starting on a new line. */
-    public static String all(SortedMap<String, Value> outputs) {
+    public static String renderAll(SortedMap<String, Value> outputs) {
         StringBuilder out = new StringBuilder();
-        new DiffRowRenderer(AnsiStyle.PLAIN, out).write(DiffRows.whole("", new Value.Entries(outputs)), -1);
+        new DiffRowRenderer(AnsiStyle.PLAIN, out).write(DiffRows.ofValue("", new Value.Entries(outputs)), -1);
         return out.toString();
     }
 
     /** Renders one value on a single line. */
-    public static String one(Value value) {
-        return ValueLayout.line(value);
+    public static String renderValue(Value value) {
+        return ValueLayout.singleLine(value);
     }
 }

@@ -6,31 +6,31 @@ import java.util.List;
 
 /** Renders a unified diff, as accepted by {@code patch}, of two texts that have the same number of lines. */
 public final class UnifiedDiff {
-    private static final int CONTEXT = 3;
+    private static final int CONTEXT_LINES = 3;
 
     private final List<String> before;
     private final List<String> after;
-    private final AnsiStyle paint;
+    private final AnsiStyle style;
     private final StringBuilder out = new StringBuilder();
 
-    private UnifiedDiff(List<String> before, List<String> after, AnsiStyle paint) {
+    private UnifiedDiff(List<String> before, List<String> after, AnsiStyle style) {
         this.before = before;
         this.after = after;
-        this.paint = paint;
+        this.style = style;
     }
 
     /** Returns the diff, or an empty string if the texts are equal. */
-    public static String of(String name, String before, String after, AnsiStyle paint) {
-        UnifiedDiff diff = new UnifiedDiff(lines(before), lines(after), paint);
+    public static String of(String name, String before, String after, AnsiStyle style) {
+        UnifiedDiff diff = new UnifiedDiff(splitLines(before), splitLines(after), style);
         if (diff.before.size() != diff.after.size()) {
             throw new IllegalArgumentException("both texts must have the same number of lines");
         }
-        diff.hunks();
+        diff.writeHunks();
         return diff.out.isEmpty() ? "" : "--- old/" + name + "\n+++ new/" + name + "\n" + diff.out;
     }
 
     /** Splits text into lines and keeps the line terminators. */
-    private static List<String> lines(String text) {
+    private static List<String> splitLines(String text) {
         return text.isEmpty()
                 ? List.of()
                 : Arrays.asList(text.split("(?<=\n)", -1)).stream()
@@ -42,12 +42,12 @@ public final class UnifiedDiff {
         return !before.get(line).equals(after.get(line));
     }
 
-    private void hunks() {
+    private void writeHunks() {
         int line = 0;
         while (line < before.size()) {
             if (differs(line)) {
                 int last = lastOfHunk(line);
-                hunk(Math.max(0, line - CONTEXT), Math.min(before.size(), last + 1 + CONTEXT));
+                writeHunk(Math.max(0, line - CONTEXT_LINES), Math.min(before.size(), last + 1 + CONTEXT_LINES));
                 line = last;
             }
             line++;
@@ -60,7 +60,7 @@ public final class UnifiedDiff {
      */
     private int lastOfHunk(int first) {
         int last = first;
-        for (int line = first + 1; line < before.size() && line <= last + 2 * CONTEXT + 1; line++) {
+        for (int line = first + 1; line < before.size() && line <= last + 2 * CONTEXT_LINES + 1; line++) {
             if (differs(line)) {
                 last = line;
             }
@@ -68,34 +68,34 @@ public final class UnifiedDiff {
         return last;
     }
 
-    private void hunk(int start, int end) {
-        String place = (start + 1) + (end - start == 1 ? "" : "," + (end - start));
-        out.append(paint.cyan("@@ -" + place + " +" + place + " @@")).append('\n');
+    private void writeHunk(int start, int end) {
+        String range = (start + 1) + (end - start == 1 ? "" : "," + (end - start));
+        out.append(style.cyan("@@ -" + range + " +" + range + " @@")).append('\n');
         int line = start;
         while (line < end) {
-            int same = line;
-            while (same < end && !differs(same)) {
-                print(" ", before.get(same++));
+            int unchangedEnd = line;
+            while (unchangedEnd < end && !differs(unchangedEnd)) {
+                print(" ", before.get(unchangedEnd++));
             }
-            int changed = same;
-            while (changed < end && differs(changed)) {
-                changed++;
+            int changedEnd = unchangedEnd;
+            while (changedEnd < end && differs(changedEnd)) {
+                changedEnd++;
             }
-            before.subList(same, changed).forEach(each -> print("-", each));
-            after.subList(same, changed).forEach(each -> print("+", each));
-            line = changed;
+            before.subList(unchangedEnd, changedEnd).forEach(each -> print("-", each));
+            after.subList(unchangedEnd, changedEnd).forEach(each -> print("+", each));
+            line = changedEnd;
         }
     }
 
-    private void print(String sign, String line) {
-        boolean ends = line.endsWith("\n");
-        String text = sign + (ends ? line.substring(0, line.length() - 1) : line);
+    private void print(String symbol, String line) {
+        boolean endsWithNewline = line.endsWith("\n");
+        String text = symbol + (endsWithNewline ? line.substring(0, line.length() - 1) : line);
         out.append(
-                        switch (sign) {
-                            case "+" -> paint.green(text);
-                            case "-" -> paint.red(text);
+                        switch (symbol) {
+                            case "+" -> style.green(text);
+                            case "-" -> style.red(text);
                             default -> text;
                         })
-                .append(ends ? "\n" : "\n\\ No newline at end of file\n");
+                .append(endsWithNewline ? "\n" : "\n\\ No newline at end of file\n");
     }
 }

@@ -9,13 +9,13 @@ import java.util.List;
 
 /** Decides whether a value is rendered on one line or on several, and treats lists and sets alike. */
 final class ValueLayout {
-    private static final int WIDEST_LIST = 60;
+    private static final int MAX_INLINE_LIST_WIDTH = 60;
 
     private ValueLayout() {}
 
     /** Renders a value on one line. A set is rendered as a list, as it is written in the topology. */
-    static String line(Value value) {
-        return value instanceof Unique ? ValuePrinter.line(new Items(elements(value))) : ValuePrinter.line(value);
+    static String singleLine(Value value) {
+        return value instanceof Unique ? ValuePrinter.print(new Items(elements(value))) : ValuePrinter.print(value);
     }
 
     /** Returns the elements of a list or set, or an empty list for any other value. */
@@ -49,7 +49,7 @@ final class ValueLayout {
             case Value.Text(String text) -> !text.contains("\n");
             case Items _, Unique _ ->
                 elements(value).stream().allMatch(ValueLayout::isScalar)
-                        && line(value).length() <= WIDEST_LIST;
+                        && singleLine(value).length() <= MAX_INLINE_LIST_WIDTH;
             case Entries(var entries) -> entries.isEmpty();
             case Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _, Value.Secret _, Value.Masked _ -> true;
         };

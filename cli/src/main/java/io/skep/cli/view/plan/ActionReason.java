@@ -1,8 +1,8 @@
 package io.skep.cli.view.plan;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
 import java.util.Map;
 import java.util.Optional;
@@ -18,16 +18,16 @@ public final class ActionReason {
     public static String action(Change change, Plan plan) {
         if (!(change instanceof Change.NoOp)) {
             return JsonFragments.action(change);
-        } else if (plan.terms().imported().containsKey(change.address())) {
+        } else if (plan.metadata().imports().containsKey(change.address())) {
             return "import";
         }
-        return plan.terms().moves().containsKey(change.address()) ? "move" : "noop";
+        return plan.metadata().moves().containsKey(change.address()) ? "move" : "noop";
     }
 
     /**
      * Returns the {@code action_reason} for the plan document, or an empty string if the change needs no explanation.
      */
-    static String inDocument(Change change, Plan plan) {
+    static String forDocument(Change change, Plan plan) {
         return switch (change) {
             case Change.Replace replace ->
                 switch (replace.cause()) {
@@ -35,14 +35,14 @@ public final class ActionReason {
                     case REQUESTED -> "replace_by_request";
                     case TRIGGERED -> "replace_by_triggers";
                 };
-            case Change.Delete delete -> deleted(delete.address(), plan);
+            case Change.Delete delete -> deleteReason(delete.address(), plan);
             case Change.NoOp _, Change.Create _, Change.Update _, Change.Forget _ -> "";
         };
     }
 
     /** Returns the {@code reason} for the JSON lines output. */
-    public static String inStream(Change change, Plan plan) {
-        return switch (inDocument(change, plan)) {
+    public static String forStream(Change change, Plan plan) {
+        return switch (forDocument(change, plan)) {
             case "replace_because_cannot_update" -> "cannot_update";
             case "replace_by_request" -> "requested";
             case "replace_by_triggers" -> "replace_triggered_by";
@@ -50,27 +50,27 @@ public final class ActionReason {
         };
     }
 
-    private static String deleted(Address address, Plan plan) {
-        if (plan.terms().mode() == PlanOptions.Mode.DESTROY) {
+    private static String deleteReason(Address address, Plan plan) {
+        if (plan.metadata().mode() == PlanOptions.Mode.DESTROY) {
             return "";
         }
-        Optional<Address> sister = Optional.ofNullable(
-                        plan.wanted().tailMap(address.block()).firstEntry())
+        Optional<Address> sibling = Optional.ofNullable(
+                        plan.desired().tailMap(address.block()).firstEntry())
                 .map(Map.Entry::getKey)
                 .filter(each -> each.block().equals(address.block()));
-        if (sister.isEmpty()) {
+        if (sibling.isEmpty()) {
             return "delete_because_no_resource_config";
-        } else if (kindOfKey(sister.get()) != kindOfKey(address)) {
+        } else if (keyKind(sibling.get()) != keyKind(address)) {
             return "delete_because_wrong_repetition";
         }
-        return kindOfKey(address) == '"' ? "delete_because_each_key" : "delete_because_count_index";
+        return keyKind(address) == '"' ? "delete_because_each_key" : "delete_because_count_index";
     }
 
     /**
      * Returns {@code '"'} for a {@code for_each} key, {@code '0'} for a {@code count} index, and a space if there is no
      * key.
      */
-    private static char kindOfKey(Address address) {
+    private static char keyKind(Address address) {
         return address.key().map(key -> key.startsWith("\"") ? '"' : '0').orElse(' ');
     }
 }

@@ -11,48 +11,48 @@ import java.util.List;
 
 /** Renders a change on one line: its symbol, its address, and the changed attributes or the reason for the change. */
 final class ChangeLine {
-    private static final int NAMES = 6;
+    private static final int MAX_ATTRIBUTE_NAMES = 6;
 
-    private final AnsiStyle paint;
-    private final PlanMetadata terms;
+    private final AnsiStyle style;
+    private final PlanMetadata metadata;
 
-    ChangeLine(AnsiStyle paint, PlanMetadata terms) {
-        this.paint = paint;
-        this.terms = terms;
+    ChangeLine(AnsiStyle style, PlanMetadata metadata) {
+        this.style = style;
+        this.metadata = metadata;
     }
 
-    String of(Change change) {
-        String sign = " ".repeat(Math.max(0, 3 - change.sign().length())) + paint.sign(change.sign());
+    String render(Change change) {
+        String symbol = " ".repeat(Math.max(0, 3 - change.symbol().length())) + style.symbol(change.symbol());
         String note = ControlCharacters.escapeName(String.join("; ", notes(change)));
-        return sign + " " + ControlCharacters.escapeName(change.address())
-                + (note.isEmpty() ? "" : paint.faint("  (" + note + ")"));
+        return symbol + " " + ControlCharacters.escapeName(change.address())
+                + (note.isEmpty() ? "" : style.faint("  (" + note + ")"));
     }
 
     private List<String> notes(Change change) {
         List<String> notes = new ArrayList<>();
-        Address from = terms.moves().get(change.address());
+        Address from = metadata.moves().get(change.address());
         if (from != null) {
             notes.add("moved from " + from);
         }
-        String id = terms.imported().get(change.address());
+        String id = metadata.imports().get(change.address());
         if (id != null) {
             notes.add("imported from \"" + id + "\"");
         }
-        String own = note(change);
-        if (!own.isEmpty()) {
-            notes.add(own);
+        String detail = describe(change);
+        if (!detail.isEmpty()) {
+            notes.add(detail);
         }
         return notes;
     }
 
-    private static String note(Change change) {
+    private static String describe(Change change) {
         return switch (change) {
             case Change.NoOp _ -> "";
             case Change.Create create -> create.resumed() ? "already exists" : "";
-            case Change.Update update -> names(update.differences());
+            case Change.Update update -> attributeNames(update.differences());
             case Change.Replace replace ->
                 switch (replace.cause()) {
-                    case DIFFERENCES, NEEDS -> names(replace.differences());
+                    case DIFFERENCES, NEEDS -> attributeNames(replace.differences());
                     case REQUESTED, TRIGGERED -> JsonFragments.reason(replace);
                 };
             case Change.Delete delete -> delete.reason();
@@ -60,10 +60,10 @@ final class ChangeLine {
         };
     }
 
-    private static String names(List<Difference> differences) {
+    private static String attributeNames(List<Difference> differences) {
         List<String> names =
                 differences.stream().map(Difference::path).distinct().toList();
-        String shown = String.join(", ", names.subList(0, Math.min(NAMES, names.size())));
-        return names.size() > NAMES ? shown + " and " + (names.size() - NAMES) + " more" : shown;
+        String listed = String.join(", ", names.subList(0, Math.min(MAX_ATTRIBUTE_NAMES, names.size())));
+        return names.size() > MAX_ATTRIBUTE_NAMES ? listed + " and " + (names.size() - MAX_ATTRIBUTE_NAMES) + " more" : listed;
     }
 }

@@ -13,75 +13,75 @@ import java.util.List;
 
 /** Renders a change in full: a comment that states the action and its reason, followed by the attribute diff. */
 final class ChangeView {
-    private static final int ATTRIBUTES = 6;
+    private static final int ATTRIBUTE_COLUMN = 6;
 
-    private final AnsiStyle paint;
+    private final AnsiStyle style;
     private final StringBuilder out;
-    private final PlanMetadata terms;
+    private final PlanMetadata metadata;
 
-    ChangeView(AnsiStyle paint, StringBuilder out, PlanMetadata terms) {
-        this.paint = paint;
-        this.terms = terms;
+    ChangeView(AnsiStyle style, StringBuilder out, PlanMetadata metadata) {
+        this.style = style;
+        this.metadata = metadata;
         this.out = out;
     }
 
     /** Writes a planned change. */
-    void planned(Change change) {
+    void writePlanned(Change change) {
         switch (change) {
-            case Change.NoOp _ -> untouched(change);
+            case Change.NoOp _ -> writeMoveOrImport(change);
             case Change.Create create -> {
-                head(change, "will be created", JsonFragments.reason(create));
-                body(change, DiffRows.whole("+", create.after()));
+                writeHeader(change, "will be created", JsonFragments.reason(create));
+                writeBody(change, DiffRows.ofValue("+", create.after()));
             }
             case Change.Update update -> {
-                head(change, "will be updated in place", "");
-                origin(change);
-                body(change, DifferenceRows.of(update.differences(), update.after()));
+                writeHeader(change, "will be updated in place", "");
+                writeOrigin(change);
+                writeBody(change, DifferenceRows.of(update.differences(), update.after()));
             }
             case Change.Replace replace -> {
-                head(change, "must be " + paint.red("replaced"), cause(replace));
-                origin(change);
-                body(change, DifferenceRows.of(replace.differences(), replace.after()));
+                writeHeader(change, "must be " + style.red("replaced"), replaceReason(replace));
+                writeOrigin(change);
+                writeBody(change, DifferenceRows.of(replace.differences(), replace.after()));
             }
             case Change.Delete delete -> {
-                head(change, "will be " + paint.red("destroyed"), delete.reason());
-                body(change, DiffRows.whole("-", delete.before()));
+                writeHeader(change, "will be " + style.red("destroyed"), delete.reason());
+                writeBody(change, DiffRows.ofValue("-", delete.before()));
             }
             case Change.Forget forget -> {
-                head(change, "will be removed from the state, but will not be destroyed", forget.reason());
+                writeHeader(change, "will be removed from the state, but will not be destroyed", forget.reason());
                 out.append('\n');
             }
         }
     }
 
     /** Writes a change that was made outside of skep. */
-    void drifted(Change change) {
+    void writeDrift(Change change) {
         switch (change) {
             case Change.NoOp _ -> {}
             case Change.Create create -> {
-                head(change, "has been created", "");
-                body(change, DiffRows.whole("+", create.after()));
+                writeHeader(change, "has been created", "");
+                writeBody(change, DiffRows.ofValue("+", create.after()));
             }
             case Change.Update update -> {
-                head(change, "has changed", "");
-                body(change, DifferenceRows.of(update.differences(), update.after()));
+                writeHeader(change, "has changed", "");
+                writeBody(change, DifferenceRows.of(update.differences(), update.after()));
             }
             case Change.Replace replace -> {
-                head(change, "has changed", "");
-                body(change, DifferenceRows.of(replace.differences(), replace.after()));
+                writeHeader(change, "has changed", "");
+                writeBody(change, DifferenceRows.of(replace.differences(), replace.after()));
             }
             case Change.Delete delete -> {
-                head(change, "has been deleted", delete.reason());
-                body(change, DiffRows.whole("-", delete.before()));
+                writeHeader(change, "has been deleted", delete.reason());
+                writeBody(change, DiffRows.ofValue("-", delete.before()));
             }
             case Change.Forget forget -> {
-                head(change, "no longer exists", forget.reason());
+                writeHeader(change, "no longer exists", forget.reason());
                 out.append('\n');
             }
         }
     }
 
-    private static String cause(Change.Replace replace) {
+    private static String replaceReason(Change.Replace replace) {
         return switch (replace.cause()) {
             case DIFFERENCES, NEEDS -> "";
             case REQUESTED, TRIGGERED -> JsonFragments.reason(replace);
@@ -89,14 +89,14 @@ final class ChangeView {
     }
 
     /** Writes the previous address of a moved resource, or the ID of an imported one. */
-    private void origin(Change change) {
-        Address from = terms.moves().get(change.address());
+    private void writeOrigin(Change change) {
+        Address from = metadata.moves().get(change.address());
         if (from != null) {
             out.append("  # (moved from ")
                     .append(ControlCharacters.escapeName(from))
                     .append(")\n");
         }
-        String id = terms.imported().get(change.address());
+        String id = metadata.imports().get(change.address());
         if (id != null) {
             out.append("  # (imported from \"")
                     .append(ControlCharacters.escapeName(id))
@@ -105,40 +105,40 @@ final class ChangeView {
     }
 
     /** Writes a resource that is only moved or imported. */
-    private void untouched(Change change) {
-        Address from = terms.moves().get(change.address());
+    private void writeMoveOrImport(Change change) {
+        Address from = metadata.moves().get(change.address());
         if (from != null) {
-            out.append(paint.bold("  # " + ControlCharacters.escapeName(from)))
+            out.append(style.bold("  # " + ControlCharacters.escapeName(from)))
                     .append(" has moved to ")
-                    .append(paint.bold(ControlCharacters.escapeName(change.address())));
+                    .append(style.bold(ControlCharacters.escapeName(change.address())));
             out.append("\n\n");
         } else {
-            head(change, "will be imported", "");
-            origin(change);
+            writeHeader(change, "will be imported", "");
+            writeOrigin(change);
             out.append('\n');
         }
     }
 
-    private void head(Change change, String fate, String reason) {
-        out.append(paint.bold("  # " + ControlCharacters.escapeName(change.address())))
+    private void writeHeader(Change change, String action, String reason) {
+        out.append(style.bold("  # " + ControlCharacters.escapeName(change.address())))
                 .append(' ')
-                .append(fate)
+                .append(action)
                 .append('\n');
         if (!reason.isEmpty()) {
             out.append("  # (because ").append(ControlCharacters.escape(reason)).append(")\n");
         }
     }
 
-    private void body(Change change, List<DiffRow> rows) {
+    private void writeBody(Change change, List<DiffRow> rows) {
         Address address = change.address();
-        String sign = " ".repeat(3 - change.sign().length()) + paint.sign(change.sign());
-        out.append(sign)
+        String symbol = " ".repeat(3 - change.symbol().length()) + style.symbol(change.symbol());
+        out.append(symbol)
                 .append(' ')
                 .append(address.kind())
                 .append(" \"")
                 .append(address.name())
                 .append("\" {\n");
-        new DiffRowRenderer(paint, out).write(rows, ATTRIBUTES);
+        new DiffRowRenderer(style, out).write(rows, ATTRIBUTE_COLUMN);
         out.append("    }\n\n");
     }
 }

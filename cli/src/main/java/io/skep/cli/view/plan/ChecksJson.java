@@ -16,24 +16,24 @@ final class ChecksJson {
     private ChecksJson() {}
 
     static List<JsonWriter.Fields> of(Plan plan) {
-        List<JsonWriter.Fields> all = new ArrayList<>();
-        plan.terms().conditions().forEach((address, conditions) -> {
-            List<Condition> both = Stream.concat(conditions.before().stream(), conditions.after().stream())
+        List<JsonWriter.Fields> checks = new ArrayList<>();
+        plan.metadata().conditions().forEach((address, conditions) -> {
+            List<Condition> allConditions = Stream.concat(conditions.preconditions().stream(), conditions.postconditions().stream())
                     .toList();
-            all.add(one(resource(address), address.toString(), both));
+            checks.add(checkJson(resourceAddress(address), address.toString(), allConditions));
         });
-        plan.terms().checks().forEach(check -> {
-            String shown = "check." + check.name();
+        plan.metadata().checks().forEach(check -> {
+            String displayName = "check." + check.name();
             JsonWriter.Fields address = JsonWriter.object()
                     .with("kind", "check")
                     .with("name", check.name())
-                    .with("to_display", shown);
-            all.add(one(address, shown, check.asserts()));
+                    .with("to_display", displayName);
+            checks.add(checkJson(address, displayName, check.asserts()));
         });
-        return all;
+        return checks;
     }
 
-    private static JsonWriter.Fields resource(Address address) {
+    private static JsonWriter.Fields resourceAddress(Address address) {
         return JsonWriter.object()
                 .with("kind", "resource")
                 .with("mode", "managed")
@@ -42,25 +42,25 @@ final class ChecksJson {
                 .with("to_display", address.block().toString());
     }
 
-    private static JsonWriter.Fields one(JsonWriter.Fields address, String shown, List<Condition> conditions) {
+    private static JsonWriter.Fields checkJson(JsonWriter.Fields address, String displayName, List<Condition> conditions) {
         String status = status(conditions);
         List<JsonWriter.Fields> problems = conditions.stream()
                 .filter(each -> each.verdict() == Condition.Verdict.FAILS)
-                .map(each -> JsonWriter.object().with("message", each.text()))
+                .map(each -> JsonWriter.object().with("message", each.messageText()))
                 .toList();
         JsonWriter.Fields instance = JsonWriter.object()
-                .with("address", JsonWriter.object().with("to_display", shown))
+                .with("address", JsonWriter.object().with("to_display", displayName))
                 .with("status", status)
                 .withIf(!problems.isEmpty(), "problems", problems);
         return JsonWriter.object().with("address", address).with("status", status).with("instances", List.of(instance));
     }
 
     private static String status(List<Condition> conditions) {
-        List<Condition.Verdict> verdicts =
+        List<Condition.Verdict> results =
                 conditions.stream().map(Condition::verdict).toList();
-        if (verdicts.contains(Condition.Verdict.FAILS)) {
+        if (results.contains(Condition.Verdict.FAILS)) {
             return "fail";
         }
-        return verdicts.contains(Condition.Verdict.UNKNOWN) ? "unknown" : "pass";
+        return results.contains(Condition.Verdict.UNKNOWN) ? "unknown" : "pass";
     }
 }

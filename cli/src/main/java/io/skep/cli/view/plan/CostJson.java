@@ -1,7 +1,7 @@
 package io.skep.cli.view.plan;
 
-import io.skep.cli.price.FleetCost;
 import io.skep.cli.terminal.JsonWriter;
+import io.skep.drivers.price.FleetCost;
 import java.math.BigDecimal;
 import java.util.List;
 
@@ -12,19 +12,19 @@ public final class CostJson {
 
     /** Returns the value of the {@code costs} field. */
     public static JsonWriter.Fields of(FleetCost cost) {
-        List<JsonWriter.Fields> kinds = cost.kinds().stream().map(CostJson::kind).toList();
+        List<JsonWriter.Fields> kinds = cost.groups().stream().map(CostJson::kind).toList();
         List<JsonWriter.Fields> unpriced = cost.unpriced().entrySet().stream()
                 .map(host ->
                         JsonWriter.object().with("address", host.getKey().toString()).with("driver", host.getValue()))
                 .toList();
         return JsonWriter.object()
                 .with("currency", cost.prices().currency())
-                .with("month", amounts(cost.before(), cost.after()))
+                .with("month", amounts(cost.totalBefore(), cost.totalAfter()))
                 .with("kinds", kinds)
                 .with("unpriced", unpriced);
     }
 
-    private static JsonWriter.Fields kind(FleetCost.Kind kind) {
+    private static JsonWriter.Fields kind(FleetCost.Group kind) {
         return JsonWriter.object()
                 .with("driver", kind.price().driver())
                 .with("settings", PlanJsonValues.known(kind.price().settings()))

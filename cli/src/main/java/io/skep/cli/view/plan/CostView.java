@@ -1,8 +1,8 @@
 package io.skep.cli.view.plan;
 
-import io.skep.cli.price.FleetCost;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.Table;
+import io.skep.drivers.price.FleetCost;
 import io.skep.plans.resource.Address;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -15,47 +15,47 @@ import java.util.SortedMap;
  */
 public final class CostView {
 
-    private static final int MOST_NAMED = 10;
+    private static final int MAX_LISTED_HOSTS = 10;
 
     private CostView() {}
 
     /** Returns the full cost estimate, ending with a newline. */
-    public static String of(FleetCost cost, AnsiStyle paint) {
-        Table lines = new Table("HOSTS", "BEFORE", "AFTER", "COST BEFORE", "COST AFTER");
-        int now = 0;
-        int then = 0;
-        for (FleetCost.Kind kind : cost.kinds()) {
-            now += kind.before();
-            then += kind.after();
-            row(lines, kind.price().kind(), kind.before(), kind.after(), kind.costBefore(), kind.costAfter());
+    public static String render(FleetCost cost, AnsiStyle style) {
+        Table table = new Table("HOSTS", "BEFORE", "AFTER", "COST BEFORE", "COST AFTER");
+        int hostsBefore = 0;
+        int hostsAfter = 0;
+        for (FleetCost.Group kind : cost.groups()) {
+            hostsBefore += kind.before();
+            hostsAfter += kind.after();
+            addRow(table, kind.price().describe(), kind.before(), kind.after(), kind.costBefore(), kind.costAfter());
         }
-        row(lines, "total", now, then, cost.before(), cost.after());
-        String head = "Monthly host cost in " + cost.prices().currency() + ", based on " + cost.prices().file() + ":";
-        return "\n" + paint.bold(head) + "\n\n" + lines.text().indent(2) + unpriced(cost.unpriced());
+        addRow(table, "total", hostsBefore, hostsAfter, cost.totalBefore(), cost.totalAfter());
+        String heading = "Monthly host cost in " + cost.prices().currency() + ", based on " + cost.prices().file() + ":";
+        return "\n" + style.bold(heading) + "\n\n" + table.render().indent(2) + renderUnpriced(cost.unpriced());
     }
 
     /** Returns the totals on one line. */
-    public static String brief(FleetCost cost) {
-        return "Monthly host cost in " + cost.prices().currency() + ": " + amount(cost.before()) + " before, " + amount(cost.after()) + " after";
+    public static String summary(FleetCost cost) {
+        return "Monthly host cost in " + cost.prices().currency() + ": " + formatAmount(cost.totalBefore()) + " before, " + formatAmount(cost.totalAfter()) + " after";
     }
 
-    private static void row(Table lines, String kind, int now, int then, BigDecimal costNow, BigDecimal costThen) {
-        lines.row(kind, Integer.toString(now), Integer.toString(then), amount(costNow), amount(costThen));
+    private static void addRow(Table table, String kind, int hostsBefore, int hostsAfter, BigDecimal costBefore, BigDecimal costAfter) {
+        table.addRow(kind, Integer.toString(hostsBefore), Integer.toString(hostsAfter), formatAmount(costBefore), formatAmount(costAfter));
     }
 
-    private static String unpriced(SortedMap<Address, String> hosts) {
+    private static String renderUnpriced(SortedMap<Address, String> hosts) {
         if (hosts.isEmpty()) {
             return "";
         }
-        List<String> named = hosts.entrySet().stream()
-                .limit(MOST_NAMED)
+        List<String> listed = hosts.entrySet().stream()
+                .limit(MAX_LISTED_HOSTS)
                 .map(host -> host.getKey() + " (" + host.getValue() + ")")
                 .toList();
-        int more = hosts.size() - named.size();
-        return "\nNot included because no price is listed: " + String.join(", ", named) + (more == 0 ? "" : " and " + more + " more") + ".\n";
+        int omitted = hosts.size() - listed.size();
+        return "\nNot included because no price is listed: " + String.join(", ", listed) + (omitted == 0 ? "" : " and " + omitted + " more") + ".\n";
     }
 
-    private static String amount(BigDecimal exact) {
+    private static String formatAmount(BigDecimal exact) {
         return exact.setScale(2, RoundingMode.HALF_UP).toPlainString();
     }
 }

@@ -14,7 +14,7 @@ public final class DiagnosticJson {
         long errors = diagnostics.stream()
                 .filter(each -> each.severity() == Severity.ERROR)
                 .count();
-        return JsonWriter.text(JsonWriter.object()
+        return JsonWriter.toJson(JsonWriter.object()
                 .with("format_version", "1.0")
                 .with("valid", errors == 0)
                 .with("error_count", errors)

@@ -40,7 +40,7 @@ public final class JsonFragments {
             case Change.Create _ -> List.of("create");
             case Change.Update _ -> List.of("update");
             case Change.Replace replace ->
-                replace.createFirst() ? List.of("create", "delete") : List.of("delete", "create");
+                replace.createBeforeDestroy() ? List.of("create", "delete") : List.of("delete", "create");
             case Change.Delete _ -> List.of("delete");
             case Change.Forget _ -> List.of("forget");
         };
@@ -97,7 +97,7 @@ public final class JsonFragments {
             case Change.Replace replace ->
                 switch (replace.cause()) {
                     case DIFFERENCES, NEEDS ->
-                        "cannot be changed in place: " + String.join(", ", replacing(replace.differences()));
+                        "cannot be changed in place: " + String.join(", ", replacePaths(replace.differences()));
                     case REQUESTED -> "it was requested with -replace";
                     case TRIGGERED -> "a dependency in replace_triggered_by changes";
                 };
@@ -105,9 +105,9 @@ public final class JsonFragments {
         };
     }
 
-    static List<String> replacing(List<Difference> differences) {
+    static List<String> replacePaths(List<Difference> differences) {
         return differences.stream()
-                .filter(Difference::replaces)
+                .filter(Difference::forcesReplacement)
                 .map(Difference::path)
                 .toList();
     }
@@ -161,10 +161,10 @@ public final class JsonFragments {
                 .with("highlight_end_offset", Math.max(start, end))
                 .with(
                         "values",
-                        diagnostic.values().stream().map(JsonFragments::shown).toList());
+                        diagnostic.values().stream().map(JsonFragments::valueJson).toList());
     }
 
-    private static JsonWriter.Fields shown(DiagnosticValue value) {
+    private static JsonWriter.Fields valueJson(DiagnosticValue value) {
         return JsonWriter.object().with("traversal", value.expression()).with("statement", "is " + value.value());
     }
 }

@@ -16,19 +16,19 @@ record OutputChange(String name, String action, Value before, Value after) {
     /**
      * Returns the changes to the plan's outputs, followed by the outputs that are removed.
      *
-     * @param known the outputs after the last apply
+     * @param priorOutputs the outputs after the last apply
      */
-    static List<OutputChange> of(Plan plan, SortedMap<String, Value> known) {
+    static List<OutputChange> of(Plan plan, SortedMap<String, Value> priorOutputs) {
         List<OutputChange> changes = new ArrayList<>();
-        OutputComparison same = new OutputComparison(plan.lineage());
+        OutputComparison comparison = new OutputComparison(plan.lineage());
         plan.outputs().forEach((name, after) -> {
-            Value old = known.getOrDefault(name, Value.NOTHING);
-            String action = same.same(old, after) ? "no-op" : old instanceof Value.Nothing ? "create" : "update";
-            changes.add(new OutputChange(name, action, old, after));
+            Value before = priorOutputs.getOrDefault(name, Value.NOTHING);
+            String action = comparison.isEqual(before, after) ? "no-op" : before instanceof Value.Nothing ? "create" : "update";
+            changes.add(new OutputChange(name, action, before, after));
         });
-        known.forEach((name, old) -> {
+        priorOutputs.forEach((name, before) -> {
             if (!plan.outputs().containsKey(name)) {
-                changes.add(new OutputChange(name, "delete", old, Value.NOTHING));
+                changes.add(new OutputChange(name, "delete", before, Value.NOTHING));
             }
         });
         return changes;

@@ -21,31 +21,31 @@ final class OutputComparison {
         this.digests = new SecretDigest(lineage);
     }
 
-    boolean all(SortedMap<String, Value> recorded, SortedMap<String, Value> planned) {
-        return same(new Entries(recorded), new Entries(planned));
+    boolean allEqual(SortedMap<String, Value> prior, SortedMap<String, Value> planned) {
+        return isEqual(new Entries(prior), new Entries(planned));
     }
 
-    boolean same(Value recorded, Value planned) {
-        if (hidden(recorded) && hidden(planned)) {
-            return digestOf(recorded).equals(digestOf(planned));
+    boolean isEqual(Value prior, Value planned) {
+        if (isSensitive(prior) && isSensitive(planned)) {
+            return digestOf(prior).equals(digestOf(planned));
         }
-        if (recorded instanceof Entries(var old) && planned instanceof Entries(var young)) {
-            return old.keySet().equals(young.keySet())
-                    && old.entrySet().stream()
-                            .allMatch(each -> same(each.getValue(), young.getOrDefault(each.getKey(), Value.NOTHING)));
+        if (prior instanceof Entries(var priorValues) && planned instanceof Entries(var plannedValues)) {
+            return priorValues.keySet().equals(plannedValues.keySet())
+                    && priorValues.entrySet().stream()
+                            .allMatch(each -> isEqual(each.getValue(), plannedValues.getOrDefault(each.getKey(), Value.NOTHING)));
         }
-        if (recorded instanceof Items(var old) && planned instanceof Items(var young)) {
-            return old.size() == young.size()
-                    && IntStream.range(0, old.size()).allMatch(i -> same(old.get(i), young.get(i)));
+        if (prior instanceof Items(var priorValues) && planned instanceof Items(var plannedValues)) {
+            return priorValues.size() == plannedValues.size()
+                    && IntStream.range(0, priorValues.size()).allMatch(i -> isEqual(priorValues.get(i), plannedValues.get(i)));
         }
-        return recorded.equals(planned);
+        return prior.equals(planned);
     }
 
-    private static boolean hidden(Value value) {
+    private static boolean isSensitive(Value value) {
         return value instanceof Secret || value instanceof Masked;
     }
 
-    private String digestOf(Value hidden) {
-        return digests.of(hidden instanceof Secret(Value inner, var _) ? inner : hidden);
+    private String digestOf(Value sensitive) {
+        return digests.of(sensitive instanceof Secret(Value inner, var _) ? inner : sensitive);
     }
 }

@@ -7,10 +7,10 @@ import java.util.List;
 final class PlanCounts {
     private PlanCounts() {}
 
-    static void write(List<Change> kept, StringBuilder out) {
-        ResourceGroup.sorted(kept).forEach((group, changes) -> {
+    static void write(List<Change> nonDestroying, StringBuilder out) {
+        ResourceGroup.groupChanges(nonDestroying).forEach((group, changes) -> {
             PlanSummary summary = PlanSummary.of(changes);
-            out.append(String.format("  %-20s %s%n", group.title(), summary.text()));
+            out.append(String.format("  %-20s %s%n", group.title(), summary.plannedText()));
         });
         out.append('\n');
     }

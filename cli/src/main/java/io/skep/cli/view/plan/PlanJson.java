@@ -29,8 +29,8 @@ public final class PlanJson {
      *
      * @param prior the state, if it is still the one that the plan was created from
      */
-    public String plan(Plan plan, Optional<State> prior) {
-        return JsonWriter.text(planDocument(plan, prior));
+    public String renderPlan(Plan plan, Optional<State> prior) {
+        return JsonWriter.toJson(planDocument(plan, prior));
     }
 
     /** Returns the plan document as an object that can be embedded in another document. */
@@ -39,7 +39,7 @@ public final class PlanJson {
                 .with("format_version", "1.2")
                 .with("skep_version", version)
                 .with("variables", variables(plan.variables()))
-                .with("planned_values", values(plan.outputs(), wanted(plan)))
+                .with("planned_values", values(plan.outputs(), plannedResources(plan)))
                 .with(
                         "resource_drift",
                         plan.drift().stream()
@@ -54,18 +54,18 @@ public final class PlanJson {
         prior.ifPresent(state -> document.with("prior_state", stateDocument(state)));
         List<JsonWriter.Fields> checks = ChecksJson.of(plan);
         document.withIf(!checks.isEmpty(), "checks", checks);
-        return document.with("applyable", !plan.empty()).with("complete", true).with("errored", false);
+        return document.with("applyable", !plan.isEmpty()).with("complete", true).with("errored", false);
     }
 
     /** Returns the output of {@code skep show -json}. */
-    public String state(State state) {
-        return JsonWriter.text(stateDocument(state));
+    public String renderState(State state) {
+        return JsonWriter.toJson(stateDocument(state));
     }
 
     /** Returns the state document as an object that can be embedded in another document. */
     public JsonWriter.Fields stateDocument(State state) {
         List<JsonWriter.Fields> resources =
-                state.resources().values().stream().map(PlanJson::recorded).toList();
+                state.resources().values().stream().map(PlanJson::storedResource).toList();
         return JsonWriter.object()
                 .with("format_version", "1.0")
                 .with("skep_version", version)
@@ -86,11 +86,11 @@ public final class PlanJson {
     }
 
     private static JsonWriter.Fields output(Value value) {
-        return JsonWriter.object().with("sensitive", hides(value)).with("value", PlanJsonValues.known(value));
+        return JsonWriter.object().with("sensitive", isSensitive(value)).with("value", PlanJsonValues.known(value));
     }
 
-    private static boolean hides(Value value) {
-        return OpaqueValues.hasSecret(value);
+    private static boolean isSensitive(Value value) {
+        return OpaqueValues.containsSecret(value);
     }
 
     private static JsonWriter.Fields variables(SortedMap<String, Value> variables) {
@@ -99,58 +99,58 @@ public final class PlanJson {
         return fields;
     }
 
-    private static List<JsonWriter.Fields> wanted(Plan plan) {
-        return plan.wanted().values().stream().map(PlanJson::resource).toList();
+    private static List<JsonWriter.Fields> plannedResources(Plan plan) {
+        return plan.desired().values().stream().map(PlanJson::resource).toList();
     }
 
     private static JsonWriter.Fields resource(Resource resource) {
-        return named(resource.address())
+        return addressFields(resource.address())
                 .with("values", PlanJsonValues.known(resource.spec()))
-                .with("sensitive_values", PlanJsonValues.sensitive(resource.spec()));
+                .with("sensitive_values", PlanJsonValues.sensitiveMask(resource.spec()));
     }
 
-    private static JsonWriter.Fields recorded(ResourceState recorded) {
-        Entries all = recorded.outputs().overlaidWith(recorded.spec());
-        return named(recorded.address())
-                .with("values", PlanJsonValues.known(all))
-                .with("sensitive_values", PlanJsonValues.sensitive(all))
-                .with("outputs", PlanJsonValues.known(recorded.outputs()))
+    private static JsonWriter.Fields storedResource(ResourceState resourceState) {
+        Entries values = resourceState.outputs().overlaidWith(resourceState.spec());
+        return addressFields(resourceState.address())
+                .with("values", PlanJsonValues.known(values))
+                .with("sensitive_values", PlanJsonValues.sensitiveMask(values))
+                .with("outputs", PlanJsonValues.known(resourceState.outputs()))
                 .with(
                         "depends_on",
-                        recorded.needs().stream().map(Address::toString).toList())
-                .withIf(recorded.pending(), "pending", true);
+                        resourceState.dependencies().stream().map(Address::toString).toList())
+                .withIf(resourceState.isPending(), "pending", true);
     }
 
-    private static JsonWriter.Fields change(Change change, Plan plan, boolean planned) {
+    private static JsonWriter.Fields change(Change change, Plan plan, boolean isPlanned) {
         Value before = JsonFragments.before(change);
         Value after = JsonFragments.after(change);
-        JsonWriter.Fields inner = JsonWriter.object()
+        JsonWriter.Fields details = JsonWriter.object()
                 .with("actions", JsonFragments.actions(change))
                 .with("before", PlanJsonValues.known(before))
                 .with("after", PlanJsonValues.known(after))
-                .with("after_unknown", PlanJsonValues.unknown(after))
-                .with("before_sensitive", PlanJsonValues.sensitive(before))
-                .with("after_sensitive", PlanJsonValues.sensitive(after));
+                .with("after_unknown", PlanJsonValues.unknownMask(after))
+                .with("before_sensitive", PlanJsonValues.sensitiveMask(before))
+                .with("after_sensitive", PlanJsonValues.sensitiveMask(after));
         if (change instanceof Change.Replace replace) {
-            inner.with("replace_paths", JsonFragments.replacing(replace.differences()));
+            details.with("replace_paths", JsonFragments.replacePaths(replace.differences()));
         }
-        String id = plan.terms().imported().get(change.address());
-        if (planned && id != null) {
-            inner.with("importing", JsonWriter.object().with("id", id));
+        String id = plan.metadata().imports().get(change.address());
+        if (isPlanned && id != null) {
+            details.with("importing", JsonWriter.object().with("id", id));
         }
-        String reason = planned ? ActionReason.inDocument(change, plan) : "";
-        String why = JsonFragments.reason(change);
-        JsonWriter.Fields fields = named(change.address());
-        Address from = plan.terms().moves().get(change.address());
+        String actionReason = isPlanned ? ActionReason.forDocument(change, plan) : "";
+        String explanation = JsonFragments.reason(change);
+        JsonWriter.Fields fields = addressFields(change.address());
+        Address from = plan.metadata().moves().get(change.address());
         if (from != null) {
             fields.with("previous_address", from.toString());
         }
-        return fields.with("change", inner)
-                .withIf(!reason.isEmpty(), "action_reason", reason)
-                .withIf(!why.isEmpty(), "why", why);
+        return fields.with("change", details)
+                .withIf(!actionReason.isEmpty(), "action_reason", actionReason)
+                .withIf(!explanation.isEmpty(), "why", explanation);
     }
 
-    private static JsonWriter.Fields named(Address address) {
+    private static JsonWriter.Fields addressFields(Address address) {
         return JsonWriter.object()
                 .with("address", address.toString())
                 .with("mode", "managed")
@@ -168,13 +168,13 @@ public final class PlanJson {
     }
 
     /** Returns the planned action for each output, for the JSON lines output. */
-    public static JsonWriter.Fields outputActions(Plan plan, SortedMap<String, Value> known) {
+    public static JsonWriter.Fields outputActions(Plan plan, SortedMap<String, Value> priorOutputs) {
         JsonWriter.Fields fields = JsonWriter.object();
-        OutputChange.of(plan, known)
+        OutputChange.of(plan, priorOutputs)
                 .forEach(change -> fields.with(
                         change.name(),
                         JsonWriter.object()
-                                .with("sensitive", hides(change.before()) || hides(change.after()))
+                                .with("sensitive", isSensitive(change.before()) || isSensitive(change.after()))
                                 .with("action", change.action().replace("no-op", "noop"))));
         return fields;
     }
@@ -184,8 +184,8 @@ public final class PlanJson {
                 .with("actions", List.of(change.action()))
                 .with("before", PlanJsonValues.known(change.before()))
                 .with("after", PlanJsonValues.known(change.after()))
-                .with("after_unknown", PlanJsonValues.unknown(change.after()))
-                .with("before_sensitive", PlanJsonValues.sensitive(change.before()))
-                .with("after_sensitive", PlanJsonValues.sensitive(change.after()));
+                .with("after_unknown", PlanJsonValues.unknownMask(change.after()))
+                .with("before_sensitive", PlanJsonValues.sensitiveMask(change.before()))
+                .with("after_sensitive", PlanJsonValues.sensitiveMask(change.after()));
     }
 }

@@ -25,7 +25,7 @@ public final class PlanJsonValues {
         return switch (value) {
             case Value.Text(String text) -> text;
             case Value.Numeric number -> number.number();
-            case Value.Bool(boolean truth) -> truth;
+            case Value.Bool(boolean bool) -> bool;
             case Value.Nothing _, Value.Later _, Value.Secret _, Value.Masked _ -> null;
             case Value.Items(List<Value> items) -> {
                 List<@Nullable Object> list = new ArrayList<>();
@@ -35,9 +35,9 @@ public final class PlanJsonValues {
             case Value.Unique(var members) -> List.copyOf(members);
             case Entries(var entries) -> {
                 Map<String, @Nullable Object> map = new LinkedHashMap<>();
-                entries.forEach((key, inner) -> {
-                    if (!(inner instanceof Value.Later)) {
-                        map.put(key, known(inner));
+                entries.forEach((key, entryValue) -> {
+                    if (!(entryValue instanceof Value.Later)) {
+                        map.put(key, known(entryValue));
                     }
                 });
                 yield map;
@@ -46,33 +46,33 @@ public final class PlanJsonValues {
     }
 
     /** Returns a mask that is true wherever the value is known only after apply, and false or empty elsewhere. */
-    public static Object unknown(Value value) {
-        return marked(value, Value.Later.class::isInstance);
+    public static Object unknownMask(Value value) {
+        return mask(value, Value.Later.class::isInstance);
     }
 
     /** Returns a mask that is true wherever the value is sensitive, and false or empty elsewhere. */
-    public static Object sensitive(Value value) {
-        return marked(value, each -> each instanceof Value.Secret || each instanceof Value.Masked);
+    public static Object sensitiveMask(Value value) {
+        return mask(value, each -> each instanceof Value.Secret || each instanceof Value.Masked);
     }
 
-    private static Object marked(Value value, Predicate<Value> mark) {
+    private static Object mask(Value value, Predicate<Value> predicate) {
         return switch (value) {
             case Value.Items(List<Value> items) ->
-                items.stream().map(item -> marked(item, mark)).toList();
+                items.stream().map(item -> mask(item, predicate)).toList();
             case Value.Unique(var members) ->
                 members.stream().<Object>map(_ -> false).toList();
             case Entries(var entries) -> {
                 Map<String, @Nullable Object> map = new LinkedHashMap<>();
-                entries.forEach((key, inner) -> {
-                    Object found = marked(inner, mark);
-                    if (!Boolean.FALSE.equals(found)) {
-                        map.put(key, found);
+                entries.forEach((key, entryValue) -> {
+                    Object entryMask = mask(entryValue, predicate);
+                    if (!Boolean.FALSE.equals(entryMask)) {
+                        map.put(key, entryMask);
                     }
                 });
                 yield map;
             }
             case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _ -> false;
-            case Value.Later _, Value.Secret _, Value.Masked _ -> mark.test(value);
+            case Value.Later _, Value.Secret _, Value.Masked _ -> predicate.test(value);
         };
     }
 }

@@ -18,7 +18,7 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
                 changes.change(),
                 changes.destroy(),
                 changes.forget(),
-                plan.terms().imported().size());
+                plan.metadata().imports().size());
     }
 
     static PlanSummary of(List<Change> changes) {
@@ -43,22 +43,22 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
     }
 
     /** Returns the summary of a plan, such as {@code 3 to add, 1 to change, 0 to destroy}. */
-    public String text() {
-        return imported(" to import") + add + " to add, " + change + " to change, " + destroy + " to destroy"
-                + forgotten(" to forget");
+    public String plannedText() {
+        return importPrefix(" to import") + add + " to add, " + change + " to change, " + destroy + " to destroy"
+                + forgetSuffix(" to forget");
     }
 
     /** Returns the summary of a completed apply, such as {@code 3 added, 1 changed, 0 destroyed}. */
-    public String done() {
-        return imported(" imported") + add + " added, " + change + " changed, " + destroy + " destroyed"
-                + forgotten(" forgotten");
+    public String appliedText() {
+        return importPrefix(" imported") + add + " added, " + change + " changed, " + destroy + " destroyed"
+                + forgetSuffix(" forgotten");
     }
 
-    private String imported(String word) {
-        return imports == 0 ? "" : imports + word + ", ";
+    private String importPrefix(String label) {
+        return imports == 0 ? "" : imports + label + ", ";
     }
 
-    private String forgotten(String word) {
-        return forget == 0 ? "" : ", " + forget + word;
+    private String forgetSuffix(String label) {
+        return forget == 0 ? "" : ", " + forget + label;
     }
 }

@@ -20,63 +20,63 @@ import java.util.TreeSet;
  * an engine under its host. Resources to destroy are not included.
  */
 final class PlanTree {
-    private final AnsiStyle paint;
-    private final ChangeLine lines;
+    private final AnsiStyle style;
+    private final ChangeLine lineRenderer;
     private final StringBuilder out;
     private final Map<Address, Change> changes = new HashMap<>();
     private final SortedMap<Address, List<Address>> children = new TreeMap<>();
 
-    private PlanTree(AnsiStyle paint, ChangeLine lines, StringBuilder out) {
-        this.paint = paint;
-        this.lines = lines;
+    private PlanTree(AnsiStyle style, ChangeLine lineRenderer, StringBuilder out) {
+        this.style = style;
+        this.lineRenderer = lineRenderer;
         this.out = out;
     }
 
-    static void write(Plan plan, List<Change> kept, AnsiStyle paint, StringBuilder out) {
-        new PlanTree(paint, new ChangeLine(paint, plan.terms()), out).write(plan, kept);
+    static void write(Plan plan, List<Change> nonDestroying, AnsiStyle style, StringBuilder out) {
+        new PlanTree(style, new ChangeLine(style, plan.metadata()), out).write(plan, nonDestroying);
     }
 
-    private void write(Plan plan, List<Change> kept) {
-        kept.forEach(change -> changes.put(change.address(), change));
+    private void write(Plan plan, List<Change> nonDestroying) {
+        nonDestroying.forEach(change -> changes.put(change.address(), change));
         List<Address> roots = new ArrayList<>();
-        kept.stream().map(Change::address).sorted().forEach(address -> {
-            Optional<Address> parent = parent(address, plan);
+        nonDestroying.stream().map(Change::address).sorted().forEach(address -> {
+            Optional<Address> parent = findParent(address, plan);
             parent.ifPresentOrElse(
-                    above -> children.computeIfAbsent(above, _ -> new ArrayList<>())
+                    parentAddress -> children.computeIfAbsent(parentAddress, _ -> new ArrayList<>())
                             .add(address),
                     () -> roots.add(address));
         });
-        ResourceGroup.sorted(roots.stream().map(changes::get).toList())
+        ResourceGroup.groupChanges(roots.stream().map(changes::get).toList())
                 .values()
-                .forEach(group -> group.forEach(change -> branch(change.address(), "", "")));
+                .forEach(group -> group.forEach(change -> writeBranch(change.address(), "", "")));
     }
 
     /**
      * Returns the changing dependency to nest a resource under: one with the same name and a different kind, or
      * otherwise the last one.
      */
-    private Optional<Address> parent(Address address, Plan plan) {
-        SortedSet<Address> needs = Optional.ofNullable(plan.wanted().get(address))
-                .map(Resource::needs)
+    private Optional<Address> findParent(Address address, Plan plan) {
+        SortedSet<Address> dependencies = Optional.ofNullable(plan.desired().get(address))
+                .map(Resource::dependencies)
                 .orElseGet(TreeSet::new);
-        List<Address> changing = needs.stream().filter(changes::containsKey).toList();
-        Optional<Address> same = changing.stream()
-                .filter(need -> need.as(address.kind()).equals(address))
+        List<Address> changing = dependencies.stream().filter(changes::containsKey).toList();
+        Optional<Address> sameName = changing.stream()
+                .filter(dependency -> dependency.as(address.kind()).equals(address))
                 .findFirst();
-        return same.or(() -> changing.stream().reduce((_, last) -> last));
+        return sameName.or(() -> changing.stream().reduce((_, last) -> last));
     }
 
-    private void branch(Address address, String margin, String joint) {
+    private void writeBranch(Address address, String indent, String connector) {
         Change change = changes.get(address);
         if (change != null) {
-            out.append(paint.faint(margin + joint))
-                    .append(lines.of(change).strip())
+            out.append(style.faint(indent + connector))
+                    .append(lineRenderer.render(change).strip())
                     .append('\n');
         }
-        List<Address> below = children.getOrDefault(address, List.of());
-        String deeper = joint.isEmpty() ? margin : margin + (joint.startsWith("└") ? "   " : "│  ");
-        for (Address child : below) {
-            branch(child, deeper, child.equals(below.getLast()) ? "└─ " : "├─ ");
+        List<Address> childAddresses = children.getOrDefault(address, List.of());
+        String childIndent = connector.isEmpty() ? indent : indent + (connector.startsWith("└") ? "   " : "│  ");
+        for (Address child : childAddresses) {
+            writeBranch(child, childIndent, child.equals(childAddresses.getLast()) ? "└─ " : "├─ ");
         }
     }
 }

@@ -5,9 +5,9 @@ import io.skep.cli.view.diff.DiffRow;
 import io.skep.cli.view.diff.DiffRowRenderer;
 import io.skep.cli.view.diff.DiffRows;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanMetadata;
-import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,83 +21,83 @@ import java.util.TreeSet;
  * resources to destroy last. Has no side effects, and the same plan always produces the same text.
  */
 public final class PlanView {
-    private static final String NOTHING_TO_DO = "No changes. The cluster matches the topology.";
+    private static final String NO_CHANGES = "No changes. The cluster matches the topology.";
 
-    private final AnsiStyle paint;
-    private final PlanDetail view;
+    private final AnsiStyle style;
+    private final PlanDetail detail;
     private final StringBuilder out = new StringBuilder();
-    private final PlanMetadata terms;
-    private final ChangeView changes;
-    private final ChangeLine lines;
+    private final PlanMetadata metadata;
+    private final ChangeView changeView;
+    private final ChangeLine lineRenderer;
 
-    private PlanView(AnsiStyle paint, PlanDetail view, PlanMetadata terms) {
-        this.paint = paint;
-        this.view = view;
-        this.terms = terms;
-        this.changes = new ChangeView(paint, out, terms);
-        this.lines = new ChangeLine(paint, terms);
+    private PlanView(AnsiStyle style, PlanDetail detail, PlanMetadata metadata) {
+        this.style = style;
+        this.detail = detail;
+        this.metadata = metadata;
+        this.changeView = new ChangeView(style, out, metadata);
+        this.lineRenderer = new ChangeLine(style, metadata);
     }
 
     /**
      * Renders a plan in full detail, ending with a newline.
      *
-     * @param known the outputs after the last apply, used to show which outputs will change
+     * @param priorOutputs the outputs after the last apply, used to show which outputs will change
      */
-    public static String of(Plan plan, SortedMap<String, Value> known, AnsiStyle paint) {
-        return of(plan, known, paint, PlanDetail.FULL);
+    public static String render(Plan plan, SortedMap<String, Value> priorOutputs, AnsiStyle style) {
+        return render(plan, priorOutputs, style, PlanDetail.FULL);
     }
 
     /** Renders a plan at the given level of detail, ending with a newline. */
-    public static String of(Plan plan, SortedMap<String, Value> known, AnsiStyle paint, PlanDetail view) {
-        return new PlanView(paint, view, plan.terms()).write(plan, known);
+    public static String render(Plan plan, SortedMap<String, Value> priorOutputs, AnsiStyle style, PlanDetail detail) {
+        return new PlanView(style, detail, plan.metadata()).write(plan, priorOutputs);
     }
 
     /** Returns whether the plan has no actions and changes no outputs. */
-    public static boolean sameAsBefore(Plan plan, SortedMap<String, Value> known) {
-        return plan.empty() && new OutputComparison(plan.lineage()).all(known, plan.outputs());
+    public static boolean hasNoChanges(Plan plan, SortedMap<String, Value> priorOutputs) {
+        return plan.isEmpty() && new OutputComparison(plan.lineage()).allEqual(priorOutputs, plan.outputs());
     }
 
-    private String write(Plan plan, SortedMap<String, Value> known) {
-        drift(plan.drift());
-        List<DiffRow> outputs = outputs(known, plan);
-        if (plan.empty()) {
-            out.append(paint.bold(paint.green(NOTHING_TO_DO))).append('\n');
-        } else if (plan.terms().mode() == PlanOptions.Mode.REFRESH_ONLY) {
-            actions(plan);
-            out.append(paint.bold("This is a refresh-only plan, so no resources will change."))
+    private String write(Plan plan, SortedMap<String, Value> priorOutputs) {
+        writeDrift(plan.drift());
+        List<DiffRow> outputs = outputRows(priorOutputs, plan);
+        if (plan.isEmpty()) {
+            out.append(style.bold(style.green(NO_CHANGES))).append('\n');
+        } else if (plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY) {
+            writeActions(plan);
+            out.append(style.bold("This is a refresh-only plan, so no resources will change."))
                     .append(" Applying it saves the refreshed values to the state.\n");
         } else {
-            legend(plan.changes());
+            writeLegend(plan.changes());
             out.append("skep will perform the following actions:\n\n");
-            actions(plan);
-            out.append(paint.bold("Plan: ")).append(PlanSummary.of(plan).text()).append(".\n");
+            writeActions(plan);
+            out.append(style.bold("Plan: ")).append(PlanSummary.of(plan).plannedText()).append(".\n");
         }
         if (!outputs.isEmpty()) {
             out.append("\nChanges to outputs:\n");
-            new DiffRowRenderer(paint, out).write(outputs, 2);
+            new DiffRowRenderer(style, out).write(outputs, 2);
         }
         return out.toString();
     }
 
-    private void drift(List<Change> drift) {
-        List<Change> real = acting(drift);
-        if (real.isEmpty()) {
+    private void writeDrift(List<Change> drift) {
+        List<Change> visible = visibleChanges(drift);
+        if (visible.isEmpty()) {
             return;
         }
-        out.append(paint.bold("Objects have changed outside of skep")).append("\n\n");
-        if (view == PlanDetail.FULL) {
-            real.forEach(changes::drifted);
+        out.append(style.bold("Objects have changed outside of skep")).append("\n\n");
+        if (detail == PlanDetail.FULL) {
+            visible.forEach(changeView::writeDrift);
         } else {
-            real.forEach(change -> out.append(lines.of(change)).append('\n'));
+            visible.forEach(change -> out.append(lineRenderer.render(change)).append('\n'));
             out.append('\n');
         }
     }
 
-    private void legend(List<Change> planned) {
-        SortedSet<String> used = new TreeSet<>();
-        acting(planned).forEach(change -> used.add(change.sign()));
-        used.remove(" ");
-        if (used.isEmpty()) {
+    private void writeLegend(List<Change> planned) {
+        SortedSet<String> usedSymbols = new TreeSet<>();
+        visibleChanges(planned).forEach(change -> usedSymbols.add(change.symbol()));
+        usedSymbols.remove(" ");
+        if (usedSymbols.isEmpty()) {
             return;
         }
         out.append("Resource actions are indicated with the following symbols:\n");
@@ -109,78 +109,78 @@ public final class PlanView {
                         "+/- create replacement and then destroy",
                         ". remove from the state without destroying")
                 .forEach(line -> {
-                    String sign = line.substring(0, line.indexOf(' '));
-                    if (used.contains(sign)) {
-                        out.append(" ".repeat(4 - sign.length())).append(paint.sign(sign));
-                        out.append(line.substring(sign.length())).append('\n');
+                    String symbol = line.substring(0, line.indexOf(' '));
+                    if (usedSymbols.contains(symbol)) {
+                        out.append(" ".repeat(4 - symbol.length())).append(style.symbol(symbol));
+                        out.append(line.substring(symbol.length())).append('\n');
                     }
                 });
         out.append('\n');
     }
 
-    private void actions(Plan plan) {
-        List<Change> real = acting(plan.changes());
-        List<Change> kept = real.stream().filter(each -> !goes(each)).toList();
-        switch (view) {
+    private void writeActions(Plan plan) {
+        List<Change> visible = visibleChanges(plan.changes());
+        List<Change> nonDestroying = visible.stream().filter(each -> !isRemoval(each)).toList();
+        switch (detail) {
             case FULL ->
-                ResourceGroup.sorted(kept).forEach((group, mine) -> {
-                    out.append(paint.bold(group.title())).append("\n\n");
-                    mine.forEach(changes::planned);
+                ResourceGroup.groupChanges(nonDestroying).forEach((group, groupChanges) -> {
+                    out.append(style.bold(group.title())).append("\n\n");
+                    groupChanges.forEach(changeView::writePlanned);
                 });
             case CONCISE -> {
-                ResourceGroup.sorted(kept).values().forEach(mine -> mine.forEach(this::line));
+                ResourceGroup.groupChanges(nonDestroying).values().forEach(groupChanges -> groupChanges.forEach(this::writeLine));
                 out.append('\n');
             }
             case TREE -> {
-                PlanTree.write(plan, kept, paint, out);
+                PlanTree.write(plan, nonDestroying, style, out);
                 out.append('\n');
             }
-            case SUMMARY -> PlanCounts.write(kept, out);
+            case SUMMARY -> PlanCounts.write(nonDestroying, out);
         }
-        List<Change> gone = new ArrayList<>();
-        ResourceGroup.sorted(real.stream().filter(PlanView::goes).toList())
+        List<Change> removals = new ArrayList<>();
+        ResourceGroup.groupChanges(visible.stream().filter(PlanView::isRemoval).toList())
                 .reversed()
                 .values()
-                .forEach(gone::addAll);
-        if (!gone.isEmpty()) {
-            out.append(paint.bold("Destroyed")).append("\n\n");
-            if (view == PlanDetail.FULL) {
-                gone.forEach(changes::planned);
+                .forEach(removals::addAll);
+        if (!removals.isEmpty()) {
+            out.append(style.bold("Destroyed")).append("\n\n");
+            if (detail == PlanDetail.FULL) {
+                removals.forEach(changeView::writePlanned);
             } else {
-                gone.forEach(this::line);
+                removals.forEach(this::writeLine);
                 out.append('\n');
             }
         }
     }
 
-    private void line(Change change) {
-        out.append(lines.of(change)).append('\n');
+    private void writeLine(Change change) {
+        out.append(lineRenderer.render(change)).append('\n');
     }
 
-    private static boolean goes(Change change) {
+    private static boolean isRemoval(Change change) {
         return change instanceof Change.Delete || change instanceof Change.Forget;
     }
 
     /** Returns the changes to show: those that have an action, and those that are moved or imported. */
-    private List<Change> acting(List<Change> planned) {
+    private List<Change> visibleChanges(List<Change> planned) {
         return planned.stream()
                 .filter(change -> !(change instanceof Change.NoOp)
-                        || terms.imported().containsKey(change.address())
-                        || terms.moves().containsKey(change.address()))
+                        || metadata.imports().containsKey(change.address())
+                        || metadata.moves().containsKey(change.address()))
                 .toList();
     }
 
-    private static List<DiffRow> outputs(SortedMap<String, Value> before, Plan plan) {
+    private static List<DiffRow> outputRows(SortedMap<String, Value> before, Plan plan) {
         SortedMap<String, Value> after = plan.outputs();
-        OutputComparison same = new OutputComparison(plan.lineage());
+        OutputComparison comparison = new OutputComparison(plan.lineage());
         SortedSet<String> names = new TreeSet<>(before.keySet());
         names.addAll(after.keySet());
         List<DiffRow> rows = new ArrayList<>();
         for (String name : names) {
-            Value old = before.getOrDefault(name, Value.NOTHING);
-            Value young = after.getOrDefault(name, Value.NOTHING);
-            if (!same.same(old, young)) {
-                rows.add(DiffRows.changed(name, old, young, false));
+            Value oldValue = before.getOrDefault(name, Value.NOTHING);
+            Value newValue = after.getOrDefault(name, Value.NOTHING);
+            if (!comparison.isEqual(oldValue, newValue)) {
+                rows.add(DiffRows.changed(name, oldValue, newValue, false));
             }
         }
         return Collections.unmodifiableList(rows);

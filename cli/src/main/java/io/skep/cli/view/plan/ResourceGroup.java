@@ -12,7 +12,7 @@ enum ResourceGroup {
     ENGINES("Engines"),
     SWARM("Swarm"),
     NETWORKS("Networks"),
-    CONTENT("Secrets and configs"),
+    SECRETS_AND_CONFIGS("Secrets and configs"),
     SERVICES("Services"),
     OTHERS("Others");
 
@@ -27,27 +27,27 @@ enum ResourceGroup {
     }
 
     /** Groups changes by heading. Headings without changes are omitted. */
-    static SortedMap<ResourceGroup, List<Change>> sorted(List<Change> changes) {
+    static SortedMap<ResourceGroup, List<Change>> groupChanges(List<Change> changes) {
         SortedMap<ResourceGroup, List<Change>> groups = new TreeMap<>();
         for (ResourceGroup group : values()) {
-            List<Change> mine = changes.stream()
-                    .filter(change -> of(change.address().kind()) == group)
+            List<Change> members = changes.stream()
+                    .filter(change -> forKind(change.address().kind()) == group)
                     .toList();
-            if (!mine.isEmpty()) {
-                groups.put(group, mine);
+            if (!members.isEmpty()) {
+                groups.put(group, members);
             }
         }
         return groups;
     }
 
-    static ResourceGroup of(String kind) {
+    static ResourceGroup forKind(String kind) {
         return switch (kind) {
             case "host" -> HOSTS;
             case "engine" -> ENGINES;
             case "swarm", "node", "legacy_swarm" -> SWARM;
             case "network", "config_network" -> NETWORKS;
             case "archive" -> ARCHIVES;
-            case "secret", "config", "volume" -> CONTENT;
+            case "secret", "config", "volume" -> SECRETS_AND_CONFIGS;
             case "service", "stack" -> SERVICES;
             default -> OTHERS;
         };

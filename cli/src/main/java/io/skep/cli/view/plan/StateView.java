@@ -16,27 +16,27 @@ public final class StateView {
     private StateView() {}
 
     /** Renders all resources in address order, followed by the outputs. */
-    public static String of(State state, AnsiStyle paint) {
+    public static String render(State state, AnsiStyle style) {
         String resources =
-                state.resources().values().stream().map(each -> of(each, paint)).collect(Collectors.joining("\n"));
-        String outputs = state.outputs().isEmpty() ? "" : "\nOutputs:\n\n" + OutputView.all(state.outputs());
+                state.resources().values().stream().map(resource -> render(resource, style)).collect(Collectors.joining("\n"));
+        String outputs = state.outputs().isEmpty() ? "" : "\nOutputs:\n\n" + OutputView.renderAll(state.outputs());
         return resources.isEmpty() && outputs.isEmpty() ? "The state is empty.\n" : resources + outputs;
     }
 
     /** Renders one resource: its configured attributes, followed by its outputs. */
-    public static String of(ResourceState recorded, AnsiStyle paint) {
+    public static String render(ResourceState resource, AnsiStyle style) {
         StringBuilder out = new StringBuilder();
-        String unfinished = recorded.pending() ? " (has an unfinished change)" : "";
-        out.append(paint.bold("# " + ControlCharacters.escapeName(recorded.address()) + unfinished))
+        String unfinished = resource.isPending() ? " (has an unfinished change)" : "";
+        out.append(style.bold("# " + ControlCharacters.escapeName(resource.address()) + unfinished))
                 .append('\n');
-        out.append(recorded.address().kind())
+        out.append(resource.address().kind())
                 .append(" \"")
-                .append(recorded.address().name())
+                .append(resource.address().name())
                 .append("\" {\n");
-        new DiffRowRenderer(paint, out).write(DiffRows.whole("", recorded.spec()), 3);
-        if (!recorded.outputs().entries().isEmpty()) {
+        new DiffRowRenderer(style, out).write(DiffRows.ofValue("", resource.spec()), 3);
+        if (!resource.outputs().entries().isEmpty()) {
             out.append("\n    # outputs\n");
-            new DiffRowRenderer(paint, out).write(DiffRows.whole("", recorded.outputs()), 3);
+            new DiffRowRenderer(style, out).write(DiffRows.ofValue("", resource.outputs()), 3);
         }
         return out.append("}\n").toString();
     }

@@ -30,13 +30,13 @@ import java.util.SortedMap;
  * runs.
  */
 public final class JsonProgress implements ProgressDisplay {
-    private static final Duration SILENCE = Duration.ofSeconds(10);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
 
     private final PrintWriter out;
     private final InstantSource clock;
     private final RunningSteps running = new RunningSteps();
     private final Map<Address, String> actions = new HashMap<>();
-    private final Map<Address, Instant> begun = new HashMap<>();
+    private final Map<Address, Instant> startTimes = new HashMap<>();
 
     public JsonProgress(PrintWriter out, InstantSource clock) {
         this.out = out;
@@ -44,8 +44,8 @@ public final class JsonProgress implements ProgressDisplay {
     }
 
     /** Prints the version message, which is the first line of every stream. */
-    public synchronized void version(String version) {
-        print(
+    public synchronized void printVersion(String version) {
+        writeLine(
                 "info",
                 "skep " + version,
                 "version",
@@ -53,62 +53,62 @@ public final class JsonProgress implements ProgressDisplay {
     }
 
     /** Prints a diagnostic, with a source snippet if one is available. */
-    public synchronized void diagnostic(Diagnostic diagnostic, Sources sources) {
-        diagnostic(diagnostic, sources, JsonWriter.object());
+    public synchronized void printDiagnostic(Diagnostic diagnostic, Sources sources) {
+        printDiagnostic(diagnostic, sources, JsonWriter.object());
     }
 
     /** Prints a diagnostic with extra fields that identify the test file and run. */
-    public synchronized void diagnostic(Diagnostic diagnostic, Sources sources, JsonWriter.Fields where) {
+    public synchronized void printDiagnostic(Diagnostic diagnostic, Sources sources, JsonWriter.Fields location) {
         boolean error = diagnostic.severity() == Severity.ERROR;
-        JsonWriter.Fields more = JsonWriter.object().with("diagnostic", JsonFragments.diagnostic(diagnostic, sources));
-        more.map().putAll(where.map());
-        print(error ? "error" : "warn", (error ? "Error: " : "Warning: ") + diagnostic.summary(), "diagnostic", more);
+        JsonWriter.Fields extraFields = JsonWriter.object().with("diagnostic", JsonFragments.diagnostic(diagnostic, sources));
+        extraFields.map().putAll(location.map());
+        writeLine(error ? "error" : "warn", (error ? "Error: " : "Warning: ") + diagnostic.summary(), "diagnostic", extraFields);
     }
 
     /** Prints a message of any type. The given fields follow the common ones. */
-    public synchronized void line(String message, String type, JsonWriter.Fields more) {
-        print("info", message, type, more);
+    public synchronized void printMessage(String message, String type, JsonWriter.Fields extraFields) {
+        writeLine("info", message, type, extraFields);
     }
 
     /**
      * Prints the drift, the planned changes, their summary and the output changes.
      *
-     * @param known the outputs after the last apply
+     * @param priorOutputs the outputs after the last apply
      */
-    public synchronized void plan(Plan plan, SortedMap<String, Value> known) {
-        plan.drift().forEach(change -> change("resource_drift", "Drift detected", change, plan));
+    public synchronized void printPlan(Plan plan, SortedMap<String, Value> priorOutputs) {
+        plan.drift().forEach(change -> printChange("resource_drift", "Drift detected", change, plan));
         for (Change change : plan.changes()) {
             String action = ActionReason.action(change, plan);
             if (!action.equals("noop")) {
-                change("planned_change", "Plan to " + action, change, plan);
+                printChange("planned_change", "Plan to " + action, change, plan);
             }
         }
         PlanSummary summary = PlanSummary.of(plan);
-        summary("Plan: " + summary.text(), summary, "plan");
-        JsonWriter.Fields outputs = PlanJson.outputActions(plan, known);
+        printSummary("Plan: " + summary.plannedText(), summary, "plan");
+        JsonWriter.Fields outputs = PlanJson.outputActions(plan, priorOutputs);
         if (!outputs.map().isEmpty()) {
-            outputs(outputs);
+            printOutputs(outputs);
         }
     }
 
     /** Remembers the action of each resource in the plan for later events. Prints nothing. */
-    public synchronized void begins(Plan plan) {
+    public synchronized void applyStarted(Plan plan) {
         plan.changes().stream()
                 .filter(change -> !(change instanceof Change.NoOp))
                 .forEach(change -> actions.put(change.address(), JsonFragments.action(change)));
     }
 
     /** Prints the summary of a completed apply. */
-    public synchronized void applied(PlanSummary summary, String operation) {
-        summary("Apply complete! Resources: " + summary.done(), summary, operation);
+    public synchronized void applyCompleted(PlanSummary summary, String operation) {
+        printSummary("Apply complete! Resources: " + summary.appliedText(), summary, operation);
     }
 
-    public synchronized void outputs(SortedMap<String, Value> outputs) {
-        outputs(PlanJson.outputs(outputs));
+    public synchronized void printOutputs(SortedMap<String, Value> outputs) {
+        printOutputs(PlanJson.outputs(outputs));
     }
 
-    private void outputs(JsonWriter.Fields outputs) {
-        print(
+    private void printOutputs(JsonWriter.Fields outputs) {
+        writeLine(
                 "info",
                 "Outputs: " + outputs.map().size(),
                 "outputs",
@@ -116,46 +116,46 @@ public final class JsonProgress implements ProgressDisplay {
     }
 
     @Override
-    public synchronized void say(String text) {
-        print("info", text, "log", JsonWriter.object());
+    public synchronized void print(String text) {
+        writeLine("info", text, "log", JsonWriter.object());
     }
 
     @Override
-    public synchronized void on(Event event) {
-        running.note(event, clock.instant());
+    public synchronized void onEvent(Event event) {
+        running.track(event, clock.instant());
         switch (event) {
-            case Event.LookStarted(Address address) ->
-                print(
+            case Event.RefreshStarted(Address address) ->
+                writeLine(
                         "info",
                         address + ": Refreshing state...",
                         "refresh_start",
                         hook(JsonWriter.object().with("resource", JsonFragments.resource(address))));
-            case Event.LookEnded(Address address, Duration _) ->
-                print(
+            case Event.RefreshFinished(Address address, Duration _) ->
+                writeLine(
                         "info",
                         address + ": Refresh complete",
                         "refresh_complete",
                         hook(JsonWriter.object().with("resource", JsonFragments.resource(address))));
-            case Event.StepStarted(String _, Step step) -> started(step);
-            case Event.StepLine(String _, Step step, String line) -> progress(step, "running", TextSanitizer.line(line));
-            case Event.StepDone(String _, Step step, Duration _) -> progress(step, "done", step.title());
+            case Event.StepStarted(String _, Step step) -> printStarted(step);
+            case Event.StepProgress(String _, Step step, String line) -> printProgress(step, "running", TextSanitizer.lastLine(line));
+            case Event.StepCompleted(String _, Step step, Duration _) -> printProgress(step, "done", step.title());
             case Event.StepFailed(String _, Step step, String error, Duration _) ->
-                act(
+                printHook(
                         "error",
                         "apply_errored",
                         step.address(),
-                        TextSanitizer.lines(error),
+                        TextSanitizer.allLines(error),
                         JsonWriter.object().with("step", step.title()));
-            case Event.Settled(Address address, String _) ->
-                act("info", "apply_complete", address, "done", JsonWriter.object());
-            case Event.Stopping(int left) -> print("warn", "Stopping. Steps still running: " + left, "log", JsonWriter.object());
+            case Event.ChangeCompleted(Address address, String _) ->
+                printHook("info", "apply_complete", address, "done", JsonWriter.object());
+            case Event.Stopping(int stillRunning) -> writeLine("warn", "Stopping. Steps still running: " + stillRunning, "log", JsonWriter.object());
         }
     }
 
     @Override
     public synchronized void tick() {
-        running.overdue(SILENCE, clock.instant())
-                .forEach(act -> progress(act.step(), "running", act.step().title()));
+        running.overdue(HEARTBEAT_INTERVAL, clock.instant())
+                .forEach(runningStep -> printProgress(runningStep.step(), "running", runningStep.step().title()));
     }
 
     @Override
@@ -163,15 +163,15 @@ public final class JsonProgress implements ProgressDisplay {
         out.flush();
     }
 
-    private void started(Step step) {
-        if (begun.putIfAbsent(step.address(), clock.instant()) == null) {
-            act("info", "apply_start", step.address(), "started", JsonWriter.object());
+    private void printStarted(Step step) {
+        if (startTimes.putIfAbsent(step.address(), clock.instant()) == null) {
+            printHook("info", "apply_start", step.address(), "started", JsonWriter.object());
         }
-        progress(step, "started", step.title());
+        printProgress(step, "started", step.title());
     }
 
-    private void progress(Step step, String state, String message) {
-        act(
+    private void printProgress(Step step, String state, String message) {
+        printHook(
                 "info",
                 "apply_progress",
                 step.address(),
@@ -179,7 +179,7 @@ public final class JsonProgress implements ProgressDisplay {
                 JsonWriter.object().with("step", step.title()).with("state", state));
     }
 
-    private void act(String level, String type, Address address, String message, JsonWriter.Fields more) {
+    private void printHook(String level, String type, Address address, String message, JsonWriter.Fields extraFields) {
         Instant now = clock.instant();
         JsonWriter.Fields fields = JsonWriter.object()
                 .with("resource", JsonFragments.resource(address))
@@ -187,47 +187,47 @@ public final class JsonProgress implements ProgressDisplay {
                 .withIf(
                         !type.equals("apply_start"),
                         "elapsed_seconds",
-                        Duration.between(begun.getOrDefault(address, now), now).toSeconds());
-        fields.map().putAll(more.map());
-        print(level, address + ": " + message, type, hook(fields));
+                        Duration.between(startTimes.getOrDefault(address, now), now).toSeconds());
+        fields.map().putAll(extraFields.map());
+        writeLine(level, address + ": " + message, type, hook(fields));
     }
 
     private static JsonWriter.Fields hook(JsonWriter.Fields fields) {
         return JsonWriter.object().with("hook", fields);
     }
 
-    private void change(String type, String message, Change change, Plan plan) {
-        boolean planned = type.equals("planned_change");
-        String reason = planned ? ActionReason.inStream(change, plan) : "";
-        String why = JsonFragments.reason(change);
+    private void printChange(String type, String message, Change change, Plan plan) {
+        boolean isPlanned = type.equals("planned_change");
+        String reason = isPlanned ? ActionReason.forStream(change, plan) : "";
+        String explanation = JsonFragments.reason(change);
         JsonWriter.Fields fields = JsonWriter.object().with("resource", JsonFragments.resource(change.address()));
-        if (planned) {
-            Address from = plan.terms().moves().get(change.address());
+        if (isPlanned) {
+            Address from = plan.metadata().moves().get(change.address());
             if (from != null) {
                 fields.with("previous_resource", JsonFragments.resource(from));
             }
         }
-        fields.with("action", planned ? ActionReason.action(change, plan) : JsonFragments.action(change))
+        fields.with("action", isPlanned ? ActionReason.action(change, plan) : JsonFragments.action(change))
                 .withIf(!reason.isEmpty(), "reason", reason)
-                .withIf(!why.isEmpty(), "why", why);
-        String id = plan.terms().imported().get(change.address());
-        if (planned && id != null) {
+                .withIf(!explanation.isEmpty(), "why", explanation);
+        String id = plan.metadata().imports().get(change.address());
+        if (isPlanned && id != null) {
             fields.with("importing", JsonWriter.object().with("id", id));
         }
-        print("info", change.address() + ": " + message, type, JsonWriter.object().with("change", fields));
+        writeLine("info", change.address() + ": " + message, type, JsonWriter.object().with("change", fields));
     }
 
-    private void summary(String message, PlanSummary summary, String operation) {
+    private void printSummary(String message, PlanSummary summary, String operation) {
         JsonWriter.Fields changes = JsonWriter.object()
                 .with("add", summary.add())
                 .with("change", summary.change())
                 .with("import", summary.imports())
                 .with("remove", summary.destroy())
                 .with("operation", operation);
-        print("info", message, "change_summary", JsonWriter.object().with("changes", changes));
+        writeLine("info", message, "change_summary", JsonWriter.object().with("changes", changes));
     }
 
-    private void print(String level, String message, String type, JsonWriter.Fields more) {
+    private void writeLine(String level, String message, String type, JsonWriter.Fields extraFields) {
         JsonWriter.Fields line = JsonWriter.object()
                 .with("@level", level)
                 .with("@message", message)
@@ -236,8 +236,8 @@ public final class JsonProgress implements ProgressDisplay {
                         "@timestamp",
                         clock.instant().truncatedTo(ChronoUnit.MICROS).toString())
                 .with("type", type);
-        line.map().putAll(more.map());
-        out.println(JsonWriter.text(line));
+        line.map().putAll(extraFields.map());
+        out.println(JsonWriter.toJson(line));
         out.flush();
     }
 }

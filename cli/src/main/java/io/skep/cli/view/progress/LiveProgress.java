@@ -18,48 +18,48 @@ import java.util.List;
  * resized.
  */
 public final class LiveProgress implements ProgressDisplay {
-    private static final int MOST_ROWS = 16;
+    private static final int MAX_ROWS = 16;
     private static final String SPINNER = "|/-\\";
     private static final String NO_WRAP = "\u001b[?7l";
     private static final String WRAP = "\u001b[?7h";
     private static final String CLEAR_BELOW = "\r\u001b[J";
 
     private final PrintWriter out;
-    private final AnsiStyle paint;
+    private final AnsiStyle style;
     private final InstantSource clock;
-    private final StepMessages text;
+    private final StepMessages messages;
     private final RunningSteps running = new RunningSteps();
-    private int rows;
-    private int turn;
+    private int drawnRows;
+    private int spinnerFrame;
     private boolean closed;
 
-    public LiveProgress(PrintWriter out, AnsiStyle paint, InstantSource clock) {
+    public LiveProgress(PrintWriter out, AnsiStyle style, InstantSource clock) {
         this.out = EscapingWriter.unescaped(out);
-        this.paint = paint;
+        this.style = style;
         this.clock = clock;
-        this.text = new StepMessages(paint);
+        this.messages = new StepMessages(style);
     }
 
     @Override
-    public synchronized void on(Event event) {
-        running.note(event, clock.instant());
+    public synchronized void onEvent(Event event) {
+        running.track(event, clock.instant());
         switch (event) {
-            case Event.LookStarted _, Event.LookEnded _, Event.StepStarted _, Event.Settled _ -> {}
-            case Event.StepLine line -> text.lasting(line).ifPresent(this::draw);
-            case Event.StepDone done -> draw(text.done(done));
-            case Event.StepFailed failed -> draw(text.failed(failed));
-            case Event.Stopping stopping -> draw(text.stopping(stopping));
+            case Event.RefreshStarted _, Event.RefreshFinished _, Event.StepStarted _, Event.ChangeCompleted _ -> {}
+            case Event.StepProgress line -> messages.persistentLine(line).ifPresent(this::draw);
+            case Event.StepCompleted done -> draw(messages.done(done));
+            case Event.StepFailed failed -> draw(messages.failed(failed));
+            case Event.Stopping stopping -> draw(messages.stopping(stopping));
         }
     }
 
     @Override
-    public synchronized void say(String words) {
-        draw(words);
+    public synchronized void print(String text) {
+        draw(text);
     }
 
     @Override
     public synchronized void tick() {
-        turn++;
+        spinnerFrame++;
         draw("");
     }
 
@@ -69,51 +69,51 @@ public final class LiveProgress implements ProgressDisplay {
         draw("");
     }
 
-    private void draw(String above) {
+    private void draw(String finishedText) {
         Instant now = clock.instant();
         StringBuilder frame = new StringBuilder();
-        if (rows > 0) {
-            frame.append("\u001b[").append(rows).append('A').append(CLEAR_BELOW);
+        if (drawnRows > 0) {
+            frame.append("\u001b[").append(drawnRows).append('A').append(CLEAR_BELOW);
         }
-        if (closed || !above.isEmpty() || !running.acts().isEmpty()) {
-            running.lookedLine(now)
-                    .ifPresent(line -> frame.append(escaped(line)).append('\n'));
+        if (closed || !finishedText.isEmpty() || !running.steps().isEmpty()) {
+            running.takeRefreshSummary(now)
+                    .ifPresent(line -> frame.append(escape(line)).append('\n'));
         }
-        if (!above.isEmpty()) {
-            frame.append(escaped(above.stripTrailing())).append('\n');
+        if (!finishedText.isEmpty()) {
+            frame.append(escape(finishedText.stripTrailing())).append('\n');
         }
-        List<String> live = closed ? List.of() : live(now);
-        live.forEach(
-                line -> frame.append(NO_WRAP).append(escaped(line)).append(WRAP).append('\n'));
-        rows = live.size();
+        List<String> lines = closed ? List.of() : liveLines(now);
+        lines.forEach(
+                line -> frame.append(NO_WRAP).append(escape(line)).append(WRAP).append('\n'));
+        drawnRows = lines.size();
         if (!frame.isEmpty()) {
             out.print(frame);
             out.flush();
         }
     }
 
-    private String escaped(String text) {
-        return ControlCharacters.escape(text, () -> paint == AnsiStyle.COLOURED);
+    private String escape(String text) {
+        return ControlCharacters.escape(text, () -> style == AnsiStyle.COLORED);
     }
 
-    private List<String> live(Instant now) {
-        String wheel = paint.cyan(String.valueOf(SPINNER.charAt(turn % SPINNER.length())));
+    private List<String> liveLines(Instant now) {
+        String spinner = style.cyan(String.valueOf(SPINNER.charAt(spinnerFrame % SPINNER.length())));
         List<String> lines = new ArrayList<>();
-        if (running.looking()) {
-            lines.add(wheel + " " + running.lookingLine(now));
+        if (running.isRefreshing()) {
+            lines.add(spinner + " " + running.refreshProgress(now));
         }
-        List<RunningSteps.Act> acts = running.acts();
-        acts.stream().limit(MOST_ROWS).forEach(act -> lines.add(wheel + " " + row(act, now)));
-        if (acts.size() > MOST_ROWS) {
-            lines.add("  and " + (acts.size() - MOST_ROWS) + " more");
+        List<RunningSteps.RunningStep> steps = running.steps();
+        steps.stream().limit(MAX_ROWS).forEach(runningStep -> lines.add(spinner + " " + formatRow(runningStep, now)));
+        if (steps.size() > MAX_ROWS) {
+            lines.add("  and " + (steps.size() - MAX_ROWS) + " more");
         }
         return lines;
     }
 
-    private String row(RunningSteps.Act act, Instant now) {
-        String seconds = DurationFormat.soFar(Duration.between(act.since(), now));
-        String said = act.said().isEmpty() ? "" : "  " + paint.faint(act.said());
-        return paint.bold(ControlCharacters.escapeName(act.step().address()) + ":") + " "
-                + act.step().title() + "  " + seconds + said;
+    private String formatRow(RunningSteps.RunningStep runningStep, Instant now) {
+        String elapsed = DurationFormat.elapsed(Duration.between(runningStep.startedAt(), now));
+        String lastOutput = runningStep.lastOutput().isEmpty() ? "" : "  " + style.faint(runningStep.lastOutput());
+        return style.bold(ControlCharacters.escapeName(runningStep.step().address()) + ":") + " "
+                + runningStep.step().title() + "  " + elapsed + lastOutput;
     }
 }

@@ -12,66 +12,66 @@ import java.time.InstantSource;
  * ten seconds while work is in progress.
  */
 public final class PlainProgress implements ProgressDisplay {
-    private static final Duration SILENCE = Duration.ofSeconds(10);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
 
     private final PrintWriter out;
     private final InstantSource clock;
-    private final StepMessages text;
+    private final StepMessages messages;
     private final RunningSteps running = new RunningSteps();
-    private Instant lookShown = Instant.MAX;
+    private Instant refreshShownAt = Instant.MAX;
 
-    public PlainProgress(PrintWriter out, AnsiStyle paint, InstantSource clock) {
+    public PlainProgress(PrintWriter out, AnsiStyle style, InstantSource clock) {
         this.out = out;
         this.clock = clock;
-        this.text = new StepMessages(paint);
+        this.messages = new StepMessages(style);
     }
 
     @Override
-    public synchronized void on(Event event) {
+    public synchronized void onEvent(Event event) {
         Instant now = clock.instant();
-        running.note(event, now);
+        running.track(event, now);
         switch (event) {
-            case Event.LookStarted _ -> lookShown = lookShown.equals(Instant.MAX) ? now : lookShown;
-            case Event.LookEnded _, Event.Settled _ -> {}
-            case Event.StepLine line -> text.lasting(line).ifPresent(this::print);
-            case Event.StepStarted started -> print(text.begun(started));
-            case Event.StepDone done -> print(text.done(done));
-            case Event.StepFailed failed -> print(text.failed(failed));
-            case Event.Stopping stopping -> print(text.stopping(stopping));
+            case Event.RefreshStarted _ -> refreshShownAt = refreshShownAt.equals(Instant.MAX) ? now : refreshShownAt;
+            case Event.RefreshFinished _, Event.ChangeCompleted _ -> {}
+            case Event.StepProgress line -> messages.persistentLine(line).ifPresent(this::printLine);
+            case Event.StepStarted started -> printLine(messages.started(started));
+            case Event.StepCompleted done -> printLine(messages.done(done));
+            case Event.StepFailed failed -> printLine(messages.failed(failed));
+            case Event.Stopping stopping -> printLine(messages.stopping(stopping));
         }
     }
 
     @Override
-    public synchronized void say(String words) {
-        print(words.stripTrailing());
+    public synchronized void print(String text) {
+        printLine(text.stripTrailing());
     }
 
     @Override
     public synchronized void tick() {
         Instant now = clock.instant();
-        if (running.looking() && !lookShown.plus(SILENCE).isAfter(now)) {
-            lookShown = now;
-            out.println(running.lookingLine(now));
+        if (running.isRefreshing() && !refreshShownAt.plus(HEARTBEAT_INTERVAL).isAfter(now)) {
+            refreshShownAt = now;
+            out.println(running.refreshProgress(now));
         }
-        running.overdue(SILENCE, now).forEach(act -> out.println(text.runs(act, Duration.between(act.since(), now))));
+        running.overdue(HEARTBEAT_INTERVAL, now).forEach(runningStep -> out.println(messages.stillRunning(runningStep, Duration.between(runningStep.startedAt(), now))));
         out.flush();
     }
 
     @Override
     public synchronized void close() {
-        looked();
+        printRefreshSummary();
         out.flush();
     }
 
-    private void print(String words) {
-        looked();
-        out.println(words);
+    private void printLine(String text) {
+        printRefreshSummary();
+        out.println(text);
         out.flush();
     }
 
-    private void looked() {
-        running.lookedLine(clock.instant()).ifPresent(line -> {
-            lookShown = Instant.MAX;
+    private void printRefreshSummary() {
+        running.takeRefreshSummary(clock.instant()).ifPresent(line -> {
+            refreshShownAt = Instant.MAX;
             out.println(line);
         });
     }

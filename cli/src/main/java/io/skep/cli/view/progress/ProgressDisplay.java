@@ -8,13 +8,13 @@ import java.time.InstantSource;
 /**
  * Shows the progress of a refresh or an apply. Events may arrive from any thread.
  *
- * <p>While a display is open, a command must print everything through {@link #say}, so that its output does not end up
+ * <p>While a display is open, a command must print everything through {@link #print}, so that its output does not end up
  * in a line that is being redrawn.
  */
 public interface ProgressDisplay extends EventListener, AutoCloseable {
 
     /** Prints permanent text, which may span several lines. */
-    void say(String text);
+    void print(String text);
 
     /** Updates the elapsed times. A {@link Ticker} calls this periodically. */
     void tick();
@@ -25,8 +25,8 @@ public interface ProgressDisplay extends EventListener, AutoCloseable {
 
     /** Returns live progress for an interactive terminal, and plain lines for anything else. */
     static ProgressDisplay of(Terminal terminal, PrintWriter out, InstantSource clock) {
-        return terminal.writes()
-                ? new LiveProgress(out, terminal.paint(), clock)
-                : new PlainProgress(out, terminal.paint(), clock);
+        return terminal.interactiveOutput()
+                ? new LiveProgress(out, terminal.style(), clock)
+                : new PlainProgress(out, terminal.style(), clock);
     }
 }

@@ -21,86 +21,86 @@ final class RunningSteps {
     /**
      * A running step.
      *
-     * @param said the last line that the step logged, initially empty
+     * @param lastOutput the last line that the step logged, initially empty
      */
-    record Act(Step step, Instant since, Instant shown, String said) {
-        Act saying(String line) {
-            return new Act(step, since, shown, line);
+    record RunningStep(Step step, Instant startedAt, Instant lastShownAt, String lastOutput) {
+        RunningStep withOutput(String line) {
+            return new RunningStep(step, startedAt, lastShownAt, line);
         }
 
-        Act shownAt(Instant now) {
-            return new Act(step, since, now, said);
+        RunningStep withShownAt(Instant now) {
+            return new RunningStep(step, startedAt, now, lastOutput);
         }
     }
 
-    private final Map<String, Act> acts = new LinkedHashMap<>();
-    private int looksBegun;
-    private int looksEnded;
-    private Optional<Instant> lookingSince = Optional.empty();
+    private final Map<String, RunningStep> steps = new LinkedHashMap<>();
+    private int refreshesStarted;
+    private int refreshesFinished;
+    private Optional<Instant> refreshStartedAt = Optional.empty();
 
-    void note(Event event, Instant now) {
+    void track(Event event, Instant now) {
         switch (event) {
-            case Event.LookStarted _ -> {
-                lookingSince = lookingSince.or(() -> Optional.of(now));
-                looksBegun++;
+            case Event.RefreshStarted _ -> {
+                refreshStartedAt = refreshStartedAt.or(() -> Optional.of(now));
+                refreshesStarted++;
             }
-            case Event.LookEnded _ -> looksEnded++;
-            case Event.StepStarted(String id, Step step) -> acts.put(id, new Act(step, now, now, ""));
-            case Event.StepLine(String id, Step _, String line) ->
-                acts.computeIfPresent(id, (_, act) -> act.saying(TextSanitizer.line(line)));
-            case Event.StepDone(String id, Step _, Duration _) -> acts.remove(id);
-            case Event.StepFailed(String id, Step _, String _, Duration _) -> acts.remove(id);
-            case Event.Settled _, Event.Stopping _ -> {}
+            case Event.RefreshFinished _ -> refreshesFinished++;
+            case Event.StepStarted(String id, Step step) -> steps.put(id, new RunningStep(step, now, now, ""));
+            case Event.StepProgress(String id, Step _, String line) ->
+                steps.computeIfPresent(id, (_, running) -> running.withOutput(TextSanitizer.lastLine(line)));
+            case Event.StepCompleted(String id, Step _, Duration _) -> steps.remove(id);
+            case Event.StepFailed(String id, Step _, String _, Duration _) -> steps.remove(id);
+            case Event.ChangeCompleted _, Event.Stopping _ -> {}
         }
     }
 
     /** Returns the running steps, oldest first. */
-    List<Act> acts() {
-        return new ArrayList<>(acts.values());
+    List<RunningStep> steps() {
+        return new ArrayList<>(steps.values());
     }
 
     /** Returns the steps that have not been shown for the given interval, and marks them as shown. */
-    List<Act> overdue(Duration silence, Instant now) {
-        List<Act> overdue = new ArrayList<>();
-        acts.replaceAll((_, act) -> {
-            if (Duration.between(act.shown(), now).compareTo(silence) < 0) {
-                return act;
+    List<RunningStep> overdue(Duration interval, Instant now) {
+        List<RunningStep> overdue = new ArrayList<>();
+        steps.replaceAll((_, running) -> {
+            if (Duration.between(running.lastShownAt(), now).compareTo(interval) < 0) {
+                return running;
             }
-            overdue.add(act);
-            return act.shownAt(now);
+            overdue.add(running);
+            return running.withShownAt(now);
         });
         return overdue;
     }
 
-    boolean looking() {
-        return looksBegun > looksEnded;
+    boolean isRefreshing() {
+        return refreshesStarted > refreshesFinished;
     }
 
     /** Returns the progress of a running refresh, such as {@code Refreshing 11 resources, 4 done [3s]}. */
-    String lookingLine(Instant now) {
-        return "Refreshing " + things(looksBegun) + ", " + looksEnded + " done [" + DurationFormat.soFar(lookedFor(now)) + "]";
+    String refreshProgress(Instant now) {
+        return "Refreshing " + resourceCount(refreshesStarted) + ", " + refreshesFinished + " done [" + DurationFormat.elapsed(refreshDuration(now)) + "]";
     }
 
     /**
      * Returns the summary of a finished refresh, such as {@code Refreshed 11 resources in 1.2s.}, and resets the
      * counters. Returns empty if nothing was refreshed or the refresh is still running.
      */
-    Optional<String> lookedLine(Instant now) {
-        if (looksEnded == 0 || looking()) {
+    Optional<String> takeRefreshSummary(Instant now) {
+        if (refreshesFinished == 0 || isRefreshing()) {
             return Optional.empty();
         }
-        String line = "Refreshed " + things(looksEnded) + " in " + DurationFormat.inAll(lookedFor(now)) + ".";
-        looksBegun = 0;
-        looksEnded = 0;
-        lookingSince = Optional.empty();
+        String line = "Refreshed " + resourceCount(refreshesFinished) + " in " + DurationFormat.total(refreshDuration(now)) + ".";
+        refreshesStarted = 0;
+        refreshesFinished = 0;
+        refreshStartedAt = Optional.empty();
         return Optional.of(line);
     }
 
-    private Duration lookedFor(Instant now) {
-        return lookingSince.map(since -> Duration.between(since, now)).orElse(Duration.ZERO);
+    private Duration refreshDuration(Instant now) {
+        return refreshStartedAt.map(since -> Duration.between(since, now)).orElse(Duration.ZERO);
     }
 
-    private static String things(int count) {
+    private static String resourceCount(int count) {
         return count + (count == 1 ? " resource" : " resources");
     }
 }

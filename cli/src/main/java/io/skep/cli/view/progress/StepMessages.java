@@ -11,50 +11,50 @@ import java.util.Optional;
 
 /** Formats the messages about steps that the live and plain displays share. */
 final class StepMessages {
-    private final AnsiStyle paint;
+    private final AnsiStyle style;
 
-    StepMessages(AnsiStyle paint) {
-        this.paint = paint;
+    StepMessages(AnsiStyle style) {
+        this.style = style;
     }
 
-    String begun(Event.StepStarted event) {
-        return subject(event.step()) + event.step().title() + " ...";
+    String started(Event.StepStarted event) {
+        return prefix(event.step()) + event.step().title() + " ...";
     }
 
-    String runs(RunningSteps.Act act, Duration elapsed) {
-        String said = act.said().isEmpty() ? "" : " " + act.said();
-        return subject(act.step()) + act.step().title() + " ... [" + DurationFormat.soFar(elapsed) + " elapsed]" + said;
+    String stillRunning(RunningSteps.RunningStep runningStep, Duration elapsed) {
+        String lastOutput = runningStep.lastOutput().isEmpty() ? "" : " " + runningStep.lastOutput();
+        return prefix(runningStep.step()) + runningStep.step().title() + " ... [" + DurationFormat.elapsed(elapsed) + " elapsed]" + lastOutput;
     }
 
     /**
      * Returns a step's output line if it is a warning or a note, which must stay on screen. Other lines are progress,
      * of which only the latest is shown.
      */
-    Optional<String> lasting(Event.StepLine event) {
-        String line = TextSanitizer.line(event.line());
+    Optional<String> persistentLine(Event.StepProgress event) {
+        String line = TextSanitizer.lastLine(event.line());
         if (line.startsWith("warning: ")) {
-            return Optional.of(subject(event.step()) + paint.yellow(line));
+            return Optional.of(prefix(event.step()) + style.yellow(line));
         }
-        return line.startsWith("note: ") ? Optional.of(subject(event.step()) + line) : Optional.empty();
+        return line.startsWith("note: ") ? Optional.of(prefix(event.step()) + line) : Optional.empty();
     }
 
-    String done(Event.StepDone event) {
-        return subject(event.step()) + event.step().title() + ": " + paint.green("done") + " after "
-                + DurationFormat.inAll(event.took());
+    String done(Event.StepCompleted event) {
+        return prefix(event.step()) + event.step().title() + ": " + style.green("done") + " after "
+                + DurationFormat.total(event.elapsed());
     }
 
     String failed(Event.StepFailed event) {
-        String error = TextSanitizer.lines(event.error()).indent(2).stripTrailing();
-        return subject(event.step()) + event.step().title() + ": " + paint.red("failed") + " after "
-                + DurationFormat.inAll(event.took()) + "\n" + error;
+        String error = TextSanitizer.allLines(event.error()).indent(2).stripTrailing();
+        return prefix(event.step()) + event.step().title() + ": " + style.red("failed") + " after "
+                + DurationFormat.total(event.elapsed()) + "\n" + error;
     }
 
     String stopping(Event.Stopping event) {
-        String running = event.running() == 1 ? "1 running step" : event.running() + " running steps";
-        return paint.bold("Stopping.") + " Waiting for " + running + " to finish. " + "No new steps will start, and steps that are only waiting are canceled. " + "Press Ctrl-C again to abort the running steps.";
+        String running = event.runningSteps() == 1 ? "1 running step" : event.runningSteps() + " running steps";
+        return style.bold("Stopping.") + " Waiting for " + running + " to finish. " + "No new steps will start, and steps that are only waiting are canceled. " + "Press Ctrl-C again to abort the running steps.";
     }
 
-    private String subject(Step step) {
-        return paint.bold(ControlCharacters.escapeName(step.address()) + ":") + " ";
+    private String prefix(Step step) {
+        return style.bold(ControlCharacters.escapeName(step.address()) + ":") + " ";
     }
 }

@@ -10,14 +10,14 @@ public final class Ticker implements AutoCloseable {
         this.thread = thread;
     }
 
-    public static Ticker start(ProgressDisplay screen, Duration period) {
+    public static Ticker start(ProgressDisplay display, Duration period) {
         return new Ticker(Thread.ofPlatform().daemon().name("screen").start(() -> {
             try {
                 while (true) {
                     Thread.sleep(period);
-                    screen.tick();
+                    display.tick();
                 }
-            } catch (InterruptedException closed) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         }));

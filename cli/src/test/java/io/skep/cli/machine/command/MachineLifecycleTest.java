@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.cli.context.CommandContext;
-import io.skep.cli.machine.Desk;
 import io.skep.cli.machine.DockerMachine;
+import io.skep.cli.machine.MachineCliFixture;
 import io.skep.cli.machine.args.MachineFlag;
-import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.host.DriverMapping;
 import io.skep.cli.machine.host.MachineLifecycle;
 import io.skep.cli.machine.host.MachineState;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
@@ -45,20 +45,20 @@ class MachineLifecycleTest {
 
     private final InMemoryCloud cloud = new InMemoryCloud();
     private ServerSocket engine;
-    private MachineInvocation call;
+    private MachineInvocation invocation;
     private MachineLifecycle lifecycle;
 
     @BeforeEach
     void configure_a_machine() throws Exception {
         engine = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"));
-        CommandContext around = new Desk(store).around();
-        ParsedArguments globals = ParsedArguments.of(DockerMachine.GLOBALS, List.of(), around.environment(), false);
-        call = new MachineInvocation("docker-machine", globals, new MachineCreateCommand(), globals, List.of(), around, Optional.empty());
+        CommandContext context = new MachineCliFixture(store).context();
+        ParsedArguments globals = ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
+        invocation = new MachineInvocation("docker-machine", globals, new MachineCreateCommand(), globals, List.of(), context, Optional.empty());
         DriverMapping mapping = new InMemoryMapping();
         MachineConfig machine = MachineConfig.of("web", "cloud", new LinkedHashMap<>(), new LinkedHashMap<>());
         mapping.configure(machine, globals);
-        call.store().save(machine);
-        lifecycle = new MachineLifecycle(call, mapping, machine);
+        invocation.store().save(machine);
+        lifecycle = new MachineLifecycle(invocation, mapping, machine);
     }
 
     @AfterEach
@@ -73,7 +73,7 @@ class MachineLifecycleTest {
 
         lifecycle.create();
 
-        MachineConfig stored = call.store().load("web");
+        MachineConfig stored = invocation.store().load("web");
         assertThat(stored.text("Driver", "IPAddress")).isEqualTo("127.0.0.1");
         assertThat(stored.text("Driver", "SSHUser")).isEqualTo("admin");
         assertThat(stored.text("Driver", "SSHKeyPath")).isEqualTo("/keys/web");
@@ -105,7 +105,7 @@ class MachineLifecycleTest {
 
         lifecycle.start();
 
-        assertThat(call.store().load("web").number("Driver", "SSHPort")).isEqualTo(2222);
+        assertThat(invocation.store().load("web").number("Driver", "SSHPort")).isEqualTo(2222);
         assertThat(Files.readString(store.resolve("machines/web/known_hosts"))).startsWith("[127.0.0.1]:2222 ");
     }
 
@@ -170,9 +170,9 @@ class MachineLifecycleTest {
         }
 
         @Override
-        public void power(Site site, HostTag tag, Power wanted) {
-            calls.add(wanted.name());
-            running = wanted == Power.ON;
+        public void setPower(Site site, HostTag tag, Power desired) {
+            calls.add(desired.name());
+            running = desired == Power.ON;
         }
 
         @Override

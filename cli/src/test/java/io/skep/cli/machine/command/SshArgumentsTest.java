@@ -3,11 +3,12 @@ package io.skep.cli.machine.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.context.CommandContext;
-import io.skep.cli.machine.Desk;
 import io.skep.cli.machine.DockerMachine;
-import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.MachineCliFixture;
 import io.skep.cli.machine.args.MachineUsageException;
 import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,18 +28,18 @@ class SshArgumentsTest {
 
     @Test
     void keeps_the_host_key_when_the_address_changes() throws Exception {
-        Path known = known("web", "10.0.0.1 ssh-ed25519 AAAA\n");
+        Path knownHosts = writeKnownHosts("web", "10.0.0.1 ssh-ed25519 AAAA\n");
 
-        assertThat(SshArguments.options(List.of(words("web", "10.0.0.2"))))
-                .contains("Port=22", "StrictHostKeyChecking=yes", "UserKnownHostsFile=\"" + known + "\"");
-        assertThat(Files.readString(known)).isEqualTo("10.0.0.2 ssh-ed25519 AAAA\n");
+        assertThat(SshArguments.options(List.of(sshArguments("web", "10.0.0.2"))))
+                .contains("Port=22", "StrictHostKeyChecking=yes", "UserKnownHostsFile=\"" + knownHosts + "\"");
+        assertThat(Files.readString(knownHosts)).isEqualTo("10.0.0.2 ssh-ed25519 AAAA\n");
     }
 
     @Test
     void uses_the_host_keys_of_both_machines_in_a_copy() throws Exception {
-        Path web = known("web", "10.0.0.1 ssh-ed25519 AAAA\n");
-        Path other = known("other", "10.0.0.2 ssh-ed25519 BBBB\n");
-        List<SshArguments> both = List.of(words("web", "10.0.0.1"), words("other", "10.0.0.2"));
+        Path web = writeKnownHosts("web", "10.0.0.1 ssh-ed25519 AAAA\n");
+        Path other = writeKnownHosts("other", "10.0.0.2 ssh-ed25519 BBBB\n");
+        List<SshArguments> both = List.of(sshArguments("web", "10.0.0.1"), sshArguments("other", "10.0.0.2"));
         assertThat(SshArguments.options(both))
                 .contains("StrictHostKeyChecking=yes", "UserKnownHostsFile=\"" + web + "\" \"" + other + "\"");
 
@@ -50,19 +51,19 @@ class SshArgumentsTest {
 
     @Test
     void builds_recursive_scp_and_rsync_commands() throws Exception {
-        String way = way("web");
-        MachineInvocation whole = call(new MachineScpCommand(), "-r", "-q");
-        assertThat(String.join(" ", MachineScpCommand.whole(whole, path("web:/srv"), path("here"))))
-                .isEqualTo("scp -3 -r -q " + way + " root@10.0.0.1:/srv here");
+        String sshOptions = storeMachine("web");
+        MachineInvocation scp = invocation(new MachineScpCommand(), "-r", "-q");
+        assertThat(String.join(" ", MachineScpCommand.scpCommand(scp, path("web:/srv"), path("here"))))
+                .isEqualTo("scp -3 -r -q " + sshOptions + " root@10.0.0.1:/srv here");
 
-        MachineInvocation delta = call(new MachineScpCommand(), "-d", "-r");
-        assertThat(MachineScpCommand.delta(delta, path("here"), path("ann@web:/srv")))
+        MachineInvocation rsync = invocation(new MachineScpCommand(), "-d", "-r");
+        assertThat(MachineScpCommand.rsyncCommand(rsync, path("here"), path("ann@web:/srv")))
                 .as("rsync strips the outer quotes")
                 .containsExactly(
                         "rsync",
                         "--progress",
                         "-e",
-                        "ssh " + way.replaceAll("(\\S+=\"[^\"]+\")", "'$1'"),
+                        "ssh " + sshOptions.replaceAll("(\\S+=\"[^\"]+\")", "'$1'"),
                         "-r",
                         "here",
                         "ann@10.0.0.1:/srv");
@@ -70,37 +71,37 @@ class SshArgumentsTest {
 
     @Test
     void passes_the_same_options_to_sshfs() throws Exception {
-        String way = way("web");
-        assertThat(String.join(" ", MachineMountCommand.mounting(path("web:/srv"), "/mnt")))
-                .isEqualTo("sshfs " + way + " root@10.0.0.1:/srv /mnt");
+        String sshOptions = storeMachine("web");
+        assertThat(String.join(" ", MachineMountCommand.sshfsCommand(path("web:/srv"), "/mnt")))
+                .isEqualTo("sshfs " + sshOptions + " root@10.0.0.1:/srv /mnt");
     }
 
     /** Stores a machine and returns the SSH options that every program must receive for it. */
-    private String way(String name) throws IOException, MachineUsageException {
-        call(new MachineSshCommand()).store().save(machine(name, "10.0.0.1"));
+    private String storeMachine(String name) throws IOException, MachineUsageException {
+        invocation(new MachineSshCommand()).store().save(machine(name, "10.0.0.1"));
         return "-F /dev/null -o LogLevel=ERROR -o PasswordAuthentication=no -o Port=22 -o IdentityFile=\"/keys/" + name
                 + "\" -o IdentitiesOnly=yes -o StrictHostKeyChecking=yes -o UserKnownHostsFile=\""
-                + known(name, "10.0.0.1 ssh-ed25519 AAAA\n") + "\"";
+                + writeKnownHosts(name, "10.0.0.1 ssh-ed25519 AAAA\n") + "\"";
     }
 
-    private RemotePath path(String typed) throws MachineUsageException {
-        return RemotePath.of(call(new MachineSshCommand()), typed);
+    private RemotePath path(String argument) throws MachineUsageException {
+        return RemotePath.parse(invocation(new MachineSshCommand()), argument);
     }
 
-    private Path known(String name, String keys) throws IOException {
-        Path folder = Files.createDirectories(store.resolve("machines").resolve(name));
-        return Files.writeString(folder.resolve("known_hosts"), keys);
+    private Path writeKnownHosts(String name, String keys) throws IOException {
+        Path directory = Files.createDirectories(store.resolve("machines").resolve(name));
+        return Files.writeString(directory.resolve("known_hosts"), keys);
     }
 
-    private SshArguments words(String name, String address) throws MachineUsageException {
-        return SshArguments.of(call(new MachineSshCommand()), machine(name, address));
+    private SshArguments sshArguments(String name, String address) throws MachineUsageException {
+        return SshArguments.of(invocation(new MachineSshCommand()), machine(name, address));
     }
 
-    private MachineInvocation call(MachineCommand command, String... words) throws MachineUsageException {
-        CommandContext around = new Desk(store).around();
-        ParsedArguments globals = ParsedArguments.of(DockerMachine.GLOBALS, List.of(), around.environment(), false);
-        ParsedArguments typed = ParsedArguments.of(command.flags(), List.of(words), around.environment(), true);
-        return new MachineInvocation("", globals, command, typed, List.of(), around, Optional.empty());
+    private MachineInvocation invocation(MachineCommand command, String... args) throws MachineUsageException {
+        CommandContext context = new MachineCliFixture(store).context();
+        ParsedArguments globals = ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
+        ParsedArguments arguments = ParsedArguments.parse(command.flags(), List.of(args), context.environment(), true);
+        return new MachineInvocation("", globals, command, arguments, List.of(), context, Optional.empty());
     }
 
     private static MachineConfig machine(String name, String address) {

@@ -65,7 +65,7 @@ class GoTemplateTest {
                 "{{join .Labels \",\"}} ~ a=b,c<d",
             })
     void renders_the_same_output_as_go(String template, String text) {
-        assertThat(GoTemplate.ofDocument(template).text(MACHINE)).isEqualTo(text);
+        assertThat(GoTemplate.parseLenient(template).render(MACHINE)).isEqualTo(text);
     }
 
     @ParameterizedTest
@@ -84,21 +84,21 @@ class GoTemplateTest {
                 "{{index .Labels 7}} ~ index out of range: 7",
             })
     void reports_template_errors(String template, String error) {
-        assertThatThrownBy(() -> GoTemplate.ofDocument(template.strip()).text(MACHINE))
+        assertThatThrownBy(() -> GoTemplate.parseLenient(template.strip()).render(MACHINE))
                 .isInstanceOf(GoTemplateException.class)
                 .hasMessageContaining(error.strip());
     }
 
     @Test
     void strict_mode_rejects_a_missing_field() {
-        assertThatThrownBy(() -> GoTemplate.ofRecord("{{.Missing}}").text(MACHINE))
+        assertThatThrownBy(() -> GoTemplate.parseStrict("{{.Missing}}").render(MACHINE))
                 .isInstanceOf(GoTemplateException.class)
                 .hasMessageContaining("can't evaluate field Missing");
     }
 
     @Test
     void prettyjson_indents_by_four_spaces_and_keeps_empty_lists_on_one_line() {
-        assertThat(GoTemplate.ofDocument("{{prettyjson .}}").text(Map.of("b", List.of(1), "a", List.of())))
+        assertThat(GoTemplate.parseLenient("{{prettyjson .}}").render(Map.of("b", List.of(1), "a", List.of())))
                 .isEqualTo("{\n    \"a\": [],\n    \"b\": [\n        1\n    ]\n}");
     }
 }

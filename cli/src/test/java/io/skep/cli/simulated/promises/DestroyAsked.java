@@ -18,7 +18,7 @@ public final class DestroyAsked implements Promise {
         Plan plan = ending.plan().get();
         return plan.changes().stream()
                 .filter(change ->
-                        (change instanceof Change.Delete && plan.wanted().containsKey(change.address()))
+                        (change instanceof Change.Delete && plan.desired().containsKey(change.address()))
                                 || (change instanceof Change.Replace replace
                                         && change.address().kind().equals("host")
                                         && !asksForAnotherImage(ending, replace)))
@@ -29,10 +29,10 @@ public final class DestroyAsked implements Promise {
     /** The only reason to replace a host that a scenario can give. */
     private static boolean asksForAnotherImage(Trial.Ending ending, Change.Replace host) {
         Shape shape = ending.shape().orElseThrow();
-        String wanted =
+        String desired =
                 shape.settings().get("image-" + shape.hosts().get(host.address().label()));
-        return wanted != null
+        return desired != null
                 && !Values.textOf(Values.entriesOf(host.before(), "settings"), "image")
-                        .equals(Optional.of(wanted));
+                        .equals(Optional.of(desired));
     }
 }

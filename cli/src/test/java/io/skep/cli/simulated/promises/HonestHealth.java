@@ -21,24 +21,24 @@ public final class HonestHealth implements Promise {
     }
 
     /** A host that is broken in a world, and that {@code status} or {@code doctor} does not report when run in a trial. */
-    public static Optional<String> unreported(SimulatedWorld world, Trial trial) throws InterruptedException {
+    public static Optional<String> unreported(SimulatedWorld context, Trial trial) throws InterruptedException {
         Optional<State> state = trial.store().load();
-        List<String> broken = state.map(stored -> brokenHosts(world, stored)).orElse(List.of());
+        List<String> broken = state.map(stored -> brokenHosts(context, stored)).orElse(List.of());
         if (broken.isEmpty()) {
             return Optional.empty();
         }
-        RefreshResult survey = new RefreshOperation(trial.setting()).tell(state.orElseThrow());
-        ClusterHealth health = new ClusterHealth(state.orElseThrow(), survey.window());
+        RefreshResult survey = new RefreshOperation(trial.setting()).run(state.orElseThrow());
+        ClusterHealth health = new ClusterHealth(state.orElseThrow(), survey.context());
         List<String> doctor = health.findings().stream()
                 .filter(Finding::fatal)
                 .map(Finding::host)
                 .toList();
         // Without the swarm's own report, so that status cannot pass on what the managers happen to say.
         StatusView status =
-                new StatusView(state.orElseThrow(), survey, survey.window().now(), health.networking());
-        status.text(Optional.empty(), Optional.empty(), new LegacySwarmView(List.of()));
+                new StatusView(state.orElseThrow(), survey, survey.context().now(), health.checkNetworking());
+        status.render(Optional.empty(), Optional.empty(), new LegacySwarmView(List.of()));
         String problems = String.join("\n", status.problems());
-        return brokenHosts(world, state.orElseThrow()).stream()
+        return brokenHosts(context, state.orElseThrow()).stream()
                 .filter(broken::contains)
                 .filter(host -> !doctor.contains(host) || !problems.contains(host))
                 .findFirst()
@@ -46,18 +46,18 @@ public final class HonestHealth implements Promise {
     }
 
     /** By the world's own account, among the hosts whose engines skep has finished installing. */
-    private static List<String> brokenHosts(SimulatedWorld world, State state) {
+    private static List<String> brokenHosts(SimulatedWorld context, State state) {
         return state.resources().values().stream()
                 .filter(recorded ->
-                        recorded.address().kind().equals("engine") && recorded.progress() == ResourceStatus.SETTLED)
-                .filter(engine -> state.recorded(engine.address().as("host"))
-                        .filter(host -> host.progress() == ResourceStatus.SETTLED)
+                        recorded.address().kind().equals("engine") && recorded.status() == ResourceStatus.SETTLED)
+                .filter(engine -> state.resource(engine.address().as("host"))
+                        .filter(host -> host.status() == ResourceStatus.SETTLED)
                         .isPresent())
                 .map(engine -> engine.address().label())
-                .filter(host -> !world.has(host)
-                        || !world.engineRuns(host)
-                        || world.engine(host).silenced()
-                        || world.firewallFlushed(host))
+                .filter(host -> !context.has(host)
+                        || !context.engineRuns(host)
+                        || context.engine(host).silenced()
+                        || context.firewallFlushed(host))
                 .toList();
     }
 }

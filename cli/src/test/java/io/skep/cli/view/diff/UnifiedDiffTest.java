@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class UnifiedDiffTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void equal_texts_produce_an_empty_diff() {
@@ -60,26 +60,26 @@ class UnifiedDiffTest {
                         .append(line)
                         .append('\n');
             }
-            assertThat(patched(
+            assertThat(applyPatch(
                             before.toString(), UnifiedDiff.of("x", before.toString(), after.toString(), AnsiStyle.PLAIN)))
                     .isEqualTo(after.toString());
         }
     }
 
     /** Applies the diff with {@code git apply}, because git is available wherever the repository is checked out. */
-    private String patched(String before, String difference) throws IOException, InterruptedException {
-        Path file = Files.writeString(folder.resolve("x"), before);
-        if (difference.isEmpty()) {
+    private String applyPatch(String before, String diff) throws IOException, InterruptedException {
+        Path file = Files.writeString(directory.resolve("x"), before);
+        if (diff.isEmpty()) {
             return before;
         }
         Process git = new ProcessBuilder("git", "apply", "-p1", "-")
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
-        git.getOutputStream().write(difference.getBytes(StandardCharsets.UTF_8));
+        git.getOutputStream().write(diff.getBytes(StandardCharsets.UTF_8));
         git.getOutputStream().close();
-        String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(git.waitFor()).as(said).isZero();
+        String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(git.waitFor()).as(output).isZero();
         return Files.readString(file);
     }
 }

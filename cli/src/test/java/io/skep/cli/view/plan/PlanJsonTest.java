@@ -16,14 +16,14 @@ class PlanJsonTest {
 
     @Test
     void renders_a_plan_in_terraforms_format() {
-        Plan plan = Sample.plan(
+        Plan plan = SamplePlans.plan(
                 List.of(),
-                Sample.outputs("ip", Sample.LATER),
-                Sample.create(
+                SamplePlans.outputs("ip", SamplePlans.UNKNOWN),
+                SamplePlans.create(
                         "host.web",
-                        Sample.entries("ip", Sample.LATER, "name", Values.text("web"), "password", Sample.SECRET)));
+                        SamplePlans.entries("ip", SamplePlans.UNKNOWN, "name", Values.text("web"), "password", SamplePlans.SECRET)));
 
-        assertThat(json.plan(plan, Optional.empty())).isEqualTo("""
+        assertThat(json.renderPlan(plan, Optional.empty())).isEqualTo("""
                         {"format_version":"1.2","skep_version":"0.1.0","variables":{},\
                         "planned_values":{"outputs":{"ip":{"sensitive":false,"value":null}},"root_module":{"resources":[\
                         {"address":"host.web","mode":"managed","type":"host","name":"web",\
@@ -39,13 +39,13 @@ class PlanJsonTest {
 
     @Test
     void renders_a_replacement_as_delete_and_create_with_its_paths() {
-        Plan plan = Sample.plan(new Change.Replace(
+        Plan plan = SamplePlans.plan(new Change.Replace(
                 Address.parse("host.w[1]"),
-                Sample.entries("name", Values.text("a")),
-                Sample.entries("name", Values.text("b")),
+                SamplePlans.entries("name", Values.text("a")),
+                SamplePlans.entries("name", Values.text("b")),
                 List.of(new Difference("name", Values.text("a"), Values.text("b"), true))));
 
-        assertThat(json.plan(plan, Optional.empty()))
+        assertThat(json.renderPlan(plan, Optional.empty()))
                 .contains("\"index\":1,\"change\":{\"actions\":[\"delete\",\"create\"],\"before\":{\"name\":\"a\"}")
                 .contains("\"replace_paths\":[\"name\"]")
                 .contains(

@@ -1,13 +1,13 @@
 package io.skep.cli.view.plan;
 
-import static io.skep.cli.view.plan.Sample.LATER;
-import static io.skep.cli.view.plan.Sample.SECRET;
-import static io.skep.cli.view.plan.Sample.SERVICE;
-import static io.skep.cli.view.plan.Sample.difference;
-import static io.skep.cli.view.plan.Sample.entries;
-import static io.skep.cli.view.plan.Sample.outputs;
-import static io.skep.cli.view.plan.Sample.plan;
-import static io.skep.cli.view.plan.Sample.update;
+import static io.skep.cli.view.plan.SamplePlans.SECRET;
+import static io.skep.cli.view.plan.SamplePlans.SERVICE;
+import static io.skep.cli.view.plan.SamplePlans.UNKNOWN;
+import static io.skep.cli.view.plan.SamplePlans.difference;
+import static io.skep.cli.view.plan.SamplePlans.entries;
+import static io.skep.cli.view.plan.SamplePlans.outputs;
+import static io.skep.cli.view.plan.SamplePlans.plan;
+import static io.skep.cli.view.plan.SamplePlans.update;
 import static io.skep.plans.text.value.Values.number;
 import static io.skep.plans.text.value.Values.text;
 import static io.skep.plans.text.value.Values.texts;
@@ -28,17 +28,17 @@ class PlanViewTest {
     void an_empty_plan_reports_no_changes() {
         Plan empty = plan(new Change.NoOp(Address.parse("host.web")));
 
-        assertThat(shown(empty)).isEqualTo("No changes. The cluster matches the topology.\n");
+        assertThat(render(empty)).isEqualTo("No changes. The cluster matches the topology.\n");
     }
 
     @Test
     void shows_created_resources_with_all_attributes_in_dependency_order() {
         Plan plan = plan(
-                Sample.create("engine.web", entries("version", text("20.10"), "address", LATER)),
-                Sample.create("host.web", entries("name", text("web"), "password", SECRET)),
-                Sample.create("service.redis", SERVICE));
+                SamplePlans.create("engine.web", entries("version", text("20.10"), "address", UNKNOWN)),
+                SamplePlans.create("host.web", entries("name", text("web"), "password", SECRET)),
+                SamplePlans.create("service.redis", SERVICE));
 
-        assertThat(shown(plan)).isEqualTo("""
+        assertThat(render(plan)).isEqualTo("""
                         Resource actions are indicated with the following symbols:
                            + create
 
@@ -87,7 +87,7 @@ class PlanViewTest {
                 difference("update.delay", text("5s"), text("10s")),
                 difference("labels[\"a.b\"]", Value.NOTHING, text("c"))));
 
-        assertThat(shown(plan)).isEqualTo("""
+        assertThat(render(plan)).isEqualTo("""
                         Resource actions are indicated with the following symbols:
                            ~ update in place
 
@@ -120,7 +120,7 @@ class PlanViewTest {
                 entries("name", text("echo")),
                 List.of(new Difference("name", text("e"), text("echo"), true))));
 
-        assertThat(shown(plan)).contains(" -/+ destroy and then create replacement\n", """
+        assertThat(render(plan)).contains(" -/+ destroy and then create replacement\n", """
                   # host.worker["echo"] must be replaced
                 -/+ host "worker" {
                       ~ name = "e" -> "echo" # forces replacement
@@ -139,7 +139,7 @@ class PlanViewTest {
                 new Change.Forget(Address.parse("network.old"), "it is gone already"),
                 update("service.redis", SERVICE, SERVICE, difference("replicas", number(3), number(4))));
 
-        assertThat(shown(plan)).endsWith("""
+        assertThat(render(plan)).endsWith("""
                 Destroyed
 
                   # network.old will be removed from the state, but will not be destroyed
@@ -168,7 +168,7 @@ class PlanViewTest {
                         new Change.Delete(Address.parse("network.showcase"), entries(), "")),
                 outputs());
 
-        assertThat(shown(plan)).isEqualTo("""
+        assertThat(render(plan)).isEqualTo("""
                 Objects have changed outside of skep
 
                   # service.redis has changed
@@ -189,7 +189,7 @@ class PlanViewTest {
     void explains_that_a_resource_to_create_already_exists() {
         Plan plan = plan(new Change.Create(Address.parse("host.web"), entries(), true));
 
-        assertThat(shown(plan))
+        assertThat(render(plan))
                 .contains("  # (because it already exists, at least in part; skep will finish setting it up)\n");
     }
 
@@ -204,7 +204,7 @@ class PlanViewTest {
                 difference("names", texts(before), texts(after)),
                 difference("content", text("a\nb\n"), text("a\nc\n"))));
 
-        assertThat(shown(plan)).contains("""
+        assertThat(render(plan)).contains("""
                       ~ content = <<-EOT
                             a
                           - b
@@ -221,9 +221,9 @@ class PlanViewTest {
 
     @Test
     void lists_changed_outputs() {
-        Plan plan = plan(List.of(), outputs("manager", LATER, "same", text("x")));
+        Plan plan = plan(List.of(), outputs("manager", UNKNOWN, "same", text("x")));
 
-        assertThat(PlanView.of(plan, outputs("old", text("y"), "same", text("x")), AnsiStyle.PLAIN))
+        assertThat(PlanView.render(plan, outputs("old", text("y"), "same", text("x")), AnsiStyle.PLAIN))
                 .endsWith("""
 
                         Changes to outputs:
@@ -241,20 +241,20 @@ class PlanViewTest {
                 difference("env", entries("PASSWORD", SECRET), entries("PASSWORD", text("x"))),
                 difference("list", new Value.Items(List.of(SECRET)), SECRET)));
 
-        assertThat(shown(plan)).doesNotContain("hunter2").contains("(sensitive value)");
+        assertThat(render(plan)).doesNotContain("hunter2").contains("(sensitive value)");
     }
 
     @Test
     void color_does_not_change_the_text() {
-        Plan plan = plan(Sample.create("service.redis", SERVICE));
+        Plan plan = plan(SamplePlans.create("service.redis", SERVICE));
 
-        String coloured = PlanView.of(plan, new TreeMap<>(), AnsiStyle.COLOURED);
+        String colored = PlanView.render(plan, new TreeMap<>(), AnsiStyle.COLORED);
 
-        assertThat(coloured).contains("\u001b[32m+\u001b[0m");
-        assertThat(coloured.replaceAll("\u001b\\[\\d+m", "")).isEqualTo(shown(plan));
+        assertThat(colored).contains("\u001b[32m+\u001b[0m");
+        assertThat(colored.replaceAll("\u001b\\[\\d+m", "")).isEqualTo(render(plan));
     }
 
-    private static String shown(Plan plan) {
-        return PlanView.of(plan, new TreeMap<>(), AnsiStyle.PLAIN);
+    private static String render(Plan plan) {
+        return PlanView.render(plan, new TreeMap<>(), AnsiStyle.PLAIN);
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.view.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.view.plan.Sample;
+import io.skep.cli.view.plan.SamplePlans;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
@@ -24,15 +24,15 @@ class JsonProgressTest {
             "resource":{"addr":"host.w[\\"a\\"]","module":"","resource":"host.w[\\"a\\"]","implied_provider":"skep",\
             "resource_type":"host","resource_name":"w","resource_key":"a"}""";
 
-    private final StringWriter shown = new StringWriter();
+    private final StringWriter output = new StringWriter();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private final JsonProgress lines = new JsonProgress(new PrintWriter(shown), () -> now);
+    private final JsonProgress progress = new JsonProgress(new PrintWriter(output), () -> now);
 
     @Test
     void the_first_line_reports_the_version() {
-        lines.version("0.1.0");
+        progress.printVersion("0.1.0");
 
-        assertThat(shown).hasToString("""
+        assertThat(output).hasToString("""
                 {"@level":"info","@message":"skep 0.1.0","@module":"skep.ui","@timestamp":"2026-01-01T00:00:00Z",\
                 "type":"version","skep":"0.1.0","ui":"1.2"}
                 """);
@@ -40,13 +40,13 @@ class JsonProgressTest {
 
     @Test
     void prints_drift_then_changes_then_a_summary() {
-        Change change = Sample.create("host.w[\"a\"]", Sample.entries());
-        lines.plan(
-                Sample.plan(
-                        List.of(new Change.Delete(change.address(), Sample.entries(), "gone")),
-                        Sample.outputs(),
+        Change change = SamplePlans.create("host.w[\"a\"]", SamplePlans.entries());
+        progress.printPlan(
+                SamplePlans.plan(
+                        List.of(new Change.Delete(change.address(), SamplePlans.entries(), "gone")),
+                        SamplePlans.outputs(),
                         change),
-                Sample.outputs());
+                SamplePlans.outputs());
 
         assertThat(bodies())
                 .containsExactly(
@@ -59,12 +59,12 @@ class JsonProgressTest {
 
     @Test
     void prints_start_progress_and_completion_of_a_resource() {
-        Step step = Sample.step("host.w[\"a\"]", "Make host a");
-        lines.on(new Event.StepStarted("1", step));
+        Step step = SamplePlans.step("host.w[\"a\"]", "Make host a");
+        progress.onEvent(new Event.StepStarted("1", step));
         now = now.plusSeconds(11);
-        lines.tick();
-        lines.on(new Event.StepDone("1", step, Duration.ofSeconds(11)));
-        lines.on(new Event.Settled(step.address(), "+"));
+        progress.tick();
+        progress.onEvent(new Event.StepCompleted("1", step, Duration.ofSeconds(11)));
+        progress.onEvent(new Event.ChangeCompleted(step.address(), "+"));
 
         assertThat(bodies())
                 .extracting(line -> line.replace(RESOURCE, "R"))
@@ -78,16 +78,16 @@ class JsonProgressTest {
 
     @Test
     void prints_a_failed_step_as_an_error() {
-        lines.on(new Event.StepFailed("1", Sample.step("host.web", "Make host web"), "no route", Duration.ZERO));
+        progress.onEvent(new Event.StepFailed("1", SamplePlans.step("host.web", "Make host web"), "no route", Duration.ZERO));
 
-        assertThat(shown.toString()).startsWith("{\"@level\":\"error\",\"@message\":\"host.web: no route\"");
+        assertThat(output.toString()).startsWith("{\"@level\":\"error\",\"@message\":\"host.web: no route\"");
         assertThat(bodies().getFirst()).startsWith("\"type\":\"apply_errored\"");
     }
 
     @Test
     void prints_refresh_events() {
-        lines.on(new Event.LookStarted(Address.parse("host.web")));
-        lines.on(new Event.LookEnded(Address.parse("host.web"), Duration.ZERO));
+        progress.onEvent(new Event.RefreshStarted(Address.parse("host.web")));
+        progress.onEvent(new Event.RefreshFinished(Address.parse("host.web"), Duration.ZERO));
 
         assertThat(bodies())
                 .extracting(line -> line.substring(0, line.indexOf(',')))
@@ -100,7 +100,7 @@ class JsonProgressTest {
         Diagnostic diagnostic = Diagnostic.error("Wrong value", "It is too big.", source.range(10, 15))
                 .withValues(List.of(new DiagnosticValue("var.n", "9")))
                 .withHint("Use less.");
-        lines.diagnostic(diagnostic, _ -> Optional.of(source));
+        progress.printDiagnostic(diagnostic, _ -> Optional.of(source));
 
         assertThat(bodies().getFirst()).isEqualTo("""
                         "type":"diagnostic","diagnostic":{"severity":"error","summary":"Wrong value",\
@@ -112,7 +112,7 @@ class JsonProgressTest {
 
     @Test
     void omits_the_value_of_a_sensitive_output() {
-        lines.outputs(Sample.outputs("open", Values.text("x"), "shut", Sample.SECRET));
+        progress.printOutputs(SamplePlans.outputs("open", Values.text("x"), "shut", SamplePlans.SECRET));
 
         assertThat(bodies().getFirst())
                 .isEqualTo("\"type\":\"outputs\",\"outputs\":{\"open\":{\"sensitive\":false,\"value\":\"x\"},"
@@ -121,7 +121,7 @@ class JsonProgressTest {
 
     /** Returns each printed line, starting at its {@code type} field. */
     private List<String> bodies() {
-        return shown.toString()
+        return output.toString()
                 .lines()
                 .map(line -> line.substring(line.indexOf("\"type\"")))
                 .toList();

@@ -17,21 +17,21 @@ import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
 record AmiSelector(Ec2Region cloud) {
 
     /** The AWS account ID of the Debian project. Source: wiki.debian.org/Cloud/AmazonEC2Image. */
-    static final String DEBIAN = "136693071363";
+    static final String DEBIAN_ACCOUNT_ID = "136693071363";
 
-    Image choose(AwsSettings settings) throws RemoteException, InterruptedException {
-        String written = settings.text("image").orElse("");
-        if (written.startsWith("ami-")) {
-            return first(cloud.ask(
+    Image select(AwsSettings settings) throws RemoteException, InterruptedException {
+        String configuredImage = settings.text("image").orElse("");
+        if (configuredImage.startsWith("ami-")) {
+            return newest(cloud.call(
                             "DescribeImages",
-                            ec2 -> ec2.describeImages(request -> request.imageIds(written))
+                            ec2 -> ec2.describeImages(request -> request.imageIds(configuredImage))
                                     .images()))
-                    .orElseThrow(() -> new UserError("Image " + written + " does not exist in " + cloud.region() + ". AMI IDs are specific to a region."));
+                    .orElseThrow(() -> new UserError("Image " + configuredImage + " does not exist in " + cloud.region() + ". AMI IDs are specific to a region."));
         }
-        String architecture = architecture(settings.instanceType());
-        String pattern = written.isEmpty() ? debian(architecture) : written;
-        String owner = settings.text("image_owner").orElse(DEBIAN);
-        List<Image> fitting = cloud.ask(
+        String architecture = architectureOf(settings.instanceType());
+        String pattern = configuredImage.isEmpty() ? debianPattern(architecture) : configuredImage;
+        String owner = settings.text("image_owner").orElse(DEBIAN_ACCOUNT_ID);
+        List<Image> matches = cloud.call(
                 "DescribeImages",
                 ec2 -> ec2
                         .describeImagesPaginator(request -> request.owners(owner)
@@ -42,34 +42,34 @@ record AmiSelector(Ec2Region cloud) {
                         .images()
                         .stream()
                         .toList());
-        return first(fitting)
+        return newest(matches)
                 .orElseThrow(
                         () -> new UserError("No image in " + cloud.region() + " matches the name " + pattern + ", the owner " + owner + " and the architecture " + architecture + ". Change image or image_owner."));
     }
 
-    private static Optional<Image> first(List<Image> images) {
+    private static Optional<Image> newest(List<Image> images) {
         return images.stream().max(Comparator.comparing(Image::creationDate).thenComparing(Image::name));
     }
 
-    private static String debian(String architecture) {
+    private static String debianPattern(String architecture) {
         return "debian-13-" + (architecture.equals("arm64") ? "arm64" : "amd64") + "-*";
     }
 
     /**
      * Returns {@code x86_64} or {@code arm64}. Ignores the 32-bit architecture that some instance types also support.
      */
-    private String architecture(String type) throws RemoteException, InterruptedException {
-        List<InstanceTypeInfo> types = cloud.ask(
+    private String architectureOf(String instanceType) throws RemoteException, InterruptedException {
+        List<InstanceTypeInfo> types = cloud.call(
                 "DescribeInstanceTypes",
-                ec2 -> ec2.describeInstanceTypes(request -> request.instanceTypesWithStrings(type))
+                ec2 -> ec2.describeInstanceTypes(request -> request.instanceTypesWithStrings(instanceType))
                         .instanceTypes());
         return types.stream()
                 .flatMap(info -> info.processorInfo().supportedArchitectures().stream())
-                .filter(each -> each == ArchitectureType.X86_64 || each == ArchitectureType.ARM64)
+                .filter(supported -> supported == ArchitectureType.X86_64 || supported == ArchitectureType.ARM64)
                 .map(ArchitectureType::toString)
                 .findFirst()
                 .orElseThrow(
-                        () -> new UserError("Instance type " + type + " supports neither x86_64 nor arm64."));
+                        () -> new UserError("Instance type " + instanceType + " supports neither x86_64 nor arm64."));
     }
 
     private static Filter filter(String name, String value) {

@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AwsDriver implements Driver, PowerControl {
 
-    private final Supplier<Ec2Hosts> making;
-    private @Nullable Ec2Hosts made;
+    private final Supplier<Ec2Hosts> hostsFactory;
+    private @Nullable Ec2Hosts hosts;
 
     /** Creates a driver that finds credentials the same way as the AWS CLI. */
     public AwsDriver() {
         // Not a method reference, which would load Ec2Hosts and the SDK immediately.
-        this(() -> Ec2Hosts.usual());
+        this(() -> Ec2Hosts.withDefaults());
     }
 
-    AwsDriver(Supplier<Ec2Hosts> making) {
-        this.making = making;
+    AwsDriver(Supplier<Ec2Hosts> hostsFactory) {
+        this.hostsFactory = hostsFactory;
     }
 
     @Override
@@ -58,7 +58,7 @@ public final class AwsDriver implements Driver, PowerControl {
 
     @Override
     public List<String> problems(Entries settings) {
-        return new AwsSettingsValidator(settings).all();
+        return new AwsSettingsValidator(settings).validate();
     }
 
     @Override
@@ -73,7 +73,7 @@ public final class AwsDriver implements Driver, PowerControl {
 
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        return hosts().ours(site);
+        return hosts().listTagged(site);
     }
 
     @Override
@@ -83,13 +83,13 @@ public final class AwsDriver implements Driver, PowerControl {
 
     /** Returns the supported power states. AWS can terminate a one-time spot instance but cannot stop it. */
     @Override
-    public Set<Power> powers(Entries settings) {
+    public Set<Power> supportedPowerStates(Entries settings) {
         return Values.boolOf(settings, "spot").orElse(false) ? Set.of(Power.ON) : Set.of(Power.OFF, Power.ON);
     }
 
     @Override
-    public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        if (wanted == Power.ON) {
+    public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
+        if (desired == Power.ON) {
             hosts().start(site, tag);
         } else {
             hosts().stop(site, tag);
@@ -102,9 +102,9 @@ public final class AwsDriver implements Driver, PowerControl {
     }
 
     private synchronized Ec2Hosts hosts() {
-        if (made == null) {
-            made = making.get();
+        if (hosts == null) {
+            hosts = hostsFactory.get();
         }
-        return made;
+        return hosts;
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 /** Defines the settings of a {@code driver "aws"} block. */
 final class AwsSchema {
     /** Maps Docker Machine's flags to the equivalent settings. */
-    private static final String FLAGS = """
+    private static final String MACHINE_FLAGS = """
             region                 region
             zone                   zones
             vpc-id                 vpc
@@ -33,8 +33,8 @@ final class AwsSchema {
             endpoint               endpoint
             """;
 
-    static final String USUAL_TYPE = "t3.small";
-    static final String USUAL_USER = "skep";
+    static final String DEFAULT_INSTANCE_TYPE = "t3.small";
+    static final String DEFAULT_USER = "skep";
     static final List<String> DISK_TYPES = List.of("gp2", "gp3", "io1", "io2", "sc1", "st1", "standard");
 
     static final Schema SCHEMA = schema();
@@ -42,18 +42,18 @@ final class AwsSchema {
     private AwsSchema() {}
 
     private static Schema schema() {
-        List<Attribute> attributes = new ArrayList<>(machine());
-        attributes.addAll(place());
-        attributes.addAll(disks());
-        attributes.addAll(access());
+        List<Attribute> attributes = new ArrayList<>(instanceAttributes());
+        attributes.addAll(placementAttributes());
+        attributes.addAll(diskAttributes());
+        attributes.addAll(accessAttributes());
         return new Schema(attributes, List.of())
-                .withBlock("jump", false, false, jump())
-                .withAliases("amazonec2-", FLAGS);
+                .withBlock("jump", false, false, jumpSchema())
+                .withAliases("amazonec2-", MACHINE_FLAGS);
     }
 
-    private static List<Attribute> machine() {
+    private static List<Attribute> instanceAttributes() {
         return List.of(
-                defaulted("instance_type", new Type.Text(), Values.text(USUAL_TYPE), "The EC2 instance type.")
+                defaulted("instance_type", new Type.Text(), Values.text(DEFAULT_INSTANCE_TYPE), "The EC2 instance type.")
                         .replacing(),
                 optional(
                                 "image",
@@ -79,7 +79,7 @@ final class AwsSchema {
                 defaulted(
                                 "user",
                                 new Type.Text(),
-                                Values.text(USUAL_USER),
+                                Values.text(DEFAULT_USER),
                                 "The SSH user; created if the image lacks it.")
                         .replacing(),
                 optional(
@@ -89,7 +89,7 @@ final class AwsSchema {
                 optional("tags", new Type.MapOf(new Type.Text(), true), "Tags of the instance and its disks."));
     }
 
-    private static List<Attribute> place() {
+    private static List<Attribute> placementAttributes() {
         return List.of(
                 required("region", new Type.Text(), "Region, such as eu-central-1.")
                         .replacing(),
@@ -114,7 +114,7 @@ final class AwsSchema {
                         .replacing());
     }
 
-    private static List<Attribute> disks() {
+    private static List<Attribute> diskAttributes() {
         return List.of(
                 optional("disk_size", new Type.Size(), "Size of the root disk. Default: 16g, or the image's if larger.")
                         .replacing(),
@@ -138,7 +138,7 @@ final class AwsSchema {
                         .replacing());
     }
 
-    private static List<Attribute> access() {
+    private static List<Attribute> accessAttributes() {
         Type cidrs = new Type.ListOf(new Type.Text(), false);
         return List.of(
                 optional("ssh_from", cidrs, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
@@ -162,7 +162,7 @@ final class AwsSchema {
                 optional("key", new Type.Text(), "Private key file. Default: a key that skep generates."));
     }
 
-    private static Schema jump() {
+    private static Schema jumpSchema() {
         return Schema.of(
                 optional("host", new Type.Reference("host"), "A host of the topology to use as the jump host."),
                 optional("address", new Type.Text(), "Name or IP address of a jump host outside the topology."),

@@ -26,27 +26,27 @@ record AwsSettings(Entries entries) {
     }
 
     String instanceType() {
-        return text("instance_type").orElse(AwsSchema.USUAL_TYPE);
+        return text("instance_type").orElse(AwsSchema.DEFAULT_INSTANCE_TYPE);
     }
 
     String user() {
-        return text("user").orElse(AwsSchema.USUAL_USER);
+        return text("user").orElse(AwsSchema.DEFAULT_USER);
     }
 
-    boolean publicAddress() {
+    boolean hasPublicAddress() {
         return Values.boolOf(entries, "public_address").orElse(true);
     }
 
     /** Returns whether skep connects through another host of the topology. */
-    boolean throughHost() {
+    boolean usesTopologyJumpHost() {
         return Values.textOf(Values.entriesOf(entries, "jump"), "host").isPresent();
     }
 
-    boolean encrypted() {
+    boolean isDiskEncrypted() {
         return Values.boolOf(entries, "disk_encrypted").orElse(true);
     }
 
-    boolean is(String setting) {
+    boolean isEnabled(String setting) {
         return Values.boolOf(entries, setting).orElse(false);
     }
 

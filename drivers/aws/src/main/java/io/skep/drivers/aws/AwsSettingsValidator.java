@@ -11,7 +11,7 @@ import java.util.List;
  * Checks settings that already match the schema and reports each problem in complete sentences. Makes no API requests
  * and skips values that are not known yet.
  */
-record AwsSettingsValidator(Entries settings, List<String> found) {
+record AwsSettingsValidator(Entries settings, List<String> problems) {
 
     private static final long GIB = 1L << 30;
 
@@ -19,92 +19,92 @@ record AwsSettingsValidator(Entries settings, List<String> found) {
         this(settings, new ArrayList<>());
     }
 
-    List<String> all() {
-        whoMayLogIn();
-        ranges();
-        place();
-        disks();
-        jump();
-        if (given("image_owner") && text("image").startsWith("ami-")) {
-            found.add("image_owner applies only to a name pattern, but " + text("image") + " is an AMI ID. Remove image_owner.");
+    List<String> validate() {
+        checkSshAccess();
+        checkRangesAndPorts();
+        checkPlacement();
+        checkDisks();
+        checkJump();
+        if (isSet("image_owner") && text("image").startsWith("ami-")) {
+            problems.add("image_owner applies only to a name pattern, but " + text("image") + " is an AMI ID. Remove image_owner.");
         }
-        if (given("spot_price") && !Values.boolOf(settings, "spot").orElse(false)) {
-            found.add("spot_price applies only to spot instances. Set spot = true as well.");
+        if (isSet("spot_price") && !Values.boolOf(settings, "spot").orElse(false)) {
+            problems.add("spot_price applies only to spot instances. Set spot = true as well.");
         }
         Values.textMapOf(settings, "tags").keySet().stream()
                 .filter(tag -> tag.startsWith("aws:") || tag.startsWith("io.skep.") || tag.equals("Name"))
-                .forEach(tag -> found.add("tags: \"" + tag + "\" is reserved for AWS or skep."));
-        return found;
+                .forEach(tag -> problems.add("tags: \"" + tag + "\" is reserved for AWS or skep."));
+        return problems;
     }
 
-    private void whoMayLogIn() {
-        boolean own = !given("security_groups");
-        boolean reachable = Values.boolOf(settings, "public_address").orElse(true);
-        boolean throughHost = !(Values.entriesOf(settings, "jump").get("host") instanceof Value.Nothing);
-        if (own && reachable && !throughHost && !given("ssh_from")) {
-            found.add(
+    private void checkSshAccess() {
+        boolean managesGroups = !isSet("security_groups");
+        boolean hasPublicAddress = Values.boolOf(settings, "public_address").orElse(true);
+        boolean hasJumpHost = !(Values.entriesOf(settings, "jump").get("host") instanceof Value.Nothing);
+        if (managesGroups && hasPublicAddress && !hasJumpHost && !isSet("ssh_from")) {
+            problems.add(
                     "No address is allowed to connect by SSH, so skep could not log in. Set ssh_from = [\"ADDRESS/32\"]" + " with your public IP address. Run `curl https://checkip.amazonaws.com` to find it.");
         }
         for (String setting : List.of("ssh_from", "engine_from", "open_ports")) {
-            if (!own && given(setting)) {
-                found.add(setting + " has no effect with security_groups, because skep does not modify existing groups.");
+            if (!managesGroups && isSet(setting)) {
+                problems.add(setting + " has no effect with security_groups, because skep does not modify existing groups.");
             }
         }
     }
 
-    private void ranges() {
+    private void checkRangesAndPorts() {
         for (String setting : List.of("ssh_from", "engine_from")) {
             for (String range : Values.textsOf(settings, setting)) {
                 if (Cidr.parseBlockOrAddress(range).isEmpty()) {
-                    found.add(setting + ": \"" + range + "\" is not a valid CIDR range. Use a value such as \"10.0.0.0/8\".");
+                    problems.add(setting + ": \"" + range + "\" is not a valid CIDR range. Use a value such as \"10.0.0.0/8\".");
                 }
             }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
             if (IngressPorts.parse(port).isEmpty()) {
-                found.add("open_ports: \"" + port + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
+                problems.add("open_ports: \"" + port + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
             }
         }
     }
 
-    private void place() {
+    private void checkPlacement() {
         String region = text("region");
         for (String zone : Values.textsOf(settings, "zones")) {
             if (zone.length() != 1 && !region.isEmpty() && !zone.startsWith(region)) {
-                found.add(
+                problems.add(
                         "zones: \"" + zone + "\" is not in the region " + region + ". Use a zone letter, such as \"a\".");
             }
         }
-        if (given("subnet") && (given("zones") || given("vpc"))) {
-            found.add("subnet determines the zone and the VPC. Set either subnet, or zones and vpc.");
+        if (isSet("subnet") && (isSet("zones") || isSet("vpc"))) {
+            problems.add("subnet determines the zone and the VPC. Set either subnet, or zones and vpc.");
         }
         if (text("reached_by").equals("public")
                 && !Values.boolOf(settings, "public_address").orElse(true)) {
-            found.add("reached_by = \"public\" requires a public address, but public_address = false.");
+            problems.add("reached_by = \"public\" requires a public address, but public_address = false.");
         }
     }
 
-    private void disks() {
+    private void checkDisks() {
         for (String setting : List.of("disk_size", "data_size")) {
             Values.longOf(settings, setting)
                     .filter(bytes -> bytes < GIB || bytes % GIB != 0)
-                    .ifPresent(bytes -> found.add(setting + " must be a whole number of gibibytes, such as \"20g\"."));
+                    .ifPresent(bytes -> problems.add(setting + " must be a whole number of gibibytes, such as \"20g\"."));
         }
-        if (given("disk_key") && !Values.boolOf(settings, "disk_encrypted").orElse(true)) {
-            found.add("disk_key is set, but disk_encrypted = false.");
+        if (isSet("disk_key") && !Values.boolOf(settings, "disk_encrypted").orElse(true)) {
+            problems.add("disk_key is set, but disk_encrypted = false.");
         }
     }
 
-    private void jump() {
+    private void checkJump() {
         if (settings.get("jump") instanceof Entries jump) {
-            boolean host = !(jump.get("host") instanceof Value.Nothing);
-            if (host != jump.get("address") instanceof Value.Nothing) {
-                found.add("jump: set exactly one of host (another host of the topology) and address (an external machine).");
+            boolean hasHost = !(jump.get("host") instanceof Value.Nothing);
+            if (hasHost != jump.get("address") instanceof Value.Nothing) {
+                problems.add("jump: set exactly one of host (another host of the topology) and address (an external machine).");
             }
         }
     }
 
-    private boolean given(String setting) {
+    private boolean isSet(String setting) {
         return !(settings.get(setting) instanceof Value.Nothing);
     }
 

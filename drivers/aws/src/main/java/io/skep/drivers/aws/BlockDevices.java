@@ -10,15 +10,15 @@ import software.amazon.awssdk.services.ec2.model.Image;
 /** Describes the EBS volumes of a new host. They are deleted when the instance terminates. */
 record BlockDevices(AwsSettings settings) {
 
-    private static final int LEAST = 16;
-    private static final String DATA = "/dev/sdf";
+    private static final int DEFAULT_ROOT_GIB = 16;
+    private static final String DATA_DEVICE = "/dev/sdf";
 
-    List<BlockDeviceMapping> on(Image image) {
+    List<BlockDeviceMapping> mappingsFor(Image image) {
         List<BlockDeviceMapping> disks = new ArrayList<>();
         disks.add(disk(
                 image.rootDeviceName(),
-                settings.gibibytes("disk_size").orElseGet(() -> Math.max(LEAST, sizeOf(image)))));
-        settings.gibibytes("data_size").ifPresent(size -> disks.add(disk(DATA, size)));
+                settings.gibibytes("disk_size").orElseGet(() -> Math.max(DEFAULT_ROOT_GIB, rootSizeOf(image)))));
+        settings.gibibytes("data_size").ifPresent(size -> disks.add(disk(DATA_DEVICE, size)));
         return disks;
     }
 
@@ -27,7 +27,7 @@ record BlockDevices(AwsSettings settings) {
      * the host has no data disk. The device name depends on the instance type, so the script looks for a blank disk of
      * the right size.
      */
-    Optional<String> script() {
+    Optional<String> dataDiskScript() {
         return settings.gibibytes("data_size").map(size -> """
                 #!/bin/sh
                 set -eu
@@ -51,7 +51,7 @@ record BlockDevices(AwsSettings settings) {
         EbsBlockDevice.Builder disk = EbsBlockDevice.builder()
                 .volumeSize(size)
                 .volumeType(settings.text("disk_type").orElse("gp3"))
-                .encrypted(settings.encrypted())
+                .encrypted(settings.isDiskEncrypted())
                 .deleteOnTermination(true);
         settings.number("disk_iops").ifPresent(disk::iops);
         settings.number("disk_throughput").ifPresent(disk::throughput);
@@ -59,7 +59,7 @@ record BlockDevices(AwsSettings settings) {
         return BlockDeviceMapping.builder().deviceName(device).ebs(disk.build()).build();
     }
 
-    private static int sizeOf(Image image) {
+    private static int rootSizeOf(Image image) {
         return image.blockDeviceMappings().stream()
                 .filter(mapping -> mapping.deviceName().equals(image.rootDeviceName()))
                 .map(BlockDeviceMapping::ebs)

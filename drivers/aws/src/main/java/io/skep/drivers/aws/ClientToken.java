@@ -20,25 +20,25 @@ final class ClientToken {
     /**
      * Returns the token for a host's next instance.
      *
-     * @param ended the IDs of the host's terminated instances that EC2 still lists. EC2 remembers their tokens for as
+     * @param terminatedIds the IDs of the host's terminated instances that EC2 still lists. EC2 remembers their tokens for as
      *     long as it lists them.
      */
-    static String of(HostTag tag, SortedSet<String> ended) {
-        return digest(List.of(
+    static String of(HostTag tag, SortedSet<String> terminatedIds) {
+        return sha256Hex(List.of(
                 tag.owner().topology(),
                 tag.owner().lineage(),
                 tag.address().toString(),
                 tag.name(),
-                String.join(" ", ended)));
+                String.join(" ", terminatedIds)));
     }
 
-    private static String digest(Collection<String> parts) {
+    private static String sha256Hex(Collection<String> parts) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             return HexFormat.of()
                     .formatHex(digest.digest(String.join("\n", parts).getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this JVM does not support SHA-256", missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this JVM does not support SHA-256", e);
         }
     }
 }

@@ -7,17 +7,17 @@ final class Ec2ApiException extends RemoteException {
     private static final long serialVersionUID = 1L;
 
     private final String code;
-    private final String said;
+    private final String apiMessage;
 
-    Ec2ApiException(String code, String said, String message, boolean retryable) {
+    Ec2ApiException(String code, String apiMessage, String message, boolean retryable) {
         super(message, retryable);
         this.code = code;
-        this.said = said;
+        this.apiMessage = apiMessage;
     }
 
     /** Returns the error message from AWS, or an empty string if there was none. */
-    String said() {
-        return said;
+    String apiMessage() {
+        return apiMessage;
     }
 
     /** Returns the EC2 error code, such as {@code InvalidGroup.Duplicate}. */
@@ -26,7 +26,7 @@ final class Ec2ApiException extends RemoteException {
     }
 
     /** Returns whether the resource does not exist or is not visible yet. */
-    boolean notFound() {
+    boolean isNotFound() {
         return code.endsWith(".NotFound");
     }
 }

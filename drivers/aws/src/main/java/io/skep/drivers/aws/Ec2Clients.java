@@ -20,15 +20,15 @@ import software.amazon.awssdk.services.ec2.Ec2ClientBuilder;
 /** Creates EC2 clients on first use and caches one for each region and endpoint. */
 final class Ec2Clients {
 
-    private static final int TRIES = 8;
+    private static final int MAX_ATTEMPTS = 8;
 
-    private record Where(String region, Optional<String> endpoint) {}
+    private record ClientKey(String region, Optional<String> endpoint) {}
 
     private final SdkHttpClient http;
     private final AwsCredentialsProvider credentials;
     private final RetryPolicy stateChange;
     private final RetryPolicy consistency;
-    private final Map<Where, Ec2Region> clouds = new ConcurrentHashMap<>();
+    private final Map<ClientKey, Ec2Region> clients = new ConcurrentHashMap<>();
 
     Ec2Clients(SdkHttpClient http, AwsCredentialsProvider credentials, RetryPolicy stateChange, RetryPolicy consistency) {
         this.http = http;
@@ -43,20 +43,20 @@ final class Ec2Clients {
      * @param endpoint a URL that overrides the region's default endpoint and {@code AWS_ENDPOINT_URL}
      * @throws DriverUnavailableException if no credentials are found
      */
-    Ec2Region in(String region, Optional<String> endpoint) throws DriverUnavailableException {
+    Ec2Region forRegion(String region, Optional<String> endpoint) throws DriverUnavailableException {
         try {
             credentials.resolveCredentials();
-        } catch (SdkClientException none) {
+        } catch (SdkClientException e) {
             throw new DriverUnavailableException(
                     "No AWS credentials were found. Like the AWS CLI, skep uses the variables AWS_ACCESS_KEY_ID" + " and AWS_SECRET_ACCESS_KEY, the profile in ~/.aws that AWS_PROFILE names, a web identity," + " or the role of this machine. Run `aws configure` or `aws sso login`.");
         }
-        return clouds.computeIfAbsent(new Where(region, endpoint), this::cloud);
+        return clients.computeIfAbsent(new ClientKey(region, endpoint), this::createClient);
     }
 
     /** Returns the regions that are enabled for the account. */
-    List<String> regions() throws RemoteException, InterruptedException {
-        return in(usualRegion(), Optional.empty())
-                .ask("DescribeRegions", ec2 -> ec2.describeRegions().regions())
+    List<String> listRegions() throws RemoteException, InterruptedException {
+        return forRegion(defaultRegion(), Optional.empty())
+                .call("DescribeRegions", ec2 -> ec2.describeRegions().regions())
                 .stream()
                 .map(region -> region.regionName())
                 .sorted()
@@ -66,24 +66,24 @@ final class Ec2Clients {
     /**
      * Returns the region that the AWS CLI would use. If none is configured, returns us-east-1, which every account has.
      */
-    private static String usualRegion() {
+    private static String defaultRegion() {
         try {
             return DefaultAwsRegionProviderChain.builder().build().getRegion().id();
-        } catch (SdkClientException unnamed) {
+        } catch (SdkClientException e) {
             return Region.US_EAST_1.id();
         }
     }
 
-    private Ec2Region cloud(Where where) {
+    private Ec2Region createClient(ClientKey key) {
         Ec2ClientBuilder builder = Ec2Client.builder()
                 .httpClient(http)
                 .credentialsProvider(credentials)
-                .region(Region.of(where.region()))
+                .region(Region.of(key.region()))
                 .overrideConfiguration(
                         settings -> settings.retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
-                                .maxAttempts(TRIES)
+                                .maxAttempts(MAX_ATTEMPTS)
                                 .build()));
-        where.endpoint().map(URI::create).ifPresent(builder::endpointOverride);
-        return new Ec2Region(builder.build(), where.region(), stateChange, consistency);
+        key.endpoint().map(URI::create).ifPresent(builder::endpointOverride);
+        return new Ec2Region(builder.build(), key.region(), stateChange, consistency);
     }
 }

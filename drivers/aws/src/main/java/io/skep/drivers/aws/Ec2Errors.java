@@ -11,9 +11,9 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
  */
 final class Ec2Errors {
 
-    private static final int LONGEST = 200;
+    private static final int MAX_MESSAGE_LENGTH = 200;
 
-    private static final Map<String, String> BESIDES = Map.of(
+    private static final Map<String, String> EXTRA_PERMISSION_HINTS = Map.of(
             "RunInstances", ". Tagging also requires ec2:CreateTags, and instance_profile requires iam:PassRole",
             "CreateSecurityGroup", ". Tagging also requires ec2:CreateTags");
 
@@ -24,52 +24,52 @@ final class Ec2Errors {
      *
      * @param action the name of the API action, such as {@code RunInstances}
      */
-    static Ec2ApiException of(String action, String region, AwsServiceException failed) {
+    static Ec2ApiException translate(String action, String region, AwsServiceException error) {
         String code =
-                failed.awsErrorDetails() == null || failed.awsErrorDetails().errorCode() == null
-                        ? "HTTP " + failed.statusCode()
-                        : failed.awsErrorDetails().errorCode();
-        String said =
-                failed.awsErrorDetails() == null || failed.awsErrorDetails().errorMessage() == null
+                error.awsErrorDetails() == null || error.awsErrorDetails().errorCode() == null
+                        ? "HTTP " + error.statusCode()
+                        : error.awsErrorDetails().errorCode();
+        String apiMessage =
+                error.awsErrorDetails() == null || error.awsErrorDetails().errorMessage() == null
                         ? ""
-                        : failed.awsErrorDetails().errorMessage();
-        boolean retryable = failed.isThrottlingException() || failed.statusCode() >= 500;
-        return new Ec2ApiException(code, shortened(said), meaning(action, region, code, shortened(said)), retryable);
+                        : error.awsErrorDetails().errorMessage();
+        boolean retryable = error.isThrottlingException() || error.statusCode() >= 500;
+        return new Ec2ApiException(code, truncate(apiMessage), describe(action, region, code, truncate(apiMessage)), retryable);
     }
 
     /** Returns the shortage if EC2 refused to launch an instance for lack of capacity or quota. */
-    static Optional<CapacityShortage> shortage(Ec2ApiException refused, String type, String region, String zone) {
-        return switch (refused.code()) {
+    static Optional<CapacityShortage> shortage(Ec2ApiException error, String instanceType, String region, String zone) {
+        return switch (error.code()) {
             case "InsufficientInstanceCapacity", "InsufficientHostCapacity" ->
                 Optional.of(new CapacityShortage(
-                        type,
+                        instanceType,
                         zone,
-                        refused.code(),
-                        refused.said(),
+                        error.code(),
+                        error.apiMessage(),
                         "Choose other zones or another instance_type, or run `skep apply` again later."));
             case "InstanceLimitExceeded", "VcpuLimitExceeded", "MaxSpotInstanceCountExceeded" ->
                 Optional.of(
                         new CapacityShortage(
-                                type,
+                                instanceType,
                                 region,
-                                refused.code(),
-                                refused.said(),
+                                error.code(),
+                                error.apiMessage(),
                                 "Request an increase under Service Quotas in the AWS console, use another region," + " or destroy resources that you no longer need."));
             default -> Optional.empty();
         };
     }
 
-    private static String meaning(String action, String region, String code, String said) {
+    private static String describe(String action, String region, String code, String apiMessage) {
         return switch (code) {
             case "UnauthorizedOperation", "AccessDenied", "AccessDeniedException" ->
-                "The AWS credentials do not allow ec2:" + action + " in " + region + ". Add the action to their IAM policy" + BESIDES.getOrDefault(action, "") + ". See docs/drivers/aws.md for the full policy";
+                "The AWS credentials do not allow ec2:" + action + " in " + region + ". Add the action to their IAM policy" + EXTRA_PERMISSION_HINTS.getOrDefault(action, "") + ". See docs/drivers/aws.md for the full policy";
             case "AuthFailure", "InvalidClientTokenId", "SignatureDoesNotMatch", "UnrecognizedClientException" ->
                 "AWS rejected the credentials (" + code + "). Run `aws sts get-caller-identity` to check them";
             case "ExpiredToken", "ExpiredTokenException", "RequestExpired" ->
                 "The AWS credentials have expired, or this machine's clock is wrong." + " Log in again (`aws sso login`), then run the command again";
-            case "OptInRequired" -> "The AWS account has not opted in to " + region + " or to this image: " + said;
+            case "OptInRequired" -> "The AWS account has not opted in to " + region + " or to this image: " + apiMessage;
             case "InsufficientInstanceCapacity", "InsufficientHostCapacity", "SpotMaxPriceTooLow", "Unsupported" ->
-                "AWS cannot provide this instance in this zone right now (" + code + "): " + said + " Choose another instance_type or other zones, or try again later";
+                "AWS cannot provide this instance in this zone right now (" + code + "): " + apiMessage + " Choose another instance_type or other zones, or try again later";
             case "InstanceLimitExceeded",
                     "VcpuLimitExceeded",
                     "MaxSpotInstanceCountExceeded",
@@ -77,17 +77,17 @@ final class Ec2Errors {
                     "MaxIOPSLimitExceeded",
                     "SecurityGroupLimitExceeded",
                     "RulesPerSecurityGroupLimitExceeded" ->
-                "The AWS account has reached a quota in " + region + " (" + code + "): " + said + " Request an increase under Service Quotas, or destroy resources that you no longer need";
+                "The AWS account has reached a quota in " + region + " (" + code + "): " + apiMessage + " Request an increase under Service Quotas, or destroy resources that you no longer need";
             case "RequestLimitExceeded", "Throttling", "ThrottlingException" ->
                 "AWS is still throttling this account after several attempts (" + code + " on " + action + "). Run the command again with a lower -parallelism";
             case "OperationNotPermitted" ->
-                "AWS does not permit " + action + ": " + said + " If the instance has termination protection, disable it first";
-            default -> "AWS rejected " + action + " in " + region + " (" + code + "): " + said;
+                "AWS does not permit " + action + ": " + apiMessage + " If the instance has termination protection, disable it first";
+            default -> "AWS rejected " + action + " in " + region + " (" + code + "): " + apiMessage;
         };
     }
 
-    private static String shortened(String said) {
-        String line = said.lines().findFirst().orElse("");
-        return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "...";
+    private static String truncate(String apiMessage) {
+        String line = apiMessage.lines().findFirst().orElse("");
+        return line.length() <= MAX_MESSAGE_LENGTH ? line : line.substring(0, MAX_MESSAGE_LENGTH) + "...";
     }
 }

@@ -30,18 +30,18 @@ import software.amazon.awssdk.services.ec2.model.SecurityGroup;
  */
 final class Ec2Hosts {
 
-    private record Home(Ownership owner, Ec2Region cloud) {}
+    private record LockKey(Ownership owner, Ec2Region clientFor) {}
 
-    private final Ec2Clients clouds;
+    private final Ec2Clients clients;
     // Creating a host takes the read lock. Removing the shared resources takes the write lock.
-    private final Map<Home, ReentrantReadWriteLock> gates = new ConcurrentHashMap<>();
+    private final Map<LockKey, ReentrantReadWriteLock> sharedResourceLocks = new ConcurrentHashMap<>();
 
-    Ec2Hosts(Ec2Clients clouds) {
-        this.clouds = clouds;
+    Ec2Hosts(Ec2Clients clients) {
+        this.clients = clients;
     }
 
     /** Returns an instance that uses the default AWS credential chain and opens one connection per request. */
-    static Ec2Hosts usual() {
+    static Ec2Hosts withDefaults() {
         return new Ec2Hosts(new Ec2Clients(
                 UrlConnectionHttpClient.create(),
                 DefaultCredentialsProvider.builder().build(),
@@ -50,57 +50,57 @@ final class Ec2Hosts {
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Instances instances = new Ec2Instances(cloud(site));
-        Optional<Instance> host = instances.of(tag);
+        Ec2Instances instances = new Ec2Instances(clientFor(site));
+        Optional<Instance> host = instances.find(tag);
         if (host.isEmpty()) {
-            instances.refuseForeign(tag);
+            instances.rejectForeign(tag);
         }
-        return host.map(instance -> found(site, instance));
+        return host.map(instance -> toFound(site, instance));
     }
 
     Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Region cloud = cloud(site);
+        Ec2Region cloud = clientFor(site);
         Ec2SecurityGroups groups = new Ec2SecurityGroups(cloud);
-        Optional<SecurityGroup> own = groups.of(tag);
-        List<SecurityGroup> left = own.isEmpty() && new Ec2Instances(cloud).noneOf(tag.owner())
-                ? groups.shared(tag.owner())
-                : own.stream().toList();
-        return left.stream().findFirst().map(group -> "its security group " + group.groupName());
+        Optional<SecurityGroup> hostGroup = groups.findHostGroup(tag);
+        List<SecurityGroup> leftovers = hostGroup.isEmpty() && new Ec2Instances(cloud).hasNoneOwnedBy(tag.owner())
+                ? groups.findShared(tag.owner())
+                : hostGroup.stream().toList();
+        return leftovers.stream().findFirst().map(group -> "its security group " + group.groupName());
     }
 
-    List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        List<Tagged> ours = new ArrayList<>();
-        for (String region : clouds.regions()) {
+    List<Tagged> listTagged(Site site) throws RemoteException, InterruptedException {
+        List<Tagged> hosts = new ArrayList<>();
+        for (String region : clients.listRegions()) {
             try {
-                ours.addAll(ours(site, region));
-            } catch (RemoteException failed) {
+                hosts.addAll(listTagged(site, region));
+            } catch (RemoteException e) {
                 // Some organizations deny access to all but a few regions. That must not hide the hosts in the allowed
                 // ones.
-                site.say(String.valueOf(failed.getMessage()));
+                site.say(String.valueOf(e.getMessage()));
             }
         }
-        return ours;
+        return hosts;
     }
 
-    private List<Tagged> ours(Site site, String region) throws RemoteException, InterruptedException {
-        List<Tagged> ours = new ArrayList<>();
-        for (Instance instance : new Ec2Instances(clouds.in(region, Optional.empty()))
-                .ofTopology(site.owner().topology())) {
-            Site there = new Site(site.owner(), site.folder(), site.ownFolder(), seen(region, instance), site.lines());
-            Ec2Instances.marks(instance).hostTag().ifPresent(tag -> ours.add(new Tagged(tag, found(there, instance))));
+    private List<Tagged> listTagged(Site site, String region) throws RemoteException, InterruptedException {
+        List<Tagged> hosts = new ArrayList<>();
+        for (Instance instance : new Ec2Instances(clients.forRegion(region, Optional.empty()))
+                .findByTopology(site.owner().topology())) {
+            Site regionSite = new Site(site.owner(), site.folder(), site.ownFolder(), observedSettings(region, instance), site.lines());
+            Ec2Instances.tagsOf(instance).hostTag().ifPresent(tag -> hosts.add(new Tagged(tag, toFound(regionSite, instance))));
         }
-        return ours;
+        return hosts;
     }
 
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Region cloud = cloud(site);
+        Ec2Region cloud = clientFor(site);
         Ec2Instances instances = new Ec2Instances(cloud);
-        Optional<Instance> there = instances.of(tag);
-        if (there.isEmpty()) {
-            instances.refuseForeign(tag);
+        Optional<Instance> existing = instances.find(tag);
+        if (existing.isEmpty()) {
+            instances.rejectForeign(tag);
         }
-        String id = there.isPresent() ? new InstanceReconciler(cloud, tag, site).revive(there.get()) : make(cloud, site, tag);
-        Found host = found(site, new InstanceWaiter(cloud, tag).untilRunning(id));
+        String id = existing.isPresent() ? new InstanceReconciler(cloud, tag, site).reconcile(existing.get()) : launch(cloud, site, tag);
+        Found host = toFound(site, new InstanceWaiter(cloud, tag).awaitRunning(id));
         if (!host.ready()) {
             throw new RemoteException(
                     "Instance " + id + " of host " + tag.name() + " is running but has no public address." + " Set reached_by = \"private\", add a jump block, or replace the host",
@@ -110,96 +110,96 @@ final class Ec2Hosts {
     }
 
     void start(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Region cloud = cloud(site);
-        Optional<Instance> there = new Ec2Instances(cloud).of(tag);
-        if (there.isPresent()) {
-            new InstanceReconciler(cloud, tag, site).start(there.get());
-            new InstanceWaiter(cloud, tag).untilRunning(there.get().instanceId());
+        Ec2Region cloud = clientFor(site);
+        Optional<Instance> existing = new Ec2Instances(cloud).find(tag);
+        if (existing.isPresent()) {
+            new InstanceReconciler(cloud, tag, site).start(existing.get());
+            new InstanceWaiter(cloud, tag).awaitRunning(existing.get().instanceId());
         }
     }
 
     void stop(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Region cloud = cloud(site);
-        Optional<String> id = new Ec2Instances(cloud).of(tag).map(Instance::instanceId);
+        Ec2Region cloud = clientFor(site);
+        Optional<String> id = new Ec2Instances(cloud).find(tag).map(Instance::instanceId);
         if (id.isPresent()) {
-            cloud.ask("StopInstances", ec2 -> ec2.stopInstances(request -> request.instanceIds(id.get())));
-            new InstanceWaiter(cloud, tag).untilStopped(id.get());
+            cloud.call("StopInstances", ec2 -> ec2.stopInstances(request -> request.instanceIds(id.get())));
+            new InstanceWaiter(cloud, tag).awaitStopped(id.get());
         }
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Region cloud = cloud(site);
-        for (Instance instance : new Ec2Instances(cloud).all(tag)) {
-            if (Ec2Instances.lives(instance)) {
-                cloud.ask(
+        Ec2Region cloud = clientFor(site);
+        for (Instance instance : new Ec2Instances(cloud).findAll(tag)) {
+            if (Ec2Instances.isLive(instance)) {
+                cloud.call(
                         "TerminateInstances",
                         ec2 -> ec2.terminateInstances(request -> request.instanceIds(instance.instanceId())));
             }
             if (instance.state().name() != InstanceStateName.TERMINATED) {
-                new InstanceWaiter(cloud, tag).untilGone(instance.instanceId());
+                new InstanceWaiter(cloud, tag).awaitTerminated(instance.instanceId());
             }
         }
         Ec2SecurityGroups groups = new Ec2SecurityGroups(cloud);
-        Optional<SecurityGroup> own = groups.of(tag);
-        if (own.isPresent()) {
-            groups.remove(own.get());
+        Optional<SecurityGroup> hostGroup = groups.findHostGroup(tag);
+        if (hostGroup.isPresent()) {
+            groups.remove(hostGroup.get());
         }
-        ReentrantReadWriteLock gate = gate(cloud, tag);
-        gate.writeLock().lockInterruptibly();
+        ReentrantReadWriteLock lock = lockFor(cloud, tag);
+        lock.writeLock().lockInterruptibly();
         try {
-            if (new Ec2Instances(cloud).noneOf(tag.owner())) {
+            if (new Ec2Instances(cloud).hasNoneOwnedBy(tag.owner())) {
                 groups.removeShared(tag.owner());
-                Ec2KeyPair.of(site).made().remove();
+                Ec2KeyPair.of(site).generated().remove();
             }
         } finally {
-            gate.writeLock().unlock();
+            lock.writeLock().unlock();
         }
     }
 
-    private String make(Ec2Region cloud, Site site, HostTag tag) throws RemoteException, InterruptedException {
+    private String launch(Ec2Region cloud, Site site, HostTag tag) throws RemoteException, InterruptedException {
         AwsSettings settings = new AwsSettings(site.settings());
-        Ec2Placement place = Ec2Placement.choose(cloud, settings, tag.name());
-        ReentrantReadWriteLock gate = gate(cloud, tag);
-        gate.readLock().lockInterruptibly();
+        Ec2Placement placement = Ec2Placement.choose(cloud, settings, tag.name());
+        ReentrantReadWriteLock lock = lockFor(cloud, tag);
+        lock.readLock().lockInterruptibly();
         try {
-            List<String> written = settings.texts("security_groups");
-            List<String> groups = written.isEmpty() ? new Ec2SecurityGroups(cloud).ensure(tag, settings, place.vpc()) : written;
-            return new InstanceLauncher(cloud, tag, settings, Ec2KeyPair.of(site).publicLine()).start(place, groups);
+            List<String> configuredGroups = settings.texts("security_groups");
+            List<String> groups = configuredGroups.isEmpty() ? new Ec2SecurityGroups(cloud).ensure(tag, settings, placement.vpc()) : configuredGroups;
+            return new InstanceLauncher(cloud, tag, settings, Ec2KeyPair.of(site).ensurePublicKey()).launch(placement, groups);
         } finally {
-            gate.readLock().unlock();
+            lock.readLock().unlock();
         }
     }
 
-    private static Found found(Site site, Instance instance) {
-        InstanceAccess way = InstanceAccess.of(site);
+    private static Found toFound(Site site, Instance instance) {
+        InstanceAccess access = InstanceAccess.of(site);
         boolean running = instance.state().name() == InstanceStateName.RUNNING;
         return new Found(
                 instance.instanceId(),
-                running && way.to(instance).isPresent() && way.login().exists(),
-                running ? way.to(instance) : Optional.empty(),
-                running && !way.privately() ? Optional.ofNullable(instance.privateIpAddress()) : Optional.empty(),
-                seen(way.settings().region(), instance).overlaidWith(tags(way.settings(), instance)));
+                running && access.endpointOf(instance).isPresent() && access.keyPair().exists(),
+                running ? access.endpointOf(instance) : Optional.empty(),
+                running && !access.usesPrivateAddress() ? Optional.ofNullable(instance.privateIpAddress()) : Optional.empty(),
+                observedSettings(access.settings().region(), instance).overlaidWith(observedTags(access.settings(), instance)));
     }
 
-    private static Entries seen(String region, Instance instance) {
+    private static Entries observedSettings(String region, Instance instance) {
         return Entries.of(
                 Map.of("region", Values.text(region), "instance_type", Values.text(instance.instanceTypeAsString())));
     }
 
     /** Returns the current values of the configured tags. Ignores tags that were added outside skep. */
-    private static Entries tags(AwsSettings settings, Instance instance) {
-        SortedMap<String, String> written = settings.tags();
-        TreeMap<String, String> now = new TreeMap<>(Ec2Instances.marks(instance).tags());
-        now.keySet().retainAll(written.keySet());
-        return written.isEmpty() ? Entries.NONE : Entries.of(Map.of("tags", Values.textEntries(now)));
+    private static Entries observedTags(AwsSettings settings, Instance instance) {
+        SortedMap<String, String> configuredTags = settings.tags();
+        TreeMap<String, String> current = new TreeMap<>(Ec2Instances.tagsOf(instance).tags());
+        current.keySet().retainAll(configuredTags.keySet());
+        return configuredTags.isEmpty() ? Entries.NONE : Entries.of(Map.of("tags", Values.textEntries(current)));
     }
 
-    private Ec2Region cloud(Site site) throws DriverUnavailableException {
+    private Ec2Region clientFor(Site site) throws DriverUnavailableException {
         AwsSettings settings = new AwsSettings(site.settings());
-        return clouds.in(settings.region(), settings.text("endpoint"));
+        return clients.forRegion(settings.region(), settings.text("endpoint"));
     }
 
-    private ReentrantReadWriteLock gate(Ec2Region cloud, HostTag tag) {
-        return gates.computeIfAbsent(new Home(tag.owner(), cloud), home -> new ReentrantReadWriteLock());
+    private ReentrantReadWriteLock lockFor(Ec2Region cloud, HostTag tag) {
+        return sharedResourceLocks.computeIfAbsent(new LockKey(tag.owner(), cloud), key -> new ReentrantReadWriteLock());
     }
 }

@@ -18,61 +18,61 @@ import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 record Ec2Instances(Ec2Region cloud) {
 
     /** Returns the host's instance, unless it has none or the instance is terminated or shutting down. */
-    Optional<Instance> of(HostTag tag) throws RemoteException, InterruptedException {
-        List<Instance> ours = all(tag).stream().filter(Ec2Instances::lives).toList();
-        if (ours.size() > 1) {
-            throw new UserError("Multiple instances in " + cloud.region() + " are tagged as " + tag.address() + ": " + String.join(", ", ours.stream().map(Instance::instanceId).toList()) + ". Terminate all but one, then run the command again.");
+    Optional<Instance> find(HostTag tag) throws RemoteException, InterruptedException {
+        List<Instance> matches = findAll(tag).stream().filter(Ec2Instances::isLive).toList();
+        if (matches.size() > 1) {
+            throw new UserError("Multiple instances in " + cloud.region() + " are tagged as " + tag.address() + ": " + String.join(", ", matches.stream().map(Instance::instanceId).toList()) + ". Terminate all but one, then run the command again.");
         }
-        return ours.stream().findFirst();
+        return matches.stream().findFirst();
     }
 
     /** Returns all instances of the host that EC2 still lists, including terminated ones. */
-    List<Instance> all(HostTag tag) throws RemoteException, InterruptedException {
+    List<Instance> findAll(HostTag tag) throws RemoteException, InterruptedException {
         return list(
                         Ec2Tags.filter(Ownership.TOPOLOGY_LABEL, tag.owner().topology()),
                         Ec2Tags.filter(Ec2Tags.HOST, tag.name()))
                 .stream()
-                .filter(instance -> marks(instance).is(tag))
+                .filter(instance -> tagsOf(instance).identifies(tag))
                 .toList();
     }
 
     /** Throws {@link ForeignHost} if another instance has the host's name. */
-    void refuseForeign(HostTag tag) throws RemoteException, InterruptedException {
+    void rejectForeign(HostTag tag) throws RemoteException, InterruptedException {
         Optional<Instance> foreign = list(Ec2Tags.filter(Ec2Tags.NAME, Ec2Tags.nameOf(tag))).stream()
-                .filter(Ec2Instances::lives)
-                .filter(Predicate.not(instance -> marks(instance).is(tag)))
+                .filter(Ec2Instances::isLive)
+                .filter(Predicate.not(instance -> tagsOf(instance).identifies(tag)))
                 .findFirst();
         if (foreign.isPresent()) {
-            throw new ForeignHost("An instance named " + Ec2Tags.nameOf(tag) + " (" + foreign.get().instanceId() + ") already exists in " + cloud.region() + ", and " + marks(foreign.get()).whose() + ". Rename or terminate it, or rename this topology with skep { name = \"...\" }.");
+            throw new ForeignHost("An instance named " + Ec2Tags.nameOf(tag) + " (" + foreign.get().instanceId() + ") already exists in " + cloud.region() + ", and " + tagsOf(foreign.get()).describeOwner() + ". Rename or terminate it, or rename this topology with skep { name = \"...\" }.");
         }
     }
 
     /** Returns whether the region has no live instance left that belongs to the owner. */
-    boolean noneOf(Ownership owner) throws RemoteException, InterruptedException {
-        return ofTopology(owner.topology()).stream()
-                .noneMatch(instance -> marks(instance).belongsTo(owner));
+    boolean hasNoneOwnedBy(Ownership owner) throws RemoteException, InterruptedException {
+        return findByTopology(owner.topology()).stream()
+                .noneMatch(instance -> tagsOf(instance).belongsTo(owner));
     }
 
     /** Returns the live instances of all topologies with the given name, in any lineage. */
-    List<Instance> ofTopology(String topology) throws RemoteException, InterruptedException {
+    List<Instance> findByTopology(String topology) throws RemoteException, InterruptedException {
         return list(Ec2Tags.filter(Ownership.TOPOLOGY_LABEL, topology)).stream()
-                .filter(Ec2Instances::lives)
+                .filter(Ec2Instances::isLive)
                 .toList();
     }
 
     private List<Instance> list(Filter... filters) throws RemoteException, InterruptedException {
-        return cloud.ask(
+        return cloud.call(
                 "DescribeInstances",
                 ec2 -> ec2.describeInstancesPaginator(request -> request.filters(filters)).reservations().stream()
                         .flatMap(reservation -> reservation.instances().stream())
                         .toList());
     }
 
-    static Ec2Tags marks(Instance instance) {
-        return Ec2Tags.read(instance.tags());
+    static Ec2Tags tagsOf(Instance instance) {
+        return Ec2Tags.fromSdk(instance.tags());
     }
 
-    static boolean lives(Instance instance) {
+    static boolean isLive(Instance instance) {
         InstanceStateName state = instance.state().name();
         return state != InstanceStateName.TERMINATED && state != InstanceStateName.SHUTTING_DOWN;
     }

@@ -11,9 +11,9 @@ import java.util.Optional;
 /**
  * The SSH key that skep logs in with: the user's own, or one that skep generates for a topology's hosts in one region.
  *
- * @param written the user's own private key file, if configured
+ * @param configuredFile the user's own private key file, if configured
  */
-record Ec2KeyPair(LoginKey made, Optional<Path> written) {
+record Ec2KeyPair(LoginKey generated, Optional<Path> configuredFile) {
 
     static Ec2KeyPair of(Site site) {
         AwsSettings settings = new AwsSettings(site.settings());
@@ -24,23 +24,23 @@ record Ec2KeyPair(LoginKey made, Optional<Path> written) {
     }
 
     Path file() {
-        return written.orElseGet(() -> made.file().toAbsolutePath());
+        return configuredFile.orElseGet(() -> generated.file().toAbsolutePath());
     }
 
     boolean exists() {
-        return written.isPresent() || made.exists();
+        return configuredFile.isPresent() || generated.exists();
     }
 
     /** Returns the public key in OpenSSH format. Generates the key first if necessary. */
-    String publicLine() {
-        if (written.isEmpty()) {
-            return made.ensure();
+    String ensurePublicKey() {
+        if (configuredFile.isEmpty()) {
+            return generated.ensure();
         }
-        Path file = written.get().resolveSibling(written.get().getFileName() + ".pub");
+        Path publicKeyFile = configuredFile.get().resolveSibling(configuredFile.get().getFileName() + ".pub");
         try {
-            return Files.readString(file).strip();
-        } catch (IOException missing) {
-            throw new UserError("Cannot read the public key for " + written.get() + ". Run `ssh-keygen -y -f " + written.get() + " > " + file + "` to create it.");
+            return Files.readString(publicKeyFile).strip();
+        } catch (IOException e) {
+            throw new UserError("Cannot read the public key for " + configuredFile.get() + ". Run `ssh-keygen -y -f " + configuredFile.get() + " > " + publicKeyFile + "` to create it.");
         }
     }
 }

@@ -31,14 +31,14 @@ record Ec2Placement(String subnet, String vpc, String zone) {
             }
         }
         return cloud
-                .ask(
+                .call(
                         "DescribeSubnets",
                         ec2 -> ec2.describeSubnetsPaginator(request -> request.filters(filters)).subnets().stream()
                                 .toList())
                 .stream()
                 .min(Comparator.comparing(Subnet::availabilityZone)
                         .thenComparing(each -> !each.defaultForAz())
-                        .thenComparing(each -> each.mapPublicIpOnLaunch() != settings.publicAddress())
+                        .thenComparing(each -> each.mapPublicIpOnLaunch() != settings.hasPublicAddress())
                         .thenComparing(Subnet::subnetId))
                 .map(chosen -> new Ec2Placement(chosen.subnetId(), chosen.vpcId(), chosen.availabilityZone()))
                 .orElseThrow(() ->
@@ -46,9 +46,9 @@ record Ec2Placement(String subnet, String vpc, String zone) {
     }
 
     /** Returns the CIDR blocks of a VPC. */
-    static List<String> addresses(Ec2Region cloud, String vpc) throws RemoteException, InterruptedException {
+    static List<String> cidrBlocks(Ec2Region cloud, String vpc) throws RemoteException, InterruptedException {
         return cloud
-                .ask(
+                .call(
                         "DescribeVpcs",
                         ec2 -> ec2.describeVpcs(request -> request.vpcIds(vpc)).vpcs())
                 .stream()
@@ -59,7 +59,7 @@ record Ec2Placement(String subnet, String vpc, String zone) {
 
     private static String defaultVpc(Ec2Region cloud) throws RemoteException, InterruptedException {
         return cloud
-                .ask(
+                .call(
                         "DescribeVpcs",
                         ec2 -> ec2.describeVpcs(request -> request.filters(filter("is-default", "true")))
                                 .vpcs())

@@ -30,18 +30,18 @@ record Ec2Region(Ec2Client client, String region, RetryPolicy stateChange, Retry
      * @param action the name of the API action, which IAM policies prefix with {@code ec2:}
      * @throws Ec2ApiException if AWS returns an error
      */
-    <T> T ask(String action, Function<Ec2Client, T> request) throws RemoteException, InterruptedException {
+    <T> T call(String action, Function<Ec2Client, T> request) throws RemoteException, InterruptedException {
         try {
             return request.apply(client);
-        } catch (AwsServiceException failed) {
-            throw Ec2Errors.of(action, region, failed);
-        } catch (AbortedException interrupted) {
-            InterruptedException stop = new InterruptedException("interrupted during the AWS request " + action);
-            stop.initCause(interrupted);
-            throw stop;
-        } catch (SdkClientException failed) {
+        } catch (AwsServiceException e) {
+            throw Ec2Errors.translate(action, region, e);
+        } catch (AbortedException e) {
+            InterruptedException interrupted = new InterruptedException("interrupted during the AWS request " + action);
+            interrupted.initCause(e);
+            throw interrupted;
+        } catch (SdkClientException e) {
             throw new RemoteException(
-                    "EC2 in " + region + " did not respond to " + action + ": " + failed.getMessage(), true, failed);
+                    "EC2 in " + region + " did not respond to " + action + ": " + e.getMessage(), true, e);
         }
     }
 
@@ -49,14 +49,14 @@ record Ec2Region(Ec2Client client, String region, RetryPolicy stateChange, Retry
      * Sends a request about a resource that was just created. Retries on "not found", because new resources take a few
      * seconds to become visible.
      */
-    <T> T askAboutNew(String action, Function<Ec2Client, T> request) throws RemoteException, InterruptedException {
+    <T> T callRetryingNotFound(String action, Function<Ec2Client, T> request) throws RemoteException, InterruptedException {
         Backoff backoff = consistency.start();
         while (true) {
             try {
-                return ask(action, request);
-            } catch (Ec2ApiException refused) {
-                if (!refused.notFound() || !backoff.awaitNext()) {
-                    throw refused;
+                return call(action, request);
+            } catch (Ec2ApiException e) {
+                if (!e.isNotFound() || !backoff.awaitNext()) {
+                    throw e;
                 }
             }
         }

@@ -19,35 +19,35 @@ import software.amazon.awssdk.services.ec2.model.TagSpecification;
  */
 record Ec2SecurityGroups(Ec2Region cloud) {
 
-    private static final int SHORT = 8;
-    private static final String IN_USE = "DependencyViolation";
+    private static final int LINEAGE_PREFIX_LENGTH = 8;
+    private static final String IN_USE_CODE = "DependencyViolation";
 
     /**
      * Creates the shared group and the host's group if they are missing, updates their rules, and returns their IDs.
      */
     List<String> ensure(HostTag tag, AwsSettings settings, String vpc) throws RemoteException, InterruptedException {
-        String shared =
+        String sharedId =
                 ensure(vpc, sharedName(tag.owner()), Ec2Tags.of(tag.owner()), "Hosts of a topology, among themselves");
-        set(shared, IngressRule.ofMembers(shared));
-        Ec2Tags marks = Ec2Tags.of(tag);
-        String own = ensure(
-                vpc, sharedName(tag.owner()) + "-" + nameable(tag.name()), marks, "What a host lets in from outside");
-        boolean inside = settings.texts("ssh_from").isEmpty() && !settings.publicAddress();
-        set(own, IngressRule.ofHost(settings, inside ? Ec2Placement.addresses(cloud, vpc) : List.of(), shared));
-        return List.of(shared, own);
+        syncRules(sharedId, IngressRule.forSwarmMembers(sharedId));
+        Ec2Tags tags = Ec2Tags.of(tag);
+        String hostGroupId = ensure(
+                vpc, sharedName(tag.owner()) + "-" + sanitize(tag.name()), tags, "What a host lets in from outside");
+        boolean sshFromVpc = settings.texts("ssh_from").isEmpty() && !settings.hasPublicAddress();
+        syncRules(hostGroupId, IngressRule.forHost(settings, sshFromVpc ? Ec2Placement.cidrBlocks(cloud, vpc) : List.of(), sharedId));
+        return List.of(sharedId, hostGroupId);
     }
 
     /** Returns the host's own group. */
-    Optional<SecurityGroup> of(HostTag tag) throws RemoteException, InterruptedException {
-        return marked(tag.owner()).stream()
-                .filter(group -> marks(group).is(tag))
+    Optional<SecurityGroup> findHostGroup(HostTag tag) throws RemoteException, InterruptedException {
+        return findOwnedBy(tag.owner()).stream()
+                .filter(group -> tagsOf(group).identifies(tag))
                 .findFirst();
     }
 
     /** Returns the groups that a topology's hosts share, one for each VPC that has had a host. */
-    List<SecurityGroup> shared(Ownership owner) throws RemoteException, InterruptedException {
-        return marked(owner).stream()
-                .filter(group -> marks(group).text(Ownership.ADDRESS_LABEL).isEmpty())
+    List<SecurityGroup> findShared(Ownership owner) throws RemoteException, InterruptedException {
+        return findOwnedBy(owner).stream()
+                .filter(group -> tagsOf(group).get(Ownership.ADDRESS_LABEL).isEmpty())
                 .toList();
     }
 
@@ -59,16 +59,16 @@ record Ec2SecurityGroups(Ec2Region cloud) {
         Backoff backoff = cloud.consistency().start();
         while (true) {
             try {
-                cloud.ask(
+                cloud.call(
                         "DeleteSecurityGroup",
                         ec2 -> ec2.deleteSecurityGroup(request -> request.groupId(group.groupId())));
                 return;
-            } catch (Ec2ApiException refused) {
-                if (refused.notFound()) {
+            } catch (Ec2ApiException e) {
+                if (e.isNotFound()) {
                     return;
                 }
-                if (!refused.code().equals(IN_USE) || !backoff.awaitNext()) {
-                    throw refused;
+                if (!e.code().equals(IN_USE_CODE) || !backoff.awaitNext()) {
+                    throw e;
                 }
             }
         }
@@ -79,42 +79,42 @@ record Ec2SecurityGroups(Ec2Region cloud) {
      * is deleted when that host is destroyed.
      */
     void removeShared(Ownership owner) throws RemoteException, InterruptedException {
-        for (SecurityGroup group : shared(owner)) {
+        for (SecurityGroup group : findShared(owner)) {
             // Check before the request: the group that blocks the deletion may be gone by the time the error arrives.
-            boolean last = marked(owner).size() == shared(owner).size();
+            boolean noHostGroupsLeft = findOwnedBy(owner).size() == findShared(owner).size();
             try {
                 remove(group);
-            } catch (Ec2ApiException refused) {
-                if (last || !refused.code().equals(IN_USE)) {
-                    throw refused;
+            } catch (Ec2ApiException e) {
+                if (noHostGroupsLeft || !e.code().equals(IN_USE_CODE)) {
+                    throw e;
                 }
             }
         }
     }
 
-    private String ensure(String vpc, String name, Ec2Tags marks, String meaning)
+    private String ensure(String vpc, String name, Ec2Tags tags, String description)
             throws RemoteException, InterruptedException {
-        Optional<String> there = find(vpc, name, marks);
-        if (there.isPresent()) {
-            return there.get();
+        Optional<String> existing = find(vpc, name, tags);
+        if (existing.isPresent()) {
+            return existing.get();
         }
         try {
-            return cloud.ask(
+            return cloud.call(
                     "CreateSecurityGroup",
                     ec2 -> ec2.createSecurityGroup(request -> request.vpcId(vpc)
                                     .groupName(name)
-                                    .description(meaning)
+                                    .description(description)
                                     .tagSpecifications(TagSpecification.builder()
                                             .resourceType(ResourceType.SECURITY_GROUP)
-                                            .tags(marks.with(Map.of(Ec2Tags.NAME, name))
-                                                    .list())
+                                            .tags(tags.with(Map.of(Ec2Tags.NAME, name))
+                                                    .toSdk())
                                             .build()))
                             .groupId());
-        } catch (Ec2ApiException refused) {
-            if (!refused.code().equals("InvalidGroup.Duplicate")) {
-                throw refused;
+        } catch (Ec2ApiException e) {
+            if (!e.code().equals("InvalidGroup.Duplicate")) {
+                throw e;
             }
-            return appearing(vpc, name, marks, refused);
+            return awaitVisible(vpc, name, tags, e);
         }
     }
 
@@ -122,40 +122,40 @@ record Ec2SecurityGroups(Ec2Region cloud) {
      * Waits for a group that was just created by another thread, or by a request whose response was lost, and returns
      * its ID.
      */
-    private String appearing(String vpc, String name, Ec2Tags marks, Ec2ApiException duplicate)
+    private String awaitVisible(String vpc, String name, Ec2Tags tags, Ec2ApiException duplicate)
             throws RemoteException, InterruptedException {
-        return cloud.consistency().poll(() -> find(vpc, name, marks)).orElseThrow(() -> duplicate);
+        return cloud.consistency().poll(() -> find(vpc, name, tags)).orElseThrow(() -> duplicate);
     }
 
-    private Optional<String> find(String vpc, String name, Ec2Tags marks) throws RemoteException, InterruptedException {
+    private Optional<String> find(String vpc, String name, Ec2Tags tags) throws RemoteException, InterruptedException {
         Optional<SecurityGroup> group =
                 list(filter("vpc-id", vpc), filter("group-name", name)).stream().findFirst();
-        if (group.isPresent() && !marks(group.get()).marksTheSameAs(marks)) {
-            throw new ForeignHost("A security group named " + name + " already exists in " + vpc + ", and " + marks(group.get()).whose() + ". Remove or rename it.");
+        if (group.isPresent() && !tagsOf(group.get()).hasSameOwnerAs(tags)) {
+            throw new ForeignHost("A security group named " + name + " already exists in " + vpc + ", and " + tagsOf(group.get()).describeOwner() + ". Remove or rename it.");
         }
         return group.map(SecurityGroup::groupId);
     }
 
-    private void set(String id, List<IngressRule> wanted) throws RemoteException, InterruptedException {
-        List<IngressRule> there = rules(id);
-        List<IngressRule> missing = absent(wanted, there);
+    private void syncRules(String id, List<IngressRule> desired) throws RemoteException, InterruptedException {
+        List<IngressRule> existing = readRules(id);
+        List<IngressRule> missing = difference(desired, existing);
         Backoff backoff = cloud.consistency().start();
-        while (!missing.isEmpty() && !allow(id, missing, backoff)) {
-            there = rules(id);
-            missing = absent(wanted, there);
+        while (!missing.isEmpty() && !tryAuthorize(id, missing, backoff)) {
+            existing = readRules(id);
+            missing = difference(desired, existing);
         }
-        List<IngressRule> extra = absent(there, wanted).stream().filter(IngressRule::ours).toList();
-        if (!extra.isEmpty()) {
-            cloud.ask(
+        List<IngressRule> obsolete = difference(existing, desired).stream().filter(IngressRule::isManaged).toList();
+        if (!obsolete.isEmpty()) {
+            cloud.call(
                     "RevokeSecurityGroupIngress",
                     ec2 -> ec2.revokeSecurityGroupIngress(request -> request.groupId(id)
-                            .ipPermissions(extra.stream().map(IngressRule::permission).toList())));
+                            .ipPermissions(obsolete.stream().map(IngressRule::toPermission).toList())));
         }
     }
 
-    private List<IngressRule> rules(String id) throws RemoteException, InterruptedException {
+    private List<IngressRule> readRules(String id) throws RemoteException, InterruptedException {
         return cloud
-                .askAboutNew(
+                .callRetryingNotFound(
                         "DescribeSecurityGroups",
                         ec2 -> ec2.describeSecurityGroups(request -> request.groupIds(id))
                                 .securityGroups())
@@ -164,9 +164,9 @@ record Ec2SecurityGroups(Ec2Region cloud) {
                 .toList();
     }
 
-    private static List<IngressRule> absent(List<IngressRule> wanted, List<IngressRule> there) {
-        return wanted.stream()
-                .filter(rule -> there.stream().noneMatch(rule::same))
+    private static List<IngressRule> difference(List<IngressRule> rules, List<IngressRule> excluded) {
+        return rules.stream()
+                .filter(rule -> excluded.stream().noneMatch(rule::allowsSameTraffic))
                 .toList();
     }
 
@@ -175,29 +175,29 @@ record Ec2SecurityGroups(Ec2Region cloud) {
      *
      * @return false if some already exist, because of a lost response or another thread, and the caller should retry
      */
-    private boolean allow(String id, List<IngressRule> rules, Backoff backoff) throws RemoteException, InterruptedException {
+    private boolean tryAuthorize(String id, List<IngressRule> rules, Backoff backoff) throws RemoteException, InterruptedException {
         try {
-            cloud.askAboutNew(
+            cloud.callRetryingNotFound(
                     "AuthorizeSecurityGroupIngress",
                     ec2 -> ec2.authorizeSecurityGroupIngress(request -> request.groupId(id)
-                            .ipPermissions(rules.stream().map(IngressRule::permission).toList())));
+                            .ipPermissions(rules.stream().map(IngressRule::toPermission).toList())));
             return true;
-        } catch (Ec2ApiException refused) {
-            if (refused.code().equals("InvalidPermission.Duplicate") && backoff.awaitNext()) {
+        } catch (Ec2ApiException e) {
+            if (e.code().equals("InvalidPermission.Duplicate") && backoff.awaitNext()) {
                 return false;
             }
-            throw refused;
+            throw e;
         }
     }
 
-    private List<SecurityGroup> marked(Ownership owner) throws RemoteException, InterruptedException {
+    private List<SecurityGroup> findOwnedBy(Ownership owner) throws RemoteException, InterruptedException {
         return list(
                 Ec2Tags.filter(Ownership.TOPOLOGY_LABEL, owner.topology()),
                 Ec2Tags.filter(Ownership.LINEAGE_LABEL, owner.lineage()));
     }
 
     private List<SecurityGroup> list(Filter... filters) throws RemoteException, InterruptedException {
-        return cloud.ask(
+        return cloud.call(
                 "DescribeSecurityGroups",
                 ec2 ->
                         ec2
@@ -207,17 +207,17 @@ record Ec2SecurityGroups(Ec2Region cloud) {
                                 .toList());
     }
 
-    private static Ec2Tags marks(SecurityGroup group) {
-        return Ec2Tags.read(group.tags());
+    private static Ec2Tags tagsOf(SecurityGroup group) {
+        return Ec2Tags.fromSdk(group.tags());
     }
 
     private static String sharedName(Ownership owner) {
         String lineage = owner.lineage();
-        return "skep-" + nameable(owner.topology()) + "-"
-                + nameable(lineage.substring(0, Math.min(SHORT, lineage.length())));
+        return "skep-" + sanitize(owner.topology()) + "-"
+                + sanitize(lineage.substring(0, Math.min(LINEAGE_PREFIX_LENGTH, lineage.length())));
     }
 
-    private static String nameable(String text) {
+    private static String sanitize(String text) {
         return text.replaceAll("[^A-Za-z0-9._-]", "-");
     }
 

@@ -18,10 +18,10 @@ record Ec2Tags(Map<String, String> tags) {
     static final String HOST_KEY = "io.skep.host-key";
 
     /** Converts the tags that EC2 reports for a resource. */
-    static Ec2Tags read(List<Tag> tags) {
-        TreeMap<String, String> read = new TreeMap<>();
-        tags.forEach(tag -> read.put(tag.key(), tag.value()));
-        return new Ec2Tags(read);
+    static Ec2Tags fromSdk(List<Tag> tags) {
+        TreeMap<String, String> byKey = new TreeMap<>();
+        tags.forEach(tag -> byKey.put(tag.key(), tag.value()));
+        return new Ec2Tags(byKey);
     }
 
     /** Returns the tags for resources that all hosts of a topology share. */
@@ -52,13 +52,13 @@ record Ec2Tags(Map<String, String> tags) {
         return tag.owner().topology() + "-" + tag.name();
     }
 
-    Ec2Tags with(Map<String, String> more) {
-        TreeMap<String, String> all = new TreeMap<>(tags);
-        all.putAll(more);
-        return new Ec2Tags(all);
+    Ec2Tags with(Map<String, String> additional) {
+        TreeMap<String, String> merged = new TreeMap<>(tags);
+        merged.putAll(additional);
+        return new Ec2Tags(merged);
     }
 
-    List<Tag> list() {
+    List<Tag> toSdk() {
         return tags.entrySet().stream()
                 .map(tag ->
                         Tag.builder().key(tag.getKey()).value(tag.getValue()).build())
@@ -66,52 +66,52 @@ record Ec2Tags(Map<String, String> tags) {
     }
 
     boolean belongsTo(Ownership owner) {
-        return text(Ownership.TOPOLOGY_LABEL).equals(owner.topology())
-                && text(Ownership.LINEAGE_LABEL).equals(owner.lineage());
+        return get(Ownership.TOPOLOGY_LABEL).equals(owner.topology())
+                && get(Ownership.LINEAGE_LABEL).equals(owner.lineage());
     }
 
-    boolean is(HostTag tag) {
+    boolean identifies(HostTag tag) {
         return belongsTo(tag.owner())
-                && text(Ownership.ADDRESS_LABEL).equals(tag.address().toString());
+                && get(Ownership.ADDRESS_LABEL).equals(tag.address().toString());
     }
 
-    boolean marksTheSameAs(Ec2Tags other) {
+    boolean hasSameOwnerAs(Ec2Tags other) {
         return List.of(Ownership.TOPOLOGY_LABEL, Ownership.LINEAGE_LABEL, Ownership.ADDRESS_LABEL).stream()
-                .allMatch(tag -> text(tag).equals(other.text(tag)));
+                .allMatch(key -> get(key).equals(other.get(key)));
     }
 
     /** Returns the host that these tags identify, if any. */
     Optional<HostTag> hostTag() {
-        if (text(Ownership.LINEAGE_LABEL).isEmpty() || text(HOST).isEmpty()) {
+        if (get(Ownership.LINEAGE_LABEL).isEmpty() || get(HOST).isEmpty()) {
             return Optional.empty();
         }
         try {
-            Ownership owner = new Ownership(text(Ownership.TOPOLOGY_LABEL), text(Ownership.LINEAGE_LABEL));
-            return Optional.of(new HostTag(owner, Address.parse(text(Ownership.ADDRESS_LABEL)), text(HOST)));
-        } catch (IllegalArgumentException othersMark) {
+            Ownership owner = new Ownership(get(Ownership.TOPOLOGY_LABEL), get(Ownership.LINEAGE_LABEL));
+            return Optional.of(new HostTag(owner, Address.parse(get(Ownership.ADDRESS_LABEL)), get(HOST)));
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     /** Describes the apparent owner, as a clause for error messages. */
-    String whose() {
-        return text(Ownership.TOPOLOGY_LABEL).isEmpty()
+    String describeOwner() {
+        return get(Ownership.TOPOLOGY_LABEL).isEmpty()
                 ? "skep did not create it"
-                : "it belongs to " + text(Ownership.ADDRESS_LABEL) + " of topology \"" + text(Ownership.TOPOLOGY_LABEL)
-                        + "\" with lineage " + text(Ownership.LINEAGE_LABEL);
+                : "it belongs to " + get(Ownership.ADDRESS_LABEL) + " of topology \"" + get(Ownership.TOPOLOGY_LABEL)
+                        + "\" with lineage " + get(Ownership.LINEAGE_LABEL);
     }
 
-    String text(String tag) {
-        return tags.getOrDefault(tag, "");
+    String get(String key) {
+        return tags.getOrDefault(key, "");
     }
 
     /**
      * Returns a filter that matches exactly this tag value. Escapes {@code *} and {@code ?}, which EC2 treats as
      * wildcards.
      */
-    static Filter filter(String tag, String value) {
+    static Filter filter(String key, String value) {
         return Filter.builder()
-                .name("tag:" + tag)
+                .name("tag:" + key)
                 .values(value.replaceAll("[\\\\*?]", "\\\\$0"))
                 .build();
     }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 record IngressPorts(String protocol, int first, int last) {
 
-    private static final Pattern FORM = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?(?:/(tcp|udp))?");
+    private static final Pattern SYNTAX = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?(?:/(tcp|udp))?");
 
     /** Returns the range that contains a single port. */
     static IngressPorts of(String protocol, int port) {
@@ -24,13 +24,13 @@ record IngressPorts(String protocol, int first, int last) {
      * Parses a value such as {@code 443}, {@code 53/udp} or {@code 30000-30100/tcp}. Returns empty if it is invalid.
      */
     static Optional<IngressPorts> parse(String text) {
-        Matcher form = FORM.matcher(text);
-        if (!form.matches()) {
+        Matcher matcher = SYNTAX.matcher(text);
+        if (!matcher.matches()) {
             return Optional.empty();
         }
-        int first = Integer.parseInt(form.group(1));
-        int last = form.group(2) == null ? first : Integer.parseInt(form.group(2));
-        String protocol = form.group(3) == null ? "tcp" : form.group(3);
+        int first = Integer.parseInt(matcher.group(1));
+        int last = matcher.group(2) == null ? first : Integer.parseInt(matcher.group(2));
+        String protocol = matcher.group(3) == null ? "tcp" : matcher.group(3);
         return first < 1 || last > 65535 || last < first
                 ? Optional.empty()
                 : Optional.of(new IngressPorts(protocol, first, last));

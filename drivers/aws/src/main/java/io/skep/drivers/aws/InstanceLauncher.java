@@ -28,92 +28,92 @@ import software.amazon.awssdk.services.ec2.model.SpotInstanceType;
 import software.amazon.awssdk.services.ec2.model.TagSpecification;
 
 /** Launches the instance of one host. Never launches a duplicate, whatever the outcome of earlier requests. */
-record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, String loginLine) {
+record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, String authorizedKey) {
 
-    private static final int LONGEST_USER_DATA = 16 << 10;
-    private static final int GENERATIONS = 5;
+    private static final int MAX_USER_DATA_BYTES = 16 << 10;
+    private static final int MAX_TOKEN_ATTEMPTS = 5;
 
     /** Launches the instance and returns its ID. The instance may not be running yet. */
-    String start(Ec2Placement place, List<String> groups) throws RemoteException, InterruptedException {
-        RunInstancesRequest request = request(new AmiSelector(cloud).choose(settings), place, groups);
-        TreeSet<String> ended = new TreeSet<>();
-        for (Instance instance : new Ec2Instances(cloud).all(tag)) {
-            if (Ec2Instances.lives(instance)) {
+    String launch(Ec2Placement placement, List<String> groups) throws RemoteException, InterruptedException {
+        RunInstancesRequest request = buildRequest(new AmiSelector(cloud).select(settings), placement, groups);
+        TreeSet<String> terminatedIds = new TreeSet<>();
+        for (Instance instance : new Ec2Instances(cloud).findAll(tag)) {
+            if (Ec2Instances.isLive(instance)) {
                 // An earlier run launched this instance, and it has only now become visible.
                 return instance.instanceId();
             }
-            ended.add(instance.instanceId());
+            terminatedIds.add(instance.instanceId());
         }
-        for (int generation = 1; generation <= GENERATIONS; generation++) {
-            String token = ClientToken.of(tag, ended);
-            Optional<Instance> started =
-                    started(request.toBuilder().clientToken(token).build(), place);
-            if (started.filter(Ec2Instances::lives).isPresent()) {
-                return started.get().instanceId();
+        for (int attempt = 1; attempt <= MAX_TOKEN_ATTEMPTS; attempt++) {
+            String token = ClientToken.of(tag, terminatedIds);
+            Optional<Instance> launched =
+                    runInstance(request.toBuilder().clientToken(token).build(), placement);
+            if (launched.filter(Ec2Instances::isLive).isPresent()) {
+                return launched.get().instanceId();
             }
             // The token still refers to a terminated instance.
-            ended.add(started.map(Instance::instanceId).orElse(token));
+            terminatedIds.add(launched.map(Instance::instanceId).orElse(token));
         }
         throw new RemoteException(
                 "AWS returned a terminated instance for every request to launch host " + tag.name() + ". Try again in an hour",
                 false);
     }
 
-    private Optional<Instance> started(RunInstancesRequest request, Ec2Placement place)
+    private Optional<Instance> runInstance(RunInstancesRequest request, Ec2Placement placement)
             throws RemoteException, InterruptedException {
         try {
-            return Optional.of(cloud.askAboutNew("RunInstances", ec2 -> ec2.runInstances(request))
+            return Optional.of(cloud.callRetryingNotFound("RunInstances", ec2 -> ec2.runInstances(request))
                     .instances()
                     .getFirst());
-        } catch (Ec2ApiException refused) {
+        } catch (Ec2ApiException e) {
             Optional<CapacityShortage> shortage =
-                    Ec2Errors.shortage(refused, settings.instanceType(), cloud.region(), place.zone());
+                    Ec2Errors.shortage(e, settings.instanceType(), cloud.region(), placement.zone());
             if (shortage.isPresent()) {
                 throw new CapacityException(shortage.get());
             }
-            if (refused.code().equals("IdempotentInstanceTerminated")) {
+            if (e.code().equals("IdempotentInstanceTerminated")) {
                 return Optional.empty();
             }
             // An earlier run used the token with a different host key. Its instance exists or will be visible soon.
-            if (!refused.code().equals("IdempotentParameterMismatch")) {
-                throw refused;
+            if (!e.code().equals("IdempotentParameterMismatch")) {
+                throw e;
             }
-            return appearing();
+            return awaitVisible();
         }
     }
 
-    private Optional<Instance> appearing() throws RemoteException, InterruptedException {
-        return cloud.consistency().poll(() -> new Ec2Instances(cloud).of(tag));
+    private Optional<Instance> awaitVisible() throws RemoteException, InterruptedException {
+        return cloud.consistency().poll(() -> new Ec2Instances(cloud).find(tag));
     }
 
-    private RunInstancesRequest request(Image image, Ec2Placement place, List<String> groups) {
+    private RunInstancesRequest buildRequest(Image image, Ec2Placement placement, List<String> groups) {
         SshKey hostKey = SshKey.make(tag.name());
         RunInstancesRequest.Builder request = RunInstancesRequest.builder()
                 .minCount(1)
                 .maxCount(1)
                 .imageId(image.imageId())
                 .instanceType(settings.instanceType())
-                .blockDeviceMappings(new BlockDevices(settings).on(image))
+                .blockDeviceMappings(new BlockDevices(settings).mappingsFor(image))
                 .userData(userData(hostKey))
                 .metadataOptions(options -> options.httpEndpoint(InstanceMetadataEndpointState.ENABLED)
                         .httpTokens(HttpTokensState.REQUIRED)
                         .httpPutResponseHopLimit(1))
                 .networkInterfaces(InstanceNetworkInterfaceSpecification.builder()
                         .deviceIndex(0)
-                        .subnetId(place.subnet())
+                        .subnetId(placement.subnet())
                         .groups(groups)
-                        .associatePublicIpAddress(settings.publicAddress())
+                        .associatePublicIpAddress(settings.hasPublicAddress())
                         .deleteOnTermination(true)
                         .build())
-                .tagSpecifications(tags(hostKey));
+                .tagSpecifications(tagSpecifications(hostKey));
         settings.text("instance_profile")
                 .ifPresent(profile -> request.iamInstanceProfile(
-                        each -> (profile.startsWith("arn:") ? each.arn(profile) : each.name(profile)).build()));
-        if (settings.is("monitoring")) {
+                        builder -> (profile.startsWith("arn:") ? builder.arn(profile) : builder.name(profile)).build()));
+        if (settings.isEnabled("monitoring")) {
             request.monitoring(monitoring -> monitoring.enabled(true));
         }
-        if (settings.is("spot")) {
-            request.instanceMarketOptions(spot());
+        if (settings.isEnabled("spot")) {
+            request.instanceMarketOptions(spotOptions());
         }
         return request.build();
     }
@@ -122,7 +122,7 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
      * Returns the options of a one-time spot request. A persistent request would relaunch the host after it was
      * destroyed.
      */
-    private InstanceMarketOptionsRequest spot() {
+    private InstanceMarketOptionsRequest spotOptions() {
         return InstanceMarketOptionsRequest.builder()
                 .marketType(MarketType.SPOT)
                 .spotOptions(options -> {
@@ -133,28 +133,28 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
                 .build();
     }
 
-    private List<TagSpecification> tags(SshKey hostKey) {
-        Ec2Tags marks = new Ec2Tags(settings.tags()).with(Ec2Tags.of(tag).tags());
-        Ec2Tags instance = marks.with(Map.of(Ec2Tags.HOST_KEY, hostKey.publicLine()));
+    private List<TagSpecification> tagSpecifications(SshKey hostKey) {
+        Ec2Tags tags = new Ec2Tags(settings.tags()).with(Ec2Tags.of(tag).tags());
+        Ec2Tags instanceTags = tags.with(Map.of(Ec2Tags.HOST_KEY, hostKey.publicLine()));
         return List.of(
-                specification(ResourceType.INSTANCE, instance),
-                specification(ResourceType.VOLUME, marks),
-                specification(ResourceType.NETWORK_INTERFACE, marks));
+                specification(ResourceType.INSTANCE, instanceTags),
+                specification(ResourceType.VOLUME, tags),
+                specification(ResourceType.NETWORK_INTERFACE, tags));
     }
 
-    private static TagSpecification specification(ResourceType type, Ec2Tags marks) {
-        return TagSpecification.builder().resourceType(type).tags(marks.list()).build();
+    private static TagSpecification specification(ResourceType type, Ec2Tags tags) {
+        return TagSpecification.builder().resourceType(type).tags(tags.toSdk()).build();
     }
 
     private String userData(SshKey hostKey) {
-        CloudInit first = new CloudInit(tag.name(), settings.user(), hostKey, loginLine);
-        List<String> besides = new ArrayList<>();
-        new BlockDevices(settings).script().ifPresent(besides::add);
-        settings.text("user_data").ifPresent(besides::add);
-        String text = besides.isEmpty() ? first.userData() : first.userData(besides.toArray(String[]::new));
+        CloudInit cloudInit = new CloudInit(tag.name(), settings.user(), hostKey, authorizedKey);
+        List<String> extraParts = new ArrayList<>();
+        new BlockDevices(settings).dataDiskScript().ifPresent(extraParts::add);
+        settings.text("user_data").ifPresent(extraParts::add);
+        String text = extraParts.isEmpty() ? cloudInit.userData() : cloudInit.userData(extraParts.toArray(String[]::new));
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length > LONGEST_USER_DATA) {
-            throw new UserError("The user_data of " + tag.address() + " is too long. EC2 accepts " + LONGEST_USER_DATA + " bytes, but together with skep's own cloud-init configuration it is " + bytes.length + " bytes.");
+        if (bytes.length > MAX_USER_DATA_BYTES) {
+            throw new UserError("The user_data of " + tag.address() + " is too long. EC2 accepts " + MAX_USER_DATA_BYTES + " bytes, but together with skep's own cloud-init configuration it is " + bytes.length + " bytes.");
         }
         return Base64.getEncoder().encodeToString(bytes);
     }

@@ -11,23 +11,23 @@ import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 record InstanceReconciler(Ec2Region cloud, HostTag tag, Site site) {
 
     /** Updates the instance's security groups and tags, starts it if necessary, and returns its ID. */
-    String revive(Instance instance) throws RemoteException, InterruptedException {
+    String reconcile(Instance instance) throws RemoteException, InterruptedException {
         String id = instance.instanceId();
         AwsSettings settings = new AwsSettings(site.settings());
-        Ec2KeyPair login = Ec2KeyPair.of(site);
-        if (!login.exists()) {
-            throw new UserError("The SSH key " + login.file() + " for host " + tag.name() + " is not on this machine." + " Copy it from the machine that created the host, or replace the host with `skep apply -replace=" + tag.address() + "`.");
+        Ec2KeyPair keyPair = Ec2KeyPair.of(site);
+        if (!keyPair.exists()) {
+            throw new UserError("The SSH key " + keyPair.file() + " for host " + tag.name() + " is not on this machine." + " Copy it from the machine that created the host, or replace the host with `skep apply -replace=" + tag.address() + "`.");
         }
         if (settings.texts("security_groups").isEmpty()) {
             new Ec2SecurityGroups(cloud).ensure(tag, settings, instance.vpcId());
         }
-        if (!Ec2Instances.marks(instance)
+        if (!Ec2Instances.tagsOf(instance)
                 .tags()
                 .entrySet()
                 .containsAll(settings.tags().entrySet())) {
-            cloud.ask(
+            cloud.call(
                     "CreateTags",
-                    ec2 -> ec2.createTags(request -> request.resources(id).tags(new Ec2Tags(settings.tags()).list())));
+                    ec2 -> ec2.createTags(request -> request.resources(id).tags(new Ec2Tags(settings.tags()).toSdk())));
         }
         start(instance);
         return id;
@@ -38,11 +38,11 @@ record InstanceReconciler(Ec2Region cloud, HostTag tag, Site site) {
         String id = instance.instanceId();
         if (instance.state().name() == InstanceStateName.STOPPING) {
             site.say("Waiting for instance " + id + " to stop");
-            new InstanceWaiter(cloud, tag).untilStopped(id);
+            new InstanceWaiter(cloud, tag).awaitStopped(id);
         }
         if (instance.state().name() == InstanceStateName.STOPPING
                 || instance.state().name() == InstanceStateName.STOPPED) {
-            cloud.ask("StartInstances", ec2 -> ec2.startInstances(request -> request.instanceIds(id)));
+            cloud.call("StartInstances", ec2 -> ec2.startInstances(request -> request.instanceIds(id)));
         }
     }
 }

@@ -10,38 +10,38 @@ import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 /** Polls an instance until it is running, stopped or terminated. */
 record InstanceWaiter(Ec2Region cloud, HostTag tag) {
 
-    Instance untilRunning(String id) throws RemoteException, InterruptedException {
-        Instance host = until(
-                id, instance -> instance.state().name() == InstanceStateName.RUNNING || !Ec2Instances.lives(instance));
-        if (!Ec2Instances.lives(host)) {
-            String why = host.stateReason() == null
+    Instance awaitRunning(String id) throws RemoteException, InterruptedException {
+        Instance host = await(
+                id, instance -> instance.state().name() == InstanceStateName.RUNNING || !Ec2Instances.isLive(instance));
+        if (!Ec2Instances.isLive(host)) {
+            String reason = host.stateReason() == null
                     ? "AWS gave no reason"
                     : host.stateReason().message();
             throw new RemoteException(
-                    "Instance " + id + " of host " + tag.name() + " terminated immediately after it started: " + why, false);
+                    "Instance " + id + " of host " + tag.name() + " terminated immediately after it started: " + reason, false);
         }
         return host;
     }
 
-    void untilStopped(String id) throws RemoteException, InterruptedException {
-        until(id, instance -> instance.state().name() == InstanceStateName.STOPPED || !Ec2Instances.lives(instance));
+    void awaitStopped(String id) throws RemoteException, InterruptedException {
+        await(id, instance -> instance.state().name() == InstanceStateName.STOPPED || !Ec2Instances.isLive(instance));
     }
 
-    void untilGone(String id) throws RemoteException, InterruptedException {
+    void awaitTerminated(String id) throws RemoteException, InterruptedException {
         try {
-            until(id, instance -> instance.state().name() == InstanceStateName.TERMINATED);
-        } catch (Ec2ApiException refused) {
-            if (!refused.notFound()) {
-                throw refused;
+            await(id, instance -> instance.state().name() == InstanceStateName.TERMINATED);
+        } catch (Ec2ApiException e) {
+            if (!e.isNotFound()) {
+                throw e;
             }
         }
     }
 
-    private Instance until(String id, Predicate<Instance> there) throws RemoteException, InterruptedException {
+    private Instance await(String id, Predicate<Instance> condition) throws RemoteException, InterruptedException {
         Backoff backoff = cloud.stateChange().start();
         while (true) {
-            Instance instance = look(id);
-            if (there.test(instance)) {
+            Instance instance = describe(id);
+            if (condition.test(instance)) {
                 return instance;
             }
             if (!backoff.awaitNext()) {
@@ -50,8 +50,8 @@ record InstanceWaiter(Ec2Region cloud, HostTag tag) {
         }
     }
 
-    private Instance look(String id) throws RemoteException, InterruptedException {
-        return cloud.askAboutNew("DescribeInstances", ec2 -> ec2.describeInstances(request -> request.instanceIds(id)))
+    private Instance describe(String id) throws RemoteException, InterruptedException {
+        return cloud.callRetryingNotFound("DescribeInstances", ec2 -> ec2.describeInstances(request -> request.instanceIds(id)))
                 .reservations()
                 .getFirst()
                 .instances()

@@ -12,7 +12,7 @@ import java.util.zip.CRC32;
  */
 final class ZoneSpread {
 
-    private static final Pattern NUMBER = Pattern.compile("(\\d{1,9})\\D*$");
+    private static final Pattern LAST_NUMBER = Pattern.compile("(\\d{1,9})\\D*$");
 
     private ZoneSpread() {}
 
@@ -22,14 +22,14 @@ final class ZoneSpread {
      * @param zones the candidate zones; must not be empty
      */
     static String zoneOf(String host, List<String> zones) {
-        Matcher number = NUMBER.matcher(host);
-        long place = number.find() ? Long.parseLong(number.group(1)) : sum(host);
-        return zones.get((int) (place % zones.size()));
+        Matcher matcher = LAST_NUMBER.matcher(host);
+        long index = matcher.find() ? Long.parseLong(matcher.group(1)) : hash(host);
+        return zones.get((int) (index % zones.size()));
     }
 
-    private static long sum(String host) {
-        CRC32 sum = new CRC32();
-        sum.update(host.getBytes(StandardCharsets.UTF_8));
-        return sum.getValue();
+    private static long hash(String host) {
+        CRC32 crc = new CRC32();
+        crc.update(host.getBytes(StandardCharsets.UTF_8));
+        return crc.getValue();
     }
 }

@@ -15,8 +15,8 @@ import software.amazon.awssdk.services.ec2.model.TagSpecification;
 @Tag("lab")
 class AwsDriverTest extends PoweredContract {
 
-    private final Account account = Account.ofThisTest();
-    private final StrictEc2 ec2 = account.way();
+    private final Ec2TestAccount account = Ec2TestAccount.create();
+    private final StrictEc2 ec2 = account.transport();
 
     @Override
     protected Driver driver() {
@@ -24,36 +24,36 @@ class AwsDriverTest extends PoweredContract {
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        return account.driver(ec2.dyingAfter(acts));
+    protected Driver dyingAfter(int mutations) {
+        return account.driver(ec2.dyingAfter(mutations));
     }
 
     @Override
     protected Map<String, Value> settings() {
-        return Account.SETTINGS;
+        return Ec2TestAccount.SETTINGS;
     }
 
     @Override
     protected int objects() {
-        return account.objects(topology);
+        return account.countResources(topology);
     }
 
     @Override
     protected Object foreign(HostTag tag) {
-        account.plain()
-                .runInstances(request -> request.imageId(Account.DEBIAN)
+        account.client()
+                .runInstances(request -> request.imageId(Ec2TestAccount.DEBIAN_AMI)
                         .minCount(1)
                         .maxCount(1)
                         .tagSpecifications(TagSpecification.builder()
                                 .resourceType(ResourceType.INSTANCE)
-                                .tags(new Ec2Tags(Map.of(Ec2Tags.NAME, Ec2Tags.nameOf(tag))).list())
+                                .tags(new Ec2Tags(Map.of(Ec2Tags.NAME, Ec2Tags.nameOf(tag))).toSdk())
                                 .build()));
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) {
-        return account.plain()
+        return account.client()
                 .describeInstances(request -> request.filters(Ec2Tags.filter(Ec2Tags.NAME, Ec2Tags.nameOf(tag))))
                 .reservations()
                 .toString();

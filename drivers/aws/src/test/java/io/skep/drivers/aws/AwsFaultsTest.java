@@ -33,53 +33,53 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 class AwsFaultsTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final String topology = "faults" + Long.toString(System.nanoTime(), 36);
-    private final Account account = Account.ofThisTest();
-    private final StrictEc2 ec2 = account.way();
+    private final Ec2TestAccount account = Ec2TestAccount.create();
+    private final StrictEc2 ec2 = account.transport();
 
     private Site site() {
-        return new Sites(folder, topology, "lineage-1").site(Account.SETTINGS);
+        return new Sites(directory, topology, "lineage-1").site(Ec2TestAccount.SETTINGS);
     }
 
     private HostTag tag(String name) {
-        return new Sites(folder, topology, "lineage-1").tag(name);
+        return new Sites(directory, topology, "lineage-1").tag(name);
     }
 
     @Test
     void a_lost_response_at_any_point_of_a_create_causes_no_duplicate() throws Exception {
         account.driver().create(site(), tag("alpha"));
-        int acts = ec2.acts.size();
-        int objects = account.objects(topology);
+        int mutations = ec2.mutations.size();
+        int objects = account.countResources(topology);
         account.driver().destroy(site(), tag("alpha"));
 
-        for (int lost = 1; lost <= acts; lost++) {
-            StrictEc2 losing = ec2.losingAnswer(lost);
+        for (int lost = 1; lost <= mutations; lost++) {
+            StrictEc2 losing = ec2.losingResponse(lost);
             Found host = account.driver(losing).create(site(), tag("alpha"));
 
             assertThat(host.ready()).as("response %d lost", lost).isTrue();
-            assertThat(losing.acts).as("response %d lost", lost).hasSizeGreaterThan(acts);
+            assertThat(losing.mutations).as("response %d lost", lost).hasSizeGreaterThan(mutations);
             assertThat(account.instances(topology)).as("response %d lost", lost).hasSize(1);
-            assertThat(account.objects(topology)).as("response %d lost", lost).isEqualTo(objects);
+            assertThat(account.countResources(topology)).as("response %d lost", lost).isEqualTo(objects);
             account.driver().destroy(site(), tag("alpha"));
-            assertThat(account.objects(topology)).as("response %d lost", lost).isZero();
+            assertThat(account.countResources(topology)).as("response %d lost", lost).isZero();
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"DescribeInstances", "CreateSecurityGroup", "RunInstances", "TerminateInstances"})
     void retries_a_throttled_request(String action) throws Exception {
-        ec2.refuse(action, "RequestLimitExceeded");
+        ec2.failNext(action, "RequestLimitExceeded");
         account.driver().create(site(), tag("alpha"));
         account.driver().destroy(site(), tag("alpha"));
 
-        assertThat(account.objects(topology)).isZero();
+        assertThat(account.countResources(topology)).isZero();
     }
 
     @Test
     void uses_a_new_token_if_the_old_one_belongs_to_an_unlisted_terminated_instance() throws Exception {
-        ec2.refuse("RunInstances", "IdempotentInstanceTerminated");
+        ec2.failNext("RunInstances", "IdempotentInstanceTerminated");
 
         assertThat(account.driver().create(site(), tag("alpha")).ready()).isTrue();
 
@@ -89,11 +89,11 @@ class AwsFaultsTest {
 
     @ParameterizedTest(name = "visible after {0} reads")
     @ValueSource(ints = {1, 2, 3, 4})
-    void does_not_duplicate_an_instance_from_a_killed_run_that_is_not_visible_yet(int late) throws Exception {
+    void does_not_duplicate_an_instance_from_a_killed_run_that_is_not_visible_yet(int hiddenReads) throws Exception {
         assertThatThrownBy(() -> account.driver(ec2.dyingAfter(5)).create(site(), tag("alpha")))
                 .isInstanceOf(Killed.class)
                 .hasMessageContaining("RunInstances");
-        for (int looks = 0; looks < late; looks++) {
+        for (int reads = 0; reads < hiddenReads; reads++) {
             ec2.hide("DescribeInstances");
         }
         Found host = account.driver().create(site(), tag("alpha"));
@@ -109,48 +109,48 @@ class AwsFaultsTest {
     void a_request_that_arrives_after_its_retry_causes_no_duplicate(String action) throws Exception {
         ec2.delay(action);
         account.driver().create(site(), tag("alpha"));
-        int objects = account.objects(topology);
+        int objects = account.countResources(topology);
 
-        assertThat(ec2.arrive()).isOne();
+        assertThat(ec2.deliverDelayed()).isOne();
 
-        assertThat(account.objects(topology)).isEqualTo(objects);
+        assertThat(account.countResources(topology)).isEqualTo(objects);
         assertThat(account.instances(topology)).hasSize(1);
         account.driver().destroy(site(), tag("alpha"));
     }
 
     @Test
     void finds_resources_on_later_pages() throws Exception {
-        List.of("DescribeImages", "DescribeSubnets").forEach(ec2::page);
+        List.of("DescribeImages", "DescribeSubnets").forEach(ec2::returnEmptyPage);
         Found host = account.driver().create(site(), tag("alpha"));
 
-        ec2.page("DescribeInstances");
+        ec2.returnEmptyPage("DescribeInstances");
         assertThat(account.driver().find(site(), tag("alpha"))).map(Found::id).contains(host.id());
 
-        ec2.page("DescribeSecurityGroups");
+        ec2.returnEmptyPage("DescribeSecurityGroups");
         account.driver().destroy(site(), tag("alpha"));
-        assertThat(account.objects(topology)).isZero();
+        assertThat(account.countResources(topology)).isZero();
     }
 
     @Test
     void a_forbidden_region_does_not_hide_hosts_in_other_regions() throws Exception {
         Found host = account.driver().create(site(), tag("alpha"));
-        List<String> unasked = new ArrayList<>();
-        Site listing = new Site(site().owner(), folder, site().ownFolder(), Entries.NONE, unasked::add);
-        ec2.refuse("DescribeInstances", "UnauthorizedOperation");
+        List<String> warnings = new ArrayList<>();
+        Site listing = new Site(site().owner(), directory, site().ownFolder(), Entries.NONE, warnings::add);
+        ec2.failNext("DescribeInstances", "UnauthorizedOperation");
 
         assertThat(account.driver().ours(listing)).extracting(Tagged::host).containsExactly(host);
-        assertThat(unasked).singleElement().asString().contains("do not allow ec2:DescribeInstances in ");
+        assertThat(warnings).singleElement().asString().contains("do not allow ec2:DescribeInstances in ");
         account.driver().destroy(site(), tag("alpha"));
     }
 
     @Test
     void retries_deleting_a_group_that_aws_still_reports_as_in_use() throws Exception {
         account.driver().create(site(), tag("alpha"));
-        ec2.refuse("DeleteSecurityGroup", "DependencyViolation");
+        ec2.failNext("DeleteSecurityGroup", "DependencyViolation");
         account.driver().destroy(site(), tag("alpha"));
 
-        assertThat(account.objects(topology)).isZero();
-        assertThat(ec2.actions())
+        assertThat(account.countResources(topology)).isZero();
+        assertThat(ec2.mutationActions())
                 .containsSubsequence("TerminateInstances", "DeleteSecurityGroup", "DeleteSecurityGroup");
     }
 
@@ -161,15 +161,15 @@ class AwsFaultsTest {
         "AuthFailure, aws sts get-caller-identity",
     })
     void an_api_error_includes_the_next_step(String code, String hint) throws Exception {
-        ec2.refuse("RunInstances", code);
+        ec2.failNext("RunInstances", code);
 
         assertThatThrownBy(() -> account.driver().create(site(), tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining(hint);
         assertThat(account.driver().remains(site(), tag("alpha")))
-                .hasValueSatisfying(left -> assertThat(left).startsWith("its security group skep-" + topology));
+                .hasValueSatisfying(leftover -> assertThat(leftover).startsWith("its security group skep-" + topology));
         account.driver().destroy(site(), tag("alpha"));
-        assertThat(account.objects(topology)).isZero();
+        assertThat(account.countResources(topology)).isZero();
     }
 
     @ParameterizedTest
@@ -178,67 +178,67 @@ class AwsFaultsTest {
         "VcpuLimitExceeded, eu-central-1, Service Quotas",
         "InstanceLimitExceeded, eu-central-1, Service Quotas",
     })
-    void reports_a_capacity_shortage_with_location_and_advice(String code, String place, String advice) throws Exception {
-        ec2.refuse("RunInstances", code);
+    void reports_a_capacity_shortage_with_location_and_advice(String code, String location, String advice) throws Exception {
+        ec2.failNext("RunInstances", code);
 
         assertThatThrownBy(() -> account.driver().create(site(), tag("alpha")))
-                .hasMessage("No t3.small is to be had in " + place + " (" + code + ")")
-                .isInstanceOfSatisfying(CapacityException.class, full -> {
-                    assertThat(full.retryable()).isFalse();
-                    assertThat(full.shortage().advice()).contains(advice);
+                .hasMessage("No t3.small is to be had in " + location + " (" + code + ")")
+                .isInstanceOfSatisfying(CapacityException.class, e -> {
+                    assertThat(e.retryable()).isFalse();
+                    assertThat(e.shortage().advice()).contains(advice);
                 });
         account.driver().destroy(site(), tag("alpha"));
-        assertThat(account.objects(topology)).isZero();
+        assertThat(account.countResources(topology)).isZero();
     }
 
     @Test
     void concurrent_hosts_share_one_group_and_leave_nothing_behind() throws Exception {
         Driver driver = account.driver();
-        atOnce(name -> driver.create(site(), tag(name)));
+        runConcurrently(name -> driver.create(site(), tag(name)));
         assertThat(account.instances(topology)).hasSize(6);
         assertThat(account.instances(topology).stream()
                         .flatMap(host -> host.networkInterfaces().getFirst().groups().stream())
                         .distinct())
                 .hasSize(7);
-        atOnce(name -> {
+        runConcurrently(name -> {
             driver.destroy(site(), tag(name));
             return name;
         });
-        assertThat(account.objects(topology)).isZero();
+        assertThat(account.countResources(topology)).isZero();
     }
 
     @Test
     void missing_credentials_make_the_driver_unavailable_with_a_hint() {
-        Ec2Clients nobody = new Ec2Clients(
+        Ec2Clients withoutCredentials = new Ec2Clients(
                 ec2,
                 () -> {
                     throw SdkClientException.create("none in the chain");
                 },
                 Ec2Region.STATE_CHANGE,
                 Ec2Region.CONSISTENCY);
-        Driver driver = new AwsDriver(() -> new Ec2Hosts(nobody));
+        Driver driver = new AwsDriver(() -> new Ec2Hosts(withoutCredentials));
 
         assertThatThrownBy(() -> driver.find(site(), tag("alpha")))
                 .isInstanceOf(DriverUnavailableException.class)
                 .hasMessageContaining("AWS_ACCESS_KEY_ID")
                 .hasMessageContaining("aws configure");
-        assertThat(ec2.hosts).isEmpty();
+        assertThat(ec2.destinations).isEmpty();
     }
 
-    private interface Act {
-        Object on(String name) throws Exception;
+    private interface HostAction {
+        Object run(String name) throws Exception;
     }
 
-    private static void atOnce(Act act) throws Exception {
-        List<Future<?>> running = new ArrayList<>();
+    private static void runConcurrently(HostAction action) throws Exception {
+        List<Future<?>> futures = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int number = 1; number <= 6; number++) {
                 String name = "node-" + number;
-                running.add(threads.submit(() -> act.on(name)));
+                futures.add(threads.submit(() -> action.run(name)));
             }
         }
-        for (Future<?> each : running) {
-            each.get();
+        for (Future<?> future : futures) {
+            future.get();
         }
     }
 }

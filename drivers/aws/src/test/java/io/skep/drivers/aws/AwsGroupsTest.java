@@ -26,31 +26,31 @@ import software.amazon.awssdk.services.ec2.model.IpPermission;
 @Tag("lab")
 class AwsGroupsTest {
 
-    private static final Entries GATE = Entries.of(Map.of("host", Values.text("gate")));
+    private static final Entries JUMP_HOST = Entries.of(Map.of("host", Values.text("gate")));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final String topology = "groups" + Long.toString(System.nanoTime(), 36);
-    private final Account account = Account.ofThisTest();
-    private final StrictEc2 ec2 = account.way();
+    private final Ec2TestAccount account = Ec2TestAccount.create();
+    private final StrictEc2 ec2 = account.transport();
 
-    private Site site(Map<String, ? extends Value> more) {
-        return new Sites(folder, topology, "lineage-1").site(Account.settings(more));
+    private Site site(Map<String, ? extends Value> overrides) {
+        return new Sites(directory, topology, "lineage-1").site(Ec2TestAccount.settings(overrides));
     }
 
     private HostTag tag() {
-        return new Sites(folder, topology, "lineage-1").tag("alpha");
+        return new Sites(directory, topology, "lineage-1").tag("alpha");
     }
 
-    private Found create(Map<String, ? extends Value> more) throws Exception {
-        return account.driver().create(site(more), tag());
+    private Found create(Map<String, ? extends Value> overrides) throws Exception {
+        return account.driver().create(site(overrides), tag());
     }
 
     @AfterEach
     void destroy_leaves_nothing_behind() throws Exception {
         account.driver().destroy(site(Map.of()), tag());
-        assertThat(account.objects(topology)).isZero();
+        assertThat(account.countResources(topology)).isZero();
     }
 
     @Test
@@ -79,12 +79,12 @@ class AwsGroupsTest {
     @Test
     void updates_rules_to_match_settings_and_keeps_manually_added_rules() throws Exception {
         create(Map.of());
-        String own = new Ec2SecurityGroups(new Ec2Region(account.plain(), Account.REGION, Ec2Region.STATE_CHANGE, Ec2Region.CONSISTENCY))
-                .of(tag())
+        String hostGroupId = new Ec2SecurityGroups(new Ec2Region(account.client(), Ec2TestAccount.REGION, Ec2Region.STATE_CHANGE, Ec2Region.CONSISTENCY))
+                .findHostGroup(tag())
                 .orElseThrow()
                 .groupId();
-        account.plain()
-                .authorizeSecurityGroupIngress(request -> request.groupId(own)
+        account.client()
+                .authorizeSecurityGroupIngress(request -> request.groupId(hostGroupId)
                         .ipProtocol("tcp")
                         .fromPort(8080)
                         .toPort(8080)
@@ -98,7 +98,7 @@ class AwsGroupsTest {
 
     private List<String> rules() {
         return account
-                .plain()
+                .client()
                 .describeSecurityGroups(request -> request.filters(Ec2Tags.filter(Ownership.TOPOLOGY_LABEL, topology)))
                 .securityGroups()
                 .stream()
@@ -110,17 +110,17 @@ class AwsGroupsTest {
 
     @Test
     void uses_existing_groups_without_modifying_them() throws Exception {
-        String vpc = account.plain().describeVpcs().vpcs().getFirst().vpcId();
-        String group = account.plain()
+        String vpc = account.client().describeVpcs().vpcs().getFirst().vpcId();
+        String group = account.client()
                 .createSecurityGroup(
                         request -> request.vpcId(vpc).groupName(topology).description("made by hand"))
                 .groupId();
         create(Map.of("security_groups", Values.texts(List.of(group))));
 
-        assertThat(ec2.actions()).containsExactly("RunInstances");
-        assertThat(ec2.act("RunInstances")).containsEntry("NetworkInterface.1.SecurityGroupId.1", group);
+        assertThat(ec2.mutationActions()).containsExactly("RunInstances");
+        assertThat(ec2.firstMutation("RunInstances")).containsEntry("NetworkInterface.1.SecurityGroupId.1", group);
         account.driver().destroy(site(Map.of()), tag());
-        assertThat(account.plain()
+        assertThat(account.client()
                         .describeSecurityGroups(request -> request.groupIds(group))
                         .securityGroups()
                         .getFirst()
@@ -130,21 +130,21 @@ class AwsGroupsTest {
 
     @Test
     void reaches_a_private_host_through_its_jump_host() throws Exception {
-        Found host = create(Map.of("public_address", Values.bool(false), "jump", GATE));
+        Found host = create(Map.of("public_address", Values.bool(false), "jump", JUMP_HOST));
 
         assertThat(host.endpoint()).hasValueSatisfying(endpoint -> {
             assertThat(endpoint.via()).contains(new Jump.OfTopology("host.gate"));
             assertThat(endpoint.address())
                     .isEqualTo(account.instances(topology).getFirst().privateIpAddress());
         });
-        assertThat(ec2.act("RunInstances")).containsEntry("NetworkInterface.1.AssociatePublicIpAddress", "false");
+        assertThat(ec2.firstMutation("RunInstances")).containsEntry("NetworkInterface.1.AssociatePublicIpAddress", "false");
         // The jump host connects from its private address, which ssh_from does not cover.
         assertThat(rules()).contains("tcp 22-22 members", "tcp 22-22 198.51.100.7/32");
     }
 
     @Test
     void removing_the_jump_host_revokes_ssh_from_other_hosts() throws Exception {
-        create(Map.of("jump", GATE));
+        create(Map.of("jump", JUMP_HOST));
         create(Map.of());
 
         assertThat(rules()).contains("tcp 22-22 198.51.100.7/32").doesNotContain("tcp 22-22 members");
@@ -153,14 +153,14 @@ class AwsGroupsTest {
     @Test
     void keeps_the_shared_group_until_a_partly_created_host_is_destroyed() throws Exception {
         create(Map.of());
-        Site behind = site(Map.of("jump", GATE));
-        HostTag beta = new Sites(folder, topology, "lineage-1").tag("beta");
-        assertThatThrownBy(() -> account.driver(ec2.dyingAfter(2)).create(behind, beta))
+        Site behindJumpHost = site(Map.of("jump", JUMP_HOST));
+        HostTag beta = new Sites(directory, topology, "lineage-1").tag("beta");
+        assertThatThrownBy(() -> account.driver(ec2.dyingAfter(2)).create(behindJumpHost, beta))
                 .isInstanceOf(Killed.class);
 
         account.driver().destroy(site(Map.of()), tag());
-        assertThat(account.objects(topology)).isEqualTo(2);
-        account.driver().destroy(behind, beta);
-        assertThat(account.objects(topology)).isZero();
+        assertThat(account.countResources(topology)).isEqualTo(2);
+        account.driver().destroy(behindJumpHost, beta);
+        assertThat(account.countResources(topology)).isZero();
     }
 }

@@ -28,49 +28,49 @@ import org.junit.jupiter.api.io.TempDir;
 class AwsRequestsTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final String topology = "requests" + Long.toString(System.nanoTime(), 36);
-    private final Account account = Account.ofThisTest();
-    private final StrictEc2 ec2 = account.way();
+    private final Ec2TestAccount account = Ec2TestAccount.create();
+    private final StrictEc2 ec2 = account.transport();
 
-    private Site site(Map<String, ? extends Value> more) {
-        return new Sites(folder, topology, "lineage-1").site(Account.settings(more));
+    private Site site(Map<String, ? extends Value> overrides) {
+        return new Sites(directory, topology, "lineage-1").site(Ec2TestAccount.settings(overrides));
     }
 
     private HostTag tag() {
-        return new Sites(folder, topology, "lineage-1").tag("alpha");
+        return new Sites(directory, topology, "lineage-1").tag("alpha");
     }
 
-    private Found create(Map<String, ? extends Value> more) throws Exception {
-        return account.driver().create(site(more), tag());
+    private Found create(Map<String, ? extends Value> overrides) throws Exception {
+        return account.driver().create(site(overrides), tag());
     }
 
     @AfterEach
     void destroy_leaves_nothing_behind() throws Exception {
         account.driver().destroy(site(Map.of()), tag());
-        assertThat(account.objects(topology)).isZero();
+        assertThat(account.countResources(topology)).isZero();
     }
 
     @Test
     void creates_a_host_in_five_requests_and_tags_all_resources_at_creation() throws Exception {
         create(Map.of("tags", Values.textEntries(Map.of("team", "shop"))));
 
-        assertThat(ec2.actions())
+        assertThat(ec2.mutationActions())
                 .containsExactly(
                         "CreateSecurityGroup",
                         "AuthorizeSecurityGroupIngress",
                         "CreateSecurityGroup",
                         "AuthorizeSecurityGroupIngress",
                         "RunInstances");
-        Map<String, String> run = ec2.act("RunInstances");
+        Map<String, String> run = ec2.firstMutation("RunInstances");
         assertThat(List.of(1, 2, 3))
                 .extracting(number -> run.get("TagSpecification." + number + ".ResourceType"))
                 .containsExactly("instance", "volume", "network-interface");
         assertThat(run.values()).filteredOn("io.skep.lineage"::equals).hasSize(3);
         assertThat(run.values()).filteredOn("team"::equals).hasSize(3);
         assertThat(run)
-                .containsEntry("ImageId", Account.DEBIAN)
+                .containsEntry("ImageId", Ec2TestAccount.DEBIAN_AMI)
                 .containsEntry("InstanceType", "t3.small")
                 .containsEntry("MetadataOptions.HttpTokens", "required")
                 .containsEntry("MetadataOptions.HttpPutResponseHopLimit", "1")
@@ -83,14 +83,14 @@ class AwsRequestsTest {
     @Test
     void trusts_the_generated_host_key_and_sends_its_private_key_only_in_user_data() throws Exception {
         Endpoint endpoint = create(Map.of()).endpoint().orElseThrow();
-        String told =
-                new String(Base64.getDecoder().decode(ec2.act("RunInstances").get("UserData")), StandardCharsets.UTF_8);
+        String userData =
+                new String(Base64.getDecoder().decode(ec2.firstMutation("RunInstances").get("UserData")), StandardCharsets.UTF_8);
 
         assertThat(endpoint.trust())
                 .isInstanceOfSatisfying(
-                        HostTrust.PublicKey.class, key -> assertThat(told).contains(key.line()));
+                        HostTrust.PublicKey.class, key -> assertThat(userData).contains(key.line()));
         assertThat(endpoint.user()).isEqualTo("skep");
-        assertThat(told).startsWith("#cloud-config\nhostname: alpha\n").contains("OPENSSH PRIVATE KEY");
+        assertThat(userData).startsWith("#cloud-config\nhostname: alpha\n").contains("OPENSSH PRIVATE KEY");
         assertThat(account.instances(topology).toString()).doesNotContain("PRIVATE");
     }
 
@@ -100,9 +100,9 @@ class AwsRequestsTest {
         account.driver().destroy(site(Map.of()), tag());
         create(Map.of());
 
-        assertThat(ec2.acts)
-                .filteredOn(act -> "RunInstances".equals(act.get("Action")))
-                .extracting(act -> act.get("ClientToken"))
+        assertThat(ec2.mutations)
+                .filteredOn(request -> "RunInstances".equals(request.get("Action")))
+                .extracting(request -> request.get("ClientToken"))
                 .doesNotHaveDuplicates()
                 .hasSize(2);
     }
@@ -117,7 +117,7 @@ class AwsRequestsTest {
                 "disk_iops", Values.number(4000),
                 "zones", Values.texts(List.of("c")),
                 "user_data", Values.text("#!/bin/sh\ntouch /done\n")));
-        Map<String, String> run = ec2.act("RunInstances");
+        Map<String, String> run = ec2.firstMutation("RunInstances");
 
         assertThat(run)
                 .containsEntry("InstanceMarketOptions.SpotOptions.MaxPrice", "0.05")
@@ -135,13 +135,13 @@ class AwsRequestsTest {
     void reports_the_aws_message_for_a_missing_instance_profile() {
         assertThatThrownBy(() -> create(Map.of("instance_profile", Values.text("shop"))))
                 .hasMessageContaining("Instance profile shop not found");
-        assertThat(ec2.act("RunInstances")).containsEntry("IamInstanceProfile.Name", "shop");
+        assertThat(ec2.firstMutation("RunInstances")).containsEntry("IamInstanceProfile.Name", "shop");
     }
 
     @Test
     void a_stopped_host_is_not_ready_until_create_starts_it() throws Exception {
         Found host = create(Map.of());
-        account.plain().stopInstances(request -> request.instanceIds(host.id()));
+        account.client().stopInstances(request -> request.instanceIds(host.id()));
 
         assertThat(account.driver().find(site(Map.of()), tag()))
                 .map(Found::ready)
@@ -149,18 +149,18 @@ class AwsRequestsTest {
         Found started = create(Map.of());
         assertThat(started.id()).isEqualTo(host.id());
         assertThat(started.ready()).isTrue();
-        assertThat(ec2.actions()).endsWith("RunInstances", "StartInstances");
+        assertThat(ec2.mutationActions()).endsWith("RunInstances", "StartInstances");
     }
 
     @Test
     void detects_and_reverts_tag_drift_and_keeps_unmanaged_tags() throws Exception {
         Map<String, Value> tags = Map.of("tags", Values.textEntries(Map.of("team", "shop", "stage", "test")));
         Found host = create(tags);
-        account.plain()
+        account.client()
                 .createTags(request ->
-                        request.resources(host.id()).tags(new Ec2Tags(Map.of("team", "nobody", "cost", "low")).list()));
-        account.plain()
-                .deleteTags(request -> request.resources(host.id()).tags(new Ec2Tags(Map.of("stage", "test")).list()));
+                        request.resources(host.id()).tags(new Ec2Tags(Map.of("team", "nobody", "cost", "low")).toSdk()));
+        account.client()
+                .deleteTags(request -> request.resources(host.id()).tags(new Ec2Tags(Map.of("stage", "test")).toSdk()));
 
         assertThat(account.driver()
                         .find(site(tags), tag())
@@ -169,14 +169,14 @@ class AwsRequestsTest {
                         .get("tags"))
                 .isEqualTo(Values.textEntries(Map.of("team", "nobody")));
         assertThat(create(tags).settings().get("tags")).isEqualTo(tags.get("tags"));
-        assertThat(Ec2Instances.marks(account.instances(topology).getFirst()).text("cost"))
+        assertThat(Ec2Instances.tagsOf(account.instances(topology).getFirst()).get("cost"))
                 .isEqualTo("low");
     }
 
     @Test
     void a_missing_ssh_key_error_names_the_key_and_the_next_step() throws Exception {
         create(Map.of());
-        Ec2KeyPair.of(site(Map.of())).made().remove();
+        Ec2KeyPair.of(site(Map.of())).generated().remove();
 
         assertThat(account.driver().find(site(Map.of()), tag()))
                 .map(Found::ready)
@@ -190,19 +190,19 @@ class AwsRequestsTest {
     @Test
     void lists_hosts_in_all_regions_by_their_tags() throws Exception {
         Found host = create(Map.of());
-        Site nothingKnown = new Sites(folder, topology, "lineage-1").site(Map.of());
+        Site withoutSettings = new Sites(directory, topology, "lineage-1").site(Map.of());
 
-        assertThat(account.driver().ours(nothingKnown)).singleElement().satisfies((Tagged each) -> {
-            assertThat(each.tag()).isEqualTo(tag());
-            assertThat(each.host()).isEqualTo(host);
+        assertThat(account.driver().ours(withoutSettings)).singleElement().satisfies((Tagged tagged) -> {
+            assertThat(tagged.tag()).isEqualTo(tag());
+            assertThat(tagged.host()).isEqualTo(host);
         });
     }
 
     @Test
     void uses_the_configured_endpoint() throws Exception {
-        Map<String, Value> elsewhere = Map.of("endpoint", Values.text("http://elsewhere.invalid:7000"));
-        create(elsewhere);
+        Map<String, Value> customEndpoint = Map.of("endpoint", Values.text("http://elsewhere.invalid:7000"));
+        create(customEndpoint);
 
-        assertThat(ec2.hosts).contains("elsewhere.invalid:7000");
+        assertThat(ec2.destinations).contains("elsewhere.invalid:7000");
     }
 }

@@ -37,17 +37,17 @@ final class MotoServer {
 
     private static MotoServer start() throws IOException, InterruptedException {
         int port = freePort();
-        ProcessBuilder program = new ProcessBuilder(
+        ProcessBuilder builder = new ProcessBuilder(
                         System.getProperty("skep.home") + "/bin/moto.sh", Integer.toString(port))
                 .redirectErrorStream(true)
                 .redirectOutput(Files.createTempFile("moto", ".log").toFile());
-        program.environment()
+        builder.environment()
                 .put(
                         "MOTO_AMIS_PATH",
                         Path.of("src/test/resources/images.json")
                                 .toAbsolutePath()
                                 .toString());
-        MotoServer server = new MotoServer(program.start(), port);
+        MotoServer server = new MotoServer(builder.start(), port);
         server.awaitListening();
         return server;
     }
@@ -62,10 +62,10 @@ final class MotoServer {
     }
 
     private void awaitListening() throws InterruptedException {
-        for (int tries = 0; tries < 300 && process.isAlive(); tries++) {
+        for (int attempt = 0; attempt < 300 && process.isAlive(); attempt++) {
             try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 return;
-            } catch (IOException notYet) {
+            } catch (IOException e) {
                 Thread.sleep(200);
             }
         }

@@ -16,11 +16,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests parsing and validation of the settings, which need no AWS access. */
 class SettingsTest {
 
-    private static List<String> problems(Map<String, ? extends Value> more) {
-        TreeMap<String, Value> all = new TreeMap<>(
+    private static List<String> problems(Map<String, ? extends Value> overrides) {
+        TreeMap<String, Value> merged = new TreeMap<>(
                 Map.of("region", Values.text("eu-central-1"), "ssh_from", Values.texts(List.of("198.51.100.7/32"))));
-        all.putAll(more);
-        return new AwsDriver().problems(new Entries(all));
+        merged.putAll(overrides);
+        return new AwsDriver().problems(new Entries(merged));
     }
 
     @Test
@@ -35,8 +35,8 @@ class SettingsTest {
                 .isEmpty();
         assertThat(problems(Map.of("ssh_from", Value.NOTHING, "security_groups", Values.texts(List.of("sg-1")))))
                 .isEmpty();
-        Entries gate = Entries.of(Map.of("host", Values.text("gate")));
-        assertThat(problems(Map.of("ssh_from", Value.NOTHING, "jump", gate))).isEmpty();
+        Entries jumpHost = Entries.of(Map.of("host", Values.text("gate")));
+        assertThat(problems(Map.of("ssh_from", Value.NOTHING, "jump", jumpHost))).isEmpty();
     }
 
     @ParameterizedTest
@@ -62,9 +62,9 @@ class SettingsTest {
         "disk_key, alias/shop, ''",
     })
     void reports_a_setting_that_requires_another(String setting, String text, String expected) {
-        List<String> found = problems(Map.of(setting, Values.text(text)));
-        assertThat(String.join("", found)).contains(expected);
-        assertThat(found).hasSize(expected.isEmpty() ? 0 : 1);
+        List<String> problems = problems(Map.of(setting, Values.text(text)));
+        assertThat(String.join("", problems)).contains(expected);
+        assertThat(problems).hasSize(expected.isEmpty() ? 0 : 1);
     }
 
     @Test
@@ -103,7 +103,7 @@ class SettingsTest {
         "0.0.0.0/0, 0.0.0.0/0",
         "2001:db8::1/32, 2001:db8:0:0:0:0:0:0/32",
     })
-    void normalizes_cidr_ranges_as_aws_does(String written, String kept) {
-        assertThat(Cidr.parseBlockOrAddress(written)).map(Cidr::toString).contains(kept);
+    void normalizes_cidr_ranges_as_aws_does(String input, String normalized) {
+        assertThat(Cidr.parseBlockOrAddress(input)).map(Cidr::toString).contains(normalized);
     }
 }

@@ -36,17 +36,17 @@ final class StrictEc2 implements SdkHttpClient {
     /** A fault to inject into the next request for an action. */
     private record Fault(String action, String code) {}
 
-    private record Answer(int status, String body) {}
+    private record Response(int status, String body) {}
 
-    private record Used(Map<String, String> request, Answer answer) {}
+    private record TokenUse(Map<String, String> request, Response response) {}
 
     /**
      * The server-side state that all clients share.
      *
      * @param tokens the request and response for each client token
-     * @param letIn for each security group, the other groups that its rules refer to
+     * @param referencedGroups for each security group, the other groups that its rules refer to
      */
-    private record Memory(Map<String, Used> tokens, Map<String, Set<String>> letIn) {}
+    private record ServerState(Map<String, TokenUse> tokens, Map<String, Set<String>> referencedGroups) {}
 
     private static final String HIDDEN = "hidden";
     private static final String LATE = "late";
@@ -54,42 +54,42 @@ final class StrictEc2 implements SdkHttpClient {
     private static final int NEVER = 0;
 
     /** The parameters of all mutating requests, in order. */
-    final List<Map<String, String>> acts = new CopyOnWriteArrayList<>();
+    final List<Map<String, String>> mutations = new CopyOnWriteArrayList<>();
 
     /** The names of all requested actions, including reads. */
-    final Set<String> everything = ConcurrentHashMap.newKeySet();
+    final Set<String> allActions = ConcurrentHashMap.newKeySet();
 
     /** The original destinations of the requests. */
-    final Set<String> hosts = ConcurrentHashMap.newKeySet();
+    final Set<String> destinations = ConcurrentHashMap.newKeySet();
 
-    private final SdkHttpClient way = UrlConnectionHttpClient.create();
+    private final SdkHttpClient delegate = UrlConnectionHttpClient.create();
     private final URI server;
-    private final Memory memory;
+    private final ServerState state;
     private final ConcurrentLinkedQueue<Fault> faults = new ConcurrentLinkedQueue<>();
-    private final List<HttpExecuteRequest> underWay = new CopyOnWriteArrayList<>();
-    private final AtomicInteger count = new AtomicInteger();
-    private final int last;
-    private final int lost;
+    private final List<HttpExecuteRequest> delayed = new CopyOnWriteArrayList<>();
+    private final AtomicInteger mutationCount = new AtomicInteger();
+    private final int killAfter;
+    private final int loseResponseAt;
 
-    private StrictEc2(URI server, Memory memory, int last, int lost) {
+    private StrictEc2(URI server, ServerState state, int killAfter, int loseResponseAt) {
         this.server = server;
-        this.memory = memory;
-        this.last = last;
-        this.lost = lost;
+        this.state = state;
+        this.killAfter = killAfter;
+        this.loseResponseAt = loseResponseAt;
     }
 
     StrictEc2(URI server) {
-        this(server, new Memory(new ConcurrentHashMap<>(), new ConcurrentHashMap<>()), NEVER, NEVER);
+        this(server, new ServerState(new ConcurrentHashMap<>(), new ConcurrentHashMap<>()), NEVER, NEVER);
     }
 
     /** Returns a client for the same EC2 that simulates a kill after the given number of mutations. */
-    StrictEc2 dyingAfter(int acts) {
-        return new StrictEc2(server, memory, acts, NEVER);
+    StrictEc2 dyingAfter(int mutations) {
+        return new StrictEc2(server, state, mutations, NEVER);
     }
 
     /** Returns a client for the same EC2 that loses the response to one mutation, counted from 1. */
-    StrictEc2 losingAnswer(int act) {
-        return new StrictEc2(server, memory, NEVER, act);
+    StrictEc2 losingResponse(int mutation) {
+        return new StrictEc2(server, state, NEVER, mutation);
     }
 
     /** Makes the next request for an action return an empty result. */
@@ -97,35 +97,35 @@ final class StrictEc2 implements SdkHttpClient {
         faults.add(new Fault(action, HIDDEN));
     }
 
-    /** Makes the next request for an action time out. It still reaches the server when {@link #arrive} is called. */
+    /** Makes the next request for an action time out. It still reaches the server when {@link #deliverDelayed} is called. */
     void delay(String action) {
         faults.add(new Fault(action, LATE));
     }
 
     /** Delivers the delayed requests and returns their number. */
-    int arrive() throws IOException {
-        for (HttpExecuteRequest request : underWay) {
-            answer(request);
+    int deliverDelayed() throws IOException {
+        for (HttpExecuteRequest request : delayed) {
+            handle(request);
         }
-        return underWay.size();
+        return delayed.size();
     }
 
     /** Makes the next response to an action an empty page with a continuation token, as filters can cause. */
-    void page(String action) {
+    void returnEmptyPage(String action) {
         faults.add(new Fault(action, PAGED));
     }
 
-    void refuse(String action, String code) {
+    void failNext(String action, String code) {
         faults.add(new Fault(action, code));
     }
 
-    List<String> actions() {
-        return acts.stream().map(act -> act.get("Action")).toList();
+    List<String> mutationActions() {
+        return mutations.stream().map(mutation -> mutation.get("Action")).toList();
     }
 
-    Map<String, String> act(String action) {
-        return acts.stream()
-                .filter(act -> action.equals(act.get("Action")))
+    Map<String, String> firstMutation(String action) {
+        return mutations.stream()
+                .filter(mutation -> action.equals(mutation.get("Action")))
                 .findFirst()
                 .orElseThrow();
     }
@@ -135,7 +135,7 @@ final class StrictEc2 implements SdkHttpClient {
         return new ExecutableHttpRequest() {
             @Override
             public HttpExecuteResponse call() throws IOException {
-                return response(answer(request));
+                return toSdkResponse(handle(request));
             }
 
             @Override
@@ -143,123 +143,123 @@ final class StrictEc2 implements SdkHttpClient {
         };
     }
 
-    private Answer answer(HttpExecuteRequest request) throws IOException {
-        Map<String, String> asked = parameters(request);
-        hosts.add(request.httpRequest().host() + ":" + request.httpRequest().port());
-        String action = asked.getOrDefault("Action", "");
-        everything.add(action);
+    private Response handle(HttpExecuteRequest request) throws IOException {
+        Map<String, String> params = parameters(request);
+        destinations.add(request.httpRequest().host() + ":" + request.httpRequest().port());
+        String action = params.getOrDefault("Action", "");
+        allActions.add(action);
         Optional<Fault> next =
                 faults.stream().filter(each -> each.action().equals(action)).findFirst();
         if (next.isPresent()) {
             Fault fault = next.get();
             faults.remove(fault);
             return switch (fault.code()) {
-                case HIDDEN -> new Answer(200, "<" + action + "Response/>");
+                case HIDDEN -> new Response(200, "<" + action + "Response/>");
                 case PAGED ->
-                    new Answer(
+                    new Response(
                             200, "<%1$sResponse><nextToken>%2$s</nextToken></%1$sResponse>".formatted(action, PAGED));
                 case LATE -> {
-                    underWay.add(request);
+                    delayed.add(request);
                     throw new SocketTimeoutException("Read timed out");
                 }
                 default -> error(fault.code());
             };
         }
-        Answer answer = honouringToken(request, asked);
+        Response response = sendHonoringToken(request, params);
         if (!action.startsWith("Describe")) {
-            int number = count.incrementAndGet();
-            acts.add(asked);
-            if (number == last) {
+            int number = mutationCount.incrementAndGet();
+            mutations.add(params);
+            if (number == killAfter) {
                 throw new Killed(action);
             }
-            if (number == lost) {
+            if (number == loseResponseAt) {
                 throw new IOException("connection reset");
             }
         }
-        return answer;
+        return response;
     }
 
-    private Answer honouringToken(HttpExecuteRequest request, Map<String, String> asked) throws IOException {
-        String token = asked.getOrDefault("ClientToken", "");
+    private Response sendHonoringToken(HttpExecuteRequest request, Map<String, String> params) throws IOException {
+        String token = params.getOrDefault("ClientToken", "");
         if (token.isEmpty()) {
-            return keepingGroups(request, asked);
+            return sendProtectingGroups(request, params);
         }
-        Used used = memory.tokens().get(token);
-        if (used == null) {
-            Answer answer = send(request);
-            if (answer.status() == 200) {
-                memory.tokens().put(token, new Used(asked, answer));
+        TokenUse earlier = state.tokens().get(token);
+        if (earlier == null) {
+            Response response = send(request);
+            if (response.status() == 200) {
+                state.tokens().put(token, new TokenUse(params, response));
             }
-            return answer;
+            return response;
         }
-        return used.request().equals(asked) ? used.answer() : error("IdempotentParameterMismatch");
+        return earlier.request().equals(params) ? earlier.response() : error("IdempotentParameterMismatch");
     }
 
     /** Sends the request, but refuses to delete a group that a rule of another group refers to. */
-    private Answer keepingGroups(HttpExecuteRequest request, Map<String, String> asked) throws IOException {
-        String action = asked.getOrDefault("Action", "");
-        String group = asked.getOrDefault("GroupId", "");
+    private Response sendProtectingGroups(HttpExecuteRequest request, Map<String, String> params) throws IOException {
+        String action = params.getOrDefault("Action", "");
+        String group = params.getOrDefault("GroupId", "");
         if (action.equals("DeleteSecurityGroup")
-                && memory.letIn().values().stream().anyMatch(others -> others.contains(group))) {
+                && state.referencedGroups().values().stream().anyMatch(others -> others.contains(group))) {
             return error("DependencyViolation");
         }
-        Answer answer = send(request);
-        Set<String> others = memory.letIn().computeIfAbsent(group, _ -> ConcurrentHashMap.newKeySet());
-        List<String> named = asked.entrySet().stream()
+        Response response = send(request);
+        Set<String> others = state.referencedGroups().computeIfAbsent(group, _ -> ConcurrentHashMap.newKeySet());
+        List<String> referenced = params.entrySet().stream()
                 .filter(each -> each.getKey().matches("IpPermissions\\..*\\.GroupId"))
                 .map(Map.Entry::getValue)
                 .filter(each -> !each.equals(group))
                 .toList();
         switch (action) {
-            case "AuthorizeSecurityGroupIngress" -> others.addAll(named);
-            case "RevokeSecurityGroupIngress" -> others.removeAll(named);
+            case "AuthorizeSecurityGroupIngress" -> others.addAll(referenced);
+            case "RevokeSecurityGroupIngress" -> others.removeAll(referenced);
             case "DeleteSecurityGroup" -> others.clear();
             default -> {}
         }
-        return answer;
+        return response;
     }
 
-    private Answer send(HttpExecuteRequest request) throws IOException {
+    private Response send(HttpExecuteRequest request) throws IOException {
         // The emulator does not know the page token that this class made up.
-        byte[] form = form(request).replace("&NextToken=" + PAGED, "").getBytes(StandardCharsets.UTF_8);
-        SdkHttpRequest there = request.httpRequest().toBuilder()
+        byte[] form = formBody(request).replace("&NextToken=" + PAGED, "").getBytes(StandardCharsets.UTF_8);
+        SdkHttpRequest redirected = request.httpRequest().toBuilder()
                 .putHeader("Content-Length", Integer.toString(form.length))
                 .protocol(server.getScheme())
                 .host(server.getHost())
                 .port(server.getPort())
                 .build();
-        HttpExecuteResponse response = way.prepareRequest(HttpExecuteRequest.builder()
-                        .request(there)
+        HttpExecuteResponse response = delegate.prepareRequest(HttpExecuteRequest.builder()
+                        .request(redirected)
                         .contentStreamProvider(() -> new ByteArrayInputStream(form))
                         .build())
                 .call();
         try (InputStream body = response.responseBody().orElseThrow()) {
-            return new Answer(
+            return new Response(
                     response.httpResponse().statusCode(), new String(body.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 
-    private static Answer error(String code) {
+    private static Response error(String code) {
         String text = "<Response><Errors><Error><Code>" + code
                 + "</Code><Message>As the test wants it.</Message></Error></Errors>"
                 + "<RequestID>r-1</RequestID></Response>";
-        return new Answer(code.equals("RequestLimitExceeded") ? 503 : 400, text);
+        return new Response(code.equals("RequestLimitExceeded") ? 503 : 400, text);
     }
 
-    private static HttpExecuteResponse response(Answer answer) {
+    private static HttpExecuteResponse toSdkResponse(Response response) {
         return HttpExecuteResponse.builder()
                 .response(SdkHttpResponse.builder()
-                        .statusCode(answer.status())
+                        .statusCode(response.status())
                         .putHeader("Content-Type", "text/xml")
                         .build())
                 .responseBody(AbortableInputStream.create(
-                        new ByteArrayInputStream(answer.body().getBytes(StandardCharsets.UTF_8))))
+                        new ByteArrayInputStream(response.body().getBytes(StandardCharsets.UTF_8))))
                 .build();
     }
 
     private static Map<String, String> parameters(HttpExecuteRequest request) throws IOException {
         TreeMap<String, String> parameters = new TreeMap<>();
-        for (String pair : form(request).split("&", -1)) {
+        for (String pair : formBody(request).split("&", -1)) {
             int equals = pair.indexOf('=');
             parameters.put(
                     pair.substring(0, equals), URLDecoder.decode(pair.substring(equals + 1), StandardCharsets.UTF_8));
@@ -267,7 +267,7 @@ final class StrictEc2 implements SdkHttpClient {
         return parameters;
     }
 
-    private static String form(HttpExecuteRequest request) throws IOException {
+    private static String formBody(HttpExecuteRequest request) throws IOException {
         try (InputStream body = request.contentStreamProvider().orElseThrow().newStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         }
@@ -275,6 +275,6 @@ final class StrictEc2 implements SdkHttpClient {
 
     @Override
     public void close() {
-        way.close();
+        delegate.close();
     }
 }

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 class WithoutSdkTest {
 
     /** Loads the driver's classes and skep's own, but hides the AWS SDK. */
-    private static final class NoSdk extends URLClassLoader {
-        private final ClassLoader skep;
+    private static final class SdkHidingClassLoader extends URLClassLoader {
+        private final ClassLoader skepLoader;
 
-        NoSdk(URL[] driver, ClassLoader skep) {
+        SdkHidingClassLoader(URL[] driver, ClassLoader skepLoader) {
             super(driver, ClassLoader.getPlatformClassLoader());
-            this.skep = skep;
+            this.skepLoader = skepLoader;
         }
 
         @Override
@@ -36,14 +36,14 @@ class WithoutSdkTest {
             if (name.startsWith("software.amazon.")) {
                 throw new ClassNotFoundException(name);
             }
-            return name.startsWith("io.skep.drivers.aws.") ? super.findClass(name) : skep.loadClass(name);
+            return name.startsWith("io.skep.drivers.aws.") ? super.findClass(name) : skepLoader.loadClass(name);
         }
     }
 
     @Test
-    void describes_and_validates_settings_without_the_aws_sdk(@TempDir Path folder) throws IOException {
+    void describes_and_validates_settings_without_the_aws_sdk(@TempDir Path directory) throws IOException {
         URL classes = AwsDriver.class.getProtectionDomain().getCodeSource().getLocation();
-        try (NoSdk loader = new NoSdk(new URL[] {classes}, AwsDriver.class.getClassLoader())) {
+        try (SdkHidingClassLoader loader = new SdkHidingClassLoader(new URL[] {classes}, AwsDriver.class.getClassLoader())) {
             Driver driver = ServiceLoader.load(Driver.class, loader).findFirst().orElseThrow();
             Entries settings = Entries.of(Map.of("region", Values.text("eu-central-1")));
 
@@ -53,7 +53,7 @@ class WithoutSdkTest {
             assertThat(driver.problems(settings)).hasSize(1);
             assertThat(driver.bound()).isPresent();
             assertThat(driver.adopts()).isFalse();
-            Sites sites = new Sites(folder, "shop", "lineage-1");
+            Sites sites = new Sites(directory, "shop", "lineage-1");
             assertThatThrownBy(() -> driver.find(sites.site(settings.entries()), sites.tag("alpha")))
                     .isInstanceOf(NoClassDefFoundError.class);
         }

@@ -20,18 +20,18 @@ interface ComputeApi {
     String project();
 
     /** Returns the instances in all zones that match the filter. An unreachable zone never causes a partial result. */
-    List<Instance> instances(String filter) throws RemoteException;
+    List<Instance> listInstances(String filter) throws RemoteException;
 
-    Optional<Instance> instance(String zone, String name) throws RemoteException;
+    Optional<Instance> findInstance(String zone, String name) throws RemoteException;
 
     /** Returns the project's firewall rules. */
-    List<Firewall> firewalls() throws RemoteException;
+    List<Firewall> listFirewalls() throws RemoteException;
 
     /**
      * Returns the guest attributes that the instance has published under {@code skep/}, or an empty map if it has
      * published none yet.
      */
-    Map<String, String> told(Instance instance) throws RemoteException;
+    Map<String, String> getGuestAttributes(Instance instance) throws RemoteException;
 
     /** Creates an instance. Returns false if its name is already in use. */
     boolean insert(String zone, Instance instance) throws RemoteException;
@@ -42,11 +42,11 @@ interface ComputeApi {
     /** Starts a stopped instance, or resumes a suspended one. */
     void start(Instance instance) throws RemoteException;
 
-    void change(Instance instance, Metadata metadata) throws RemoteException;
+    void update(Instance instance, Metadata metadata) throws RemoteException;
 
-    void change(Instance instance, Tags tags) throws RemoteException;
+    void update(Instance instance, Tags tags) throws RemoteException;
 
-    void change(Instance instance, Map<String, String> labels) throws RemoteException;
+    void update(Instance instance, Map<String, String> labels) throws RemoteException;
 
     /** Deletes an instance and its disks. Succeeds if the instance no longer exists. */
     void delete(Instance instance) throws RemoteException;

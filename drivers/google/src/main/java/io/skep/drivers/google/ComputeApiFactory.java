@@ -11,5 +11,5 @@ interface ComputeApiFactory {
      *
      * @param endpoint the URL of a Compute Engine emulator to use instead of Google; no credentials are sent to it
      */
-    ComputeApi of(String project, Optional<String> endpoint) throws RemoteException;
+    ComputeApi forProject(String project, Optional<String> endpoint) throws RemoteException;
 }

@@ -18,113 +18,113 @@ import java.util.function.Supplier;
  */
 final class ComputeRequests {
 
-    private static final int TRIES = 7;
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
+    private static final int MAX_ATTEMPTS = 7;
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final String project;
-    private final ZoneOperationsClient zonal;
-    private final GlobalOperationsClient global;
+    private final ZoneOperationsClient zoneOperations;
+    private final GlobalOperationsClient globalOperations;
     private final Pace pace;
 
-    ComputeRequests(String project, ZoneOperationsClient zonal, GlobalOperationsClient global, Pace pace) {
+    ComputeRequests(String project, ZoneOperationsClient zoneOperations, GlobalOperationsClient globalOperations, Pace pace) {
         this.project = project;
-        this.zonal = zonal;
-        this.global = global;
+        this.zoneOperations = zoneOperations;
+        this.globalOperations = globalOperations;
         this.pace = pace;
     }
 
     /** Sends a request, retrying with exponential backoff while Google is overloaded or unreachable. */
-    <T> T ask(String what, Supplier<T> question) throws RemoteException {
-        for (int tries = 1; true; tries++) {
+    <T> T callWithRetries(String description, Supplier<T> request) throws RemoteException {
+        for (int attempt = 1; true; attempt++) {
             try {
-                return question.get();
-            } catch (ApiException failed) {
-                if (tries == TRIES || !GoogleErrors.passing(failed)) {
-                    throw GoogleErrors.of(what, project, failed);
+                return request.get();
+            } catch (ApiException e) {
+                if (attempt == MAX_ATTEMPTS || !GoogleErrors.isTransient(e)) {
+                    throw GoogleErrors.translate(description, project, e);
                 }
-                pause(Duration.ofMillis(250L << tries), what);
+                pause(Duration.ofMillis(250L << attempt), description);
             }
         }
     }
 
     /** Reads a single resource. Returns empty if it does not exist. */
-    <T> Optional<T> find(String what, Supplier<T> question) throws RemoteException {
-        return ask(what, () -> {
+    <T> Optional<T> find(String description, Supplier<T> request) throws RemoteException {
+        return callWithRetries(description, () -> {
             try {
-                return Optional.of(question.get());
-            } catch (ApiException failed) {
-                if (GoogleErrors.status(failed) == GoogleErrors.NOT_FOUND) {
+                return Optional.of(request.get());
+            } catch (ApiException e) {
+                if (GoogleErrors.status(e) == GoogleErrors.NOT_FOUND) {
                     return Optional.empty();
                 }
-                throw failed;
+                throw e;
             }
         });
     }
 
     /** Runs an operation that creates a resource. Returns false if the name is already in use. */
-    boolean make(String what, Function<String, Operation> request) throws RemoteException {
-        return actUnless(GoogleErrors.CONFLICT, "RESOURCE_ALREADY_EXISTS", what, request);
+    boolean create(String description, Function<String, Operation> request) throws RemoteException {
+        return executeIgnoring(GoogleErrors.CONFLICT, "RESOURCE_ALREADY_EXISTS", description, request);
     }
 
     /** Runs an operation that deletes a resource. Succeeds if the resource no longer exists. */
-    void remove(String what, Function<String, Operation> request) throws RemoteException {
-        actUnless(GoogleErrors.NOT_FOUND, "RESOURCE_NOT_FOUND", what, request);
+    void delete(String description, Function<String, Operation> request) throws RemoteException {
+        executeIgnoring(GoogleErrors.NOT_FOUND, "RESOURCE_NOT_FOUND", description, request);
     }
 
-    void act(String what, Function<String, Operation> request) throws RemoteException {
-        actUnless(0, "", what, request);
+    void execute(String description, Function<String, Operation> request) throws RemoteException {
+        executeIgnoring(0, "", description, request);
     }
 
     /**
      * Sends the request under a single request ID and waits for its operation to finish. Returns false if Google
      * responds with the given HTTP status or error code, which means that there was nothing to do.
      */
-    private boolean actUnless(int status, String word, String what, Function<String, Operation> request)
+    private boolean executeIgnoring(int status, String errorCode, String description, Function<String, Operation> request)
             throws RemoteException {
-        String id = UUID.randomUUID().toString();
-        Optional<Operation> begun = ask(what, () -> {
+        String requestId = UUID.randomUUID().toString();
+        Optional<Operation> started = callWithRetries(description, () -> {
             try {
-                return Optional.of(request.apply(id));
-            } catch (ApiException failed) {
-                if (status > 0 && GoogleErrors.status(failed) == status) {
+                return Optional.of(request.apply(requestId));
+            } catch (ApiException e) {
+                if (status > 0 && GoogleErrors.status(e) == status) {
                     return Optional.empty();
                 }
-                throw failed;
+                throw e;
             }
         });
-        if (begun.isEmpty()) {
+        if (started.isEmpty()) {
             return false;
         }
-        Operation operation = begun.get();
+        Operation operation = started.get();
         while (operation.getStatus() != Operation.Status.DONE) {
-            Operation before = operation;
-            pause(BETWEEN_LOOKS, what);
-            operation = ask(what, () -> now(before));
+            Operation pending = operation;
+            pause(POLL_INTERVAL, description);
+            operation = callWithRetries(description, () -> poll(pending));
         }
         if (operation.hasError()
                 && operation.getError().getErrorsList().stream()
-                        .anyMatch(error -> error.getCode().equals(word))) {
+                        .anyMatch(error -> error.getCode().equals(errorCode))) {
             return false;
         }
         if (operation.hasError()) {
-            throw GoogleErrors.of(what, project, operation);
+            throw GoogleErrors.translate(description, project, operation);
         }
         return true;
     }
 
-    private Operation now(Operation operation) {
+    private Operation poll(Operation operation) {
         String zone = operation.getZone();
         return zone.isEmpty()
-                ? global.get(project, operation.getName())
-                : zonal.get(project, zone.substring(zone.lastIndexOf('/') + 1), operation.getName());
+                ? globalOperations.get(project, operation.getName())
+                : zoneOperations.get(project, zone.substring(zone.lastIndexOf('/') + 1), operation.getName());
     }
 
-    private void pause(Duration duration, String what) throws RemoteException {
+    private void pause(Duration duration, String description) throws RemoteException {
         try {
             pace.pause(duration);
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw RemoteException.stillOpen(what + " was interrupted before skep learned the result", stopped);
+            throw RemoteException.stillOpen(description + " was interrupted before skep learned the result", e);
         }
     }
 }

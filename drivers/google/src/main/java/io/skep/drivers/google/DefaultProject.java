@@ -16,19 +16,19 @@ import java.util.regex.Pattern;
  */
 record DefaultProject(Map<String, String> environment) {
 
-    private static final List<String> VARIABLES =
+    private static final List<String> PROJECT_VARIABLES =
             List.of("GOOGLE_CLOUD_PROJECT", "GOOGLE_PROJECT", "GCLOUD_PROJECT", "CLOUDSDK_CORE_PROJECT");
 
-    private static final Pattern IN_FILE = Pattern.compile("\"(?:quota_)?project_id\"\\s*:\\s*\"([^\"]+)\"");
+    private static final Pattern PROJECT_ID_FIELD = Pattern.compile("\"(?:quota_)?project_id\"\\s*:\\s*\"([^\"]+)\"");
 
     Optional<String> find() {
-        for (String variable : VARIABLES) {
+        for (String variable : PROJECT_VARIABLES) {
             String value = environment.getOrDefault(variable, "");
             if (!value.isEmpty()) {
                 return Optional.of(value);
             }
         }
-        return ofCredentials();
+        return readFromCredentials();
     }
 
     /**
@@ -36,28 +36,28 @@ record DefaultProject(Map<String, String> environment) {
      *
      * @throws UserError if there is none; the message explains how to set one
      */
-    String need() {
+    String require() {
         return find().orElseThrow(() -> new UserError("No Google Cloud project is set. Add project = \"my-project\" to the driver block, or run" + " `export GOOGLE_CLOUD_PROJECT=my-project`."));
     }
 
     /** Reads the project ID, and nothing else, from the credentials file. */
-    private Optional<String> ofCredentials() {
-        Path file = file();
+    private Optional<String> readFromCredentials() {
+        Path file = credentialsFile();
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
         try {
-            Matcher project = IN_FILE.matcher(Files.readString(file));
-            return project.find() ? Optional.of(project.group(1)) : Optional.empty();
-        } catch (IOException unreadable) {
-            throw new UserError("Cannot read the Google credentials file " + file + ": " + unreadable.getMessage());
+            Matcher matcher = PROJECT_ID_FIELD.matcher(Files.readString(file));
+            return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
+        } catch (IOException e) {
+            throw new UserError("Cannot read the Google credentials file " + file + ": " + e.getMessage());
         }
     }
 
-    private Path file() {
-        String named = environment.getOrDefault("GOOGLE_APPLICATION_CREDENTIALS", "");
+    private Path credentialsFile() {
+        String explicitPath = environment.getOrDefault("GOOGLE_APPLICATION_CREDENTIALS", "");
         String home = environment.getOrDefault("HOME", "");
-        String folder = environment.getOrDefault("CLOUDSDK_CONFIG", home + "/.config/gcloud");
-        return Path.of(named.isEmpty() ? folder + "/application_default_credentials.json" : named);
+        String configDirectory = environment.getOrDefault("CLOUDSDK_CONFIG", home + "/.config/gcloud");
+        return Path.of(explicitPath.isEmpty() ? configDirectory + "/application_default_credentials.json" : explicitPath);
     }
 }

@@ -8,13 +8,13 @@ import java.util.regex.Pattern;
  */
 record FirewallPorts(String protocol, String range) {
 
-    static final Pattern FORM = Pattern.compile("(\\d{1,5}(?:-\\d{1,5})?)(?:/(tcp|udp|sctp))?");
+    static final Pattern SYNTAX = Pattern.compile("(\\d{1,5}(?:-\\d{1,5})?)(?:/(tcp|udp|sctp))?");
 
-    static FirewallPorts of(String written) {
-        Matcher form = FORM.matcher(written);
-        if (!form.matches()) {
-            throw new IllegalArgumentException("\"" + written + "\" is not a valid port or port range");
+    static FirewallPorts parse(String text) {
+        Matcher matcher = SYNTAX.matcher(text);
+        if (!matcher.matches()) {
+            throw new IllegalArgumentException("\"" + text + "\" is not a valid port or port range");
         }
-        return new FirewallPorts(form.group(2) == null ? "tcp" : form.group(2), form.group(1));
+        return new FirewallPorts(matcher.group(2) == null ? "tcp" : matcher.group(2), matcher.group(1));
     }
 }

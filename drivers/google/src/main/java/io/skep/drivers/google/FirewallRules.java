@@ -16,13 +16,13 @@ import java.util.List;
  */
 final class FirewallRules {
 
-    private static final String EVERYBODY = "0.0.0.0/0";
+    private static final String ANY_SOURCE = "0.0.0.0/0";
 
     /**
      * Ranks below the user's own rules (1000 by default) and above the permissive rules of Google's default network
      * (65534).
      */
-    private static final int LATE = 65_000;
+    private static final int DENY_ALL_PRIORITY = 65_000;
 
     private final Ownership owner;
     private final String network;
@@ -34,29 +34,29 @@ final class FirewallRules {
     }
 
     static List<Firewall> of(Ownership owner, GoogleSettings settings) {
-        if (!settings.firewall()) {
+        if (!settings.managesFirewall()) {
             return List.of();
         }
-        FirewallRules needed = new FirewallRules(owner, settings.network());
-        needed.nothingElse();
-        needed.betweenMembers();
-        needed.from("ssh", settings.texts("ssh_from"), List.of("22"));
-        needed.from("engine", settings.texts("engine_from"), List.of("2376"));
-        needed.from("open", List.of(EVERYBODY), settings.texts("open_ports"));
-        return List.copyOf(needed.rules);
+        FirewallRules builder = new FirewallRules(owner, settings.network());
+        builder.denyByDefault();
+        builder.allowBetweenMembers();
+        builder.allowFrom("ssh", settings.texts("ssh_from"), List.of("22"));
+        builder.allowFrom("engine", settings.texts("engine_from"), List.of("2376"));
+        builder.allowFrom("open", List.of(ANY_SOURCE), settings.texts("open_ports"));
+        return List.copyOf(builder.rules);
     }
 
     /** Returns the description that identifies a rule's owner. Firewall rules do not support labels. */
-    static String mark(Ownership owner) {
+    static String ownerDescription(Ownership owner) {
         return "Made by skep for topology \"" + owner.topology() + "\" with lineage " + owner.lineage();
     }
 
-    private void nothingElse() {
+    private void denyByDefault() {
         add(
                 "closed",
                 Firewall.newBuilder()
-                        .setPriority(LATE)
-                        .addSourceRanges(EVERYBODY)
+                        .setPriority(DENY_ALL_PRIORITY)
+                        .addSourceRanges(ANY_SOURCE)
                         .addDenied(Denied.newBuilder().setIPProtocol("all")));
     }
 
@@ -64,42 +64,42 @@ final class FirewallRules {
      * Allows swarm traffic between the hosts of the topology. Also allows SSH, for hosts behind a jump host, and ICMP,
      * for path MTU discovery.
      */
-    private void betweenMembers() {
+    private void allowBetweenMembers() {
         Firewall.Builder rule = Firewall.newBuilder()
                 .addAllowed(allowed("tcp", List.of("22", "2377", "7946")))
                 .addAllowed(allowed("udp", List.of("4789", "7946")))
                 .addAllowed(allowed("esp", List.of()))
                 .addAllowed(allowed("icmp", List.of()));
-        add("members", rule.addSourceTags(nameOf("members", rule)));
+        add("members", rule.addSourceTags(ruleName("members", rule)));
     }
 
-    private void from(String word, List<String> ranges, List<String> ports) {
-        if (ranges.isEmpty() || ports.isEmpty()) {
+    private void allowFrom(String purpose, List<String> sourceRanges, List<String> ports) {
+        if (sourceRanges.isEmpty() || ports.isEmpty()) {
             return;
         }
         Firewall.Builder rule = Firewall.newBuilder()
-                .addAllSourceRanges(ranges.stream().sorted().toList());
+                .addAllSourceRanges(sourceRanges.stream().sorted().toList());
         ports.stream()
-                .map(FirewallPorts::of)
+                .map(FirewallPorts::parse)
                 .sorted(Comparator.comparing(FirewallPorts::protocol).thenComparing(FirewallPorts::range))
                 .forEach(port -> rule.addAllowed(allowed(port.protocol(), List.of(port.range()))));
-        add(word, rule);
+        add(purpose, rule);
     }
 
-    private void add(String word, Firewall.Builder rule) {
-        String name = rule.getSourceTagsCount() > 0 ? rule.getSourceTags(0) : nameOf(word, rule);
+    private void add(String purpose, Firewall.Builder rule) {
+        String name = rule.getSourceTagsCount() > 0 ? rule.getSourceTags(0) : ruleName(purpose, rule);
         rules.add(rule.setName(name)
                 .addTargetTags(name)
                 .setNetwork(network)
                 .setDirection("INGRESS")
-                .setDescription(mark(owner))
+                .setDescription(ownerDescription(owner))
                 .build());
     }
 
-    private String nameOf(String word, Firewall.Builder rule) {
+    private String ruleName(String purpose, Firewall.Builder rule) {
         String content = owner + " " + network + " "
                 + HexFormat.of().formatHex(rule.build().toByteArray());
-        return GoogleLabels.PREFIX + GoogleNames.readable(owner.topology(), 24) + "-" + word + "-" + GoogleNames.digest(content);
+        return GoogleLabels.PREFIX + GoogleNames.readablePrefix(owner.topology(), 24) + "-" + purpose + "-" + GoogleNames.digest(content);
     }
 
     private static Allowed allowed(String protocol, List<String> ports) {

@@ -26,43 +26,43 @@ import java.util.concurrent.Executors;
 record GoogleApiConfig(CredentialsProvider credentials, Optional<String> endpoint, Pace pace) {
 
     // The client's default threads would keep the JVM from exiting.
-    private static final ExecutorService THREADS = Executors.newVirtualThreadPerTaskExecutor();
+    private static final ExecutorService EXECUTOR = Executors.newVirtualThreadPerTaskExecutor();
 
     ComputeApi open(String project) throws IOException {
         InstancesSettings.Builder instances =
-                to(InstancesSettings.newBuilder(), InstancesSettings.defaultHttpJsonTransportProviderBuilder());
-        FirewallsSettings.Builder rules =
-                to(FirewallsSettings.newBuilder(), FirewallsSettings.defaultHttpJsonTransportProviderBuilder());
-        ZoneOperationsSettings.Builder zonal = to(
+                configure(InstancesSettings.newBuilder(), InstancesSettings.defaultHttpJsonTransportProviderBuilder());
+        FirewallsSettings.Builder firewalls =
+                configure(FirewallsSettings.newBuilder(), FirewallsSettings.defaultHttpJsonTransportProviderBuilder());
+        ZoneOperationsSettings.Builder zoneOperations = configure(
                 ZoneOperationsSettings.newBuilder(), ZoneOperationsSettings.defaultHttpJsonTransportProviderBuilder());
-        GlobalOperationsSettings.Builder global = to(
+        GlobalOperationsSettings.Builder globalOperations = configure(
                 GlobalOperationsSettings.newBuilder(),
                 GlobalOperationsSettings.defaultHttpJsonTransportProviderBuilder());
         ComputeRequests requests = new ComputeRequests(
                 project,
                 ZoneOperationsClient.create(
-                        zonal.applyToAllUnaryMethods(GoogleApiConfig::once).build()),
+                        zoneOperations.applyToAllUnaryMethods(GoogleApiConfig::disableRetries).build()),
                 GlobalOperationsClient.create(
-                        global.applyToAllUnaryMethods(GoogleApiConfig::once).build()),
+                        globalOperations.applyToAllUnaryMethods(GoogleApiConfig::disableRetries).build()),
                 pace);
         return new SdkComputeApi(
                 project,
                 InstancesClient.create(
-                        instances.applyToAllUnaryMethods(GoogleApiConfig::once).build()),
+                        instances.applyToAllUnaryMethods(GoogleApiConfig::disableRetries).build()),
                 FirewallsClient.create(
-                        rules.applyToAllUnaryMethods(GoogleApiConfig::once).build()),
+                        firewalls.applyToAllUnaryMethods(GoogleApiConfig::disableRetries).build()),
                 requests);
     }
 
-    private <B extends ClientSettings.Builder<?, B>> B to(
+    private <B extends ClientSettings.Builder<?, B>> B configure(
             B settings, InstantiatingHttpJsonChannelProvider.Builder transport) {
         endpoint.ifPresent(settings::setEndpoint);
         return settings.setCredentialsProvider(credentials)
-                .setTransportChannelProvider(transport.setExecutor(THREADS).build());
+                .setTransportChannelProvider(transport.setExecutor(EXECUTOR).build());
     }
 
     @SuppressWarnings("NullAway") // The SDK expects a function that returns Void.
-    private static Void once(UnaryCallSettings.Builder<?, ?> call) {
+    private static Void disableRetries(UnaryCallSettings.Builder<?, ?> call) {
         // A call timeout makes the client start a thread that never ends. The connection's 20-second timeout still
         // applies.
         call.setSimpleTimeoutNoRetriesDuration(Duration.ZERO);

@@ -7,33 +7,33 @@ import io.skep.plans.remote.RemoteException;
 final class GoogleCapacityException extends RemoteException {
     private static final long serialVersionUID = 1L;
 
-    private final String word;
-    private final String said;
+    private final String errorCode;
+    private final String errorMessage;
 
     /**
      * Creates an exception from Google's error.
      *
-     * @param word Google's error code, such as {@code QUOTA_EXCEEDED}
+     * @param errorCode Google's error code, such as {@code QUOTA_EXCEEDED}
      */
-    GoogleCapacityException(String word, String said, String message) {
+    GoogleCapacityException(String errorCode, String errorMessage, String message) {
         super(message, false);
-        this.word = word;
-        this.said = said;
+        this.errorCode = errorCode;
+        this.errorMessage = errorMessage;
     }
 
     /**
      * Describes this failure for a caller that requested a machine. A quota error is reported for the region, and a
      * lack of capacity for the zone.
      */
-    CapacityShortage shortage(String project, String zone, String machine) {
-        return GoogleErrors.QUOTA.contains(word)
+    CapacityShortage toShortage(String project, String zone, String machineType) {
+        return GoogleErrors.QUOTA_REASONS.contains(errorCode)
                 ? new CapacityShortage(
-                        machine,
+                        machineType,
                         zone.replaceFirst("-[a-z]+$", ""),
-                        word,
-                        said,
+                        errorCode,
+                        errorMessage,
                         "Request an increase on the \"Quotas\" page of project " + project + ", use zones in another region, or destroy resources that you no longer need.")
                 : new CapacityShortage(
-                        machine, zone, word, said, "Choose other zones or another machine_type, or run `skep apply` again later.");
+                        machineType, zone, errorCode, errorMessage, "Choose other zones or another machine_type, or run `skep apply` again later.");
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GoogleDriver implements Driver, PowerControl {
 
-    private final Supplier<GoogleHosts> opening;
+    private final Supplier<GoogleHosts> hostsFactory;
     private @Nullable GoogleHosts hosts;
 
     /** Creates a driver that uses the user's credentials. */
@@ -33,8 +33,8 @@ public final class GoogleDriver implements Driver, PowerControl {
         this(() -> new GoogleHosts(new SdkComputeApiFactory(Pace.real()), System.getenv(), Pace.real()));
     }
 
-    GoogleDriver(Supplier<GoogleHosts> opening) {
-        this.opening = opening;
+    GoogleDriver(Supplier<GoogleHosts> hostsFactory) {
+        this.hostsFactory = hostsFactory;
     }
 
     @Override
@@ -49,7 +49,7 @@ public final class GoogleDriver implements Driver, PowerControl {
 
     @Override
     public Schema settings() {
-        return GoogleSchema.ALL;
+        return GoogleSchema.SCHEMA;
     }
 
     @Override
@@ -68,7 +68,7 @@ public final class GoogleDriver implements Driver, PowerControl {
 
     @Override
     public List<String> problems(Entries settings) {
-        return GoogleSettingsValidator.of(settings);
+        return GoogleSettingsValidator.validate(settings);
     }
 
     /**
@@ -78,7 +78,7 @@ public final class GoogleDriver implements Driver, PowerControl {
     @Override
     public Entries completed(Entries settings, Beside beside) {
         return settings.get("project") instanceof Value.Nothing
-                ? settings.with("project", Values.text(new DefaultProject(beside.environment()).need()))
+                ? settings.with("project", Values.text(new DefaultProject(beside.environment()).require()))
                 : settings;
     }
 
@@ -89,7 +89,7 @@ public final class GoogleDriver implements Driver, PowerControl {
 
     @Override
     public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return hosts().remains(site);
+        return hosts().describeLeftovers(site);
     }
 
     /**
@@ -98,7 +98,7 @@ public final class GoogleDriver implements Driver, PowerControl {
      */
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        return hosts().ours(site);
+        return hosts().listHosts(site);
     }
 
     @Override
@@ -107,8 +107,8 @@ public final class GoogleDriver implements Driver, PowerControl {
     }
 
     @Override
-    public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        if (wanted == Power.ON) {
+    public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
+        if (desired == Power.ON) {
             hosts().start(site, tag);
         } else {
             hosts().stop(site, tag);
@@ -121,11 +121,11 @@ public final class GoogleDriver implements Driver, PowerControl {
     }
 
     private synchronized GoogleHosts hosts() {
-        GoogleHosts opened = hosts;
-        if (opened == null) {
-            opened = opening.get();
-            hosts = opened;
+        GoogleHosts current = hosts;
+        if (current == null) {
+            current = hostsFactory.get();
+            hosts = current;
         }
-        return opened;
+        return current;
     }
 }

@@ -20,59 +20,59 @@ final class GoogleErrors {
     static final int NOT_FOUND = 404;
     static final int CONFLICT = 409;
 
-    private static final Set<Integer> PASSING = Set.of(408, 429, 500, 502, 503, 504);
+    private static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 429, 500, 502, 503, 504);
 
-    private static final Set<String> PASSING_REASONS =
+    private static final Set<String> TRANSIENT_REASONS =
             Set.of("rateLimitExceeded", "userRateLimitExceeded", "RATE_LIMIT_EXCEEDED", "resourceNotReady");
 
-    static final Set<String> QUOTA = Set.of("quotaExceeded", "QUOTA_EXCEEDED");
+    static final Set<String> QUOTA_REASONS = Set.of("quotaExceeded", "QUOTA_EXCEEDED");
 
-    private static final Set<String> EXHAUSTED =
+    private static final Set<String> ZONE_EXHAUSTED_REASONS =
             Set.of("ZONE_RESOURCE_POOL_EXHAUSTED", "ZONE_RESOURCE_POOL_EXHAUSTED_WITH_DETAILS");
 
     /** An error response from Google: the HTTP status, the reason code and the message. */
-    private record Refusal(int status, String reason, String sentence) {}
+    private record ErrorResponse(int status, String reason, String message) {}
 
     private GoogleErrors() {}
 
     /** Returns the HTTP status of the response, or 0 if there was no response. */
-    static int status(ApiException failed) {
-        return failed.getCause() instanceof HttpResponseException answer ? answer.getStatusCode() : 0;
+    static int status(ApiException failure) {
+        return failure.getCause() instanceof HttpResponseException response ? response.getStatusCode() : 0;
     }
 
     /** Returns whether a retry may succeed, because there was no response or Google reported a temporary condition. */
-    static boolean passing(ApiException failed) {
-        int status = status(failed);
+    static boolean isTransient(ApiException failure) {
+        int status = status(failure);
         return status == 0
-                || PASSING.contains(status)
-                || PASSING_REASONS.contains(refusal(failed).reason());
+                || TRANSIENT_STATUSES.contains(status)
+                || TRANSIENT_REASONS.contains(parseError(failure).reason());
     }
 
-    static RemoteException of(String what, String project, ApiException failed) {
-        if (status(failed) == 0) {
-            String why = String.valueOf(failed.getMessage());
-            return new RemoteException(what + " failed: Compute Engine did not respond (" + why + ")", true, failed);
+    static RemoteException translate(String description, String project, ApiException failure) {
+        if (status(failure) == 0) {
+            String reason = String.valueOf(failure.getMessage());
+            return new RemoteException(description + " failed: Compute Engine did not respond (" + reason + ")", true, failure);
         }
-        Refusal refusal = refusal(failed);
+        ErrorResponse errorResponse = parseError(failure);
         // Omit the cause: it quotes the request, which may contain a private host key.
-        return refused(what, project, refusal, passing(failed));
+        return toException(description, project, errorResponse, isTransient(failure));
     }
 
-    static RemoteException of(String what, String project, Operation failed) {
-        Errors first = failed.getError().getErrorsList().stream().findFirst().orElse(Errors.getDefaultInstance());
-        Refusal refusal = new Refusal(failed.getHttpErrorStatusCode(), first.getCode(), first.getMessage());
-        return refused(what, project, refusal, false);
+    static RemoteException translate(String description, String project, Operation failure) {
+        Errors firstError = failure.getError().getErrorsList().stream().findFirst().orElse(Errors.getDefaultInstance());
+        ErrorResponse errorResponse = new ErrorResponse(failure.getHttpErrorStatusCode(), firstError.getCode(), firstError.getMessage());
+        return toException(description, project, errorResponse, false);
     }
 
-    private static RemoteException refused(String what, String project, Refusal refusal, boolean passing) {
-        String message = what + " failed: " + refusal.sentence() + advice(project, refusal);
-        return QUOTA.contains(refusal.reason()) || EXHAUSTED.contains(refusal.reason())
-                ? new GoogleCapacityException(refusal.reason(), refusal.sentence(), message)
-                : new RemoteException(message, passing);
+    private static RemoteException toException(String description, String project, ErrorResponse errorResponse, boolean retryable) {
+        String message = description + " failed: " + errorResponse.message() + advice(project, errorResponse);
+        return QUOTA_REASONS.contains(errorResponse.reason()) || ZONE_EXHAUSTED_REASONS.contains(errorResponse.reason())
+                ? new GoogleCapacityException(errorResponse.reason(), errorResponse.message(), message)
+                : new RemoteException(message, retryable);
     }
 
-    private static String advice(String project, Refusal refusal) {
-        return switch (refusal.reason()) {
+    private static String advice(String project, ErrorResponse errorResponse) {
+        return switch (errorResponse.reason()) {
             case "accessNotConfigured", "SERVICE_DISABLED" ->
                 " Run `gcloud services enable compute.googleapis.com --project " + project + "`.";
             case "quotaExceeded", "QUOTA_EXCEEDED" ->
@@ -81,7 +81,7 @@ final class GoogleErrors {
                 " Choose another zone or machine_type, or try again later.";
             case "rateLimitExceeded", "RATE_LIMIT_EXCEEDED" -> " Try again in a minute.";
             default ->
-                switch (refusal.status()) {
+                switch (errorResponse.status()) {
                     case 401 -> " Run `gcloud auth application-default login`.";
                     case 403 ->
                         " The credentials need the Compute Admin role (roles/compute.admin) in project " + project + ". If service_account is set, they also need the Service Account User role.";
@@ -90,32 +90,32 @@ final class GoogleErrors {
         };
     }
 
-    private static Refusal refusal(ApiException failed) {
-        if (!(failed.getCause() instanceof HttpResponseException answer)) {
-            return new Refusal(0, "", "");
+    private static ErrorResponse parseError(ApiException failure) {
+        if (!(failure.getCause() instanceof HttpResponseException response)) {
+            return new ErrorResponse(0, "", "");
         }
-        String otherwise = "HTTP status " + answer.getStatusCode() + ".";
-        String content = answer.getContent();
+        String fallback = "HTTP status " + response.getStatusCode() + ".";
+        String content = response.getContent();
         try {
             if (content != null
                     && JsonParser.parseString(content) instanceof JsonObject body
                     && body.get("error") instanceof JsonObject error) {
-                String reason = error.get("errors") instanceof JsonArray all
-                                && !all.isEmpty()
-                                && all.get(0) instanceof JsonObject first
-                        ? text(first, "reason", "")
-                        : text(error, "status", "");
-                return new Refusal(answer.getStatusCode(), reason, text(error, "message", otherwise));
+                String reason = error.get("errors") instanceof JsonArray errors
+                                && !errors.isEmpty()
+                                && errors.get(0) instanceof JsonObject firstError
+                        ? stringField(firstError, "reason", "")
+                        : stringField(error, "status", "");
+                return new ErrorResponse(response.getStatusCode(), reason, stringField(error, "message", fallback));
             }
-        } catch (JsonParseException notGoogles) {
-            return new Refusal(answer.getStatusCode(), "", otherwise);
+        } catch (JsonParseException e) {
+            return new ErrorResponse(response.getStatusCode(), "", fallback);
         }
-        return new Refusal(answer.getStatusCode(), "", otherwise);
+        return new ErrorResponse(response.getStatusCode(), "", fallback);
     }
 
-    private static String text(JsonObject object, String key, String otherwise) {
+    private static String stringField(JsonObject object, String key, String fallback) {
         return object.has(key) && object.get(key).isJsonPrimitive()
                 ? object.get(key).getAsString()
-                : otherwise;
+                : fallback;
     }
 }

@@ -28,132 +28,132 @@ final class GoogleHosts {
 
     static final String DRIVER = "google";
 
-    private final ComputeApiFactory clouds;
+    private final ComputeApiFactory apiFactory;
     private final Map<String, String> environment;
     private final Pace pace;
     // Host creation holds the read lock. Deleting unused firewall rules takes the write lock.
-    private final Map<Ownership, ReadWriteLock> gates = new ConcurrentHashMap<>();
+    private final Map<Ownership, ReadWriteLock> locks = new ConcurrentHashMap<>();
 
-    GoogleHosts(ComputeApiFactory clouds, Map<String, String> environment, Pace pace) {
-        this.clouds = clouds;
+    GoogleHosts(ComputeApiFactory apiFactory, Map<String, String> environment, Pace pace) {
+        this.apiFactory = apiFactory;
         this.environment = environment;
         this.pace = pace;
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException {
         GoogleSettings settings = new GoogleSettings(site.settings());
-        if (settings.open("project")) {
+        if (settings.isUnknown("project")) {
             return Optional.empty(); // The project is not known yet, so the host cannot exist.
         }
-        TopologyInstances fleet = fleet(site);
-        Optional<Instance> instance = fleet.instance(tag);
+        TopologyInstances instances = topologyInstances(site);
+        Optional<Instance> instance = instances.findInstance(tag);
         if (instance.isEmpty()) {
             Optional<String> zone = settings.zone(tag.name());
             if (zone.isPresent()) {
-                fleet.refuseForeign(tag, zone.get());
+                instances.rejectForeignInstance(tag, zone.get());
             }
             return Optional.empty();
         }
-        return Optional.of(ObservedInstance.of(fleet, site, tag, instance.get()).found());
+        return Optional.of(ObservedInstance.read(instances, site, tag, instance.get()).toFound());
     }
 
-    Optional<String> remains(Site site) throws RemoteException {
+    Optional<String> describeLeftovers(Site site) throws RemoteException {
         GoogleSettings settings = new GoogleSettings(site.settings());
-        if (settings.open("project") || !settings.firewall()) {
+        if (settings.isUnknown("project") || !settings.managesFirewall()) {
             return Optional.empty();
         }
-        int idle = fleet(site).idleRules().size();
-        return idle == 0 ? Optional.empty() : Optional.of("its firewall rules (" + idle + ")");
+        int unusedRuleCount = topologyInstances(site).listUnusedRules().size();
+        return unusedRuleCount == 0 ? Optional.empty() : Optional.of("its firewall rules (" + unusedRuleCount + ")");
     }
 
-    List<Tagged> ours(Site site) throws RemoteException {
+    List<Tagged> listHosts(Site site) throws RemoteException {
         String project = new DefaultProject(environment)
                 .find()
                 .orElseThrow(() -> new DriverUnavailableException("no Google Cloud project is set in the environment"));
-        ComputeApi cloud = listing(project);
-        List<Tagged> ours = new ArrayList<>();
-        for (Instance instance : cloud.instances(GoogleLabels.filter(site.owner().topology()))) {
-            Optional<HostTag> tag = GoogleLabels.of(instance)
-                    .filter(its -> its.owner().topology().equals(site.owner().topology()));
+        ComputeApi api = openForListing(project);
+        List<Tagged> hosts = new ArrayList<>();
+        for (Instance instance : api.listInstances(GoogleLabels.filter(site.owner().topology()))) {
+            Optional<HostTag> tag = GoogleLabels.readTag(instance)
+                    .filter(candidate -> candidate.owner().topology().equals(site.owner().topology()));
             if (tag.isPresent()) {
-                TopologyInstances fleet = new TopologyInstances(cloud, tag.get().owner());
-                ours.add(new Tagged(
-                        tag.get(), ObservedInstance.of(fleet, site, tag.get(), instance).found()));
+                TopologyInstances instances = new TopologyInstances(api, tag.get().owner());
+                hosts.add(new Tagged(
+                        tag.get(), ObservedInstance.read(instances, site, tag.get(), instance).toFound()));
             }
         }
-        return ours;
+        return hosts;
     }
 
-    private ComputeApi listing(String project) throws RemoteException {
+    private ComputeApi openForListing(String project) throws RemoteException {
         try {
-            return clouds.of(project, Optional.empty());
-        } catch (MissingCredentialsException missing) {
-            throw new DriverUnavailableException(String.valueOf(missing.getMessage()));
+            return apiFactory.forProject(project, Optional.empty());
+        } catch (MissingCredentialsException e) {
+            throw new DriverUnavailableException(String.valueOf(e.getMessage()));
         }
     }
 
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        TopologyInstances fleet = fleet(site);
-        InstanceCreator creation = new InstanceCreator(fleet, site, tag, pace);
-        Lock arriving = gate(fleet).readLock();
-        arriving.lockInterruptibly();
+        TopologyInstances instances = topologyInstances(site);
+        InstanceCreator creator = new InstanceCreator(instances, site, tag, pace);
+        Lock readLock = lockFor(instances).readLock();
+        readLock.lockInterruptibly();
         try {
-            creation.make();
+            creator.create();
         } finally {
-            arriving.unlock();
+            readLock.unlock();
         }
-        if (creation.leavesRules()) {
-            tidy(fleet, site, true);
+        if (creator.mayLeaveUnusedRules()) {
+            cleanUp(instances, site, true);
         }
-        creation.finish();
+        creator.updateMetadata();
         return find(site, tag)
                 .orElseThrow(() -> new RemoteException(
                         "The instance of host " + tag.name() + " was deleted while skep was creating it", true));
     }
 
     void start(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        new InstanceCreator(fleet(site), site, tag, pace).start();
+        new InstanceCreator(topologyInstances(site), site, tag, pace).start();
     }
 
     void stop(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        new InstanceCreator(fleet(site), site, tag, pace).stop();
+        new InstanceCreator(topologyInstances(site), site, tag, pace).stop();
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        TopologyInstances fleet = fleet(site);
-        Optional<Instance> instance = fleet.instance(tag);
+        TopologyInstances instances = topologyInstances(site);
+        Optional<Instance> instance = instances.findInstance(tag);
         if (instance.isPresent()) {
-            fleet.cloud().delete(instance.get());
+            instances.api().delete(instance.get());
         }
-        tidy(fleet, site, new GoogleSettings(site.settings()).firewall());
+        cleanUp(instances, site, new GoogleSettings(site.settings()).managesFirewall());
     }
 
     /**
      * Deletes what no host needs any longer: unused firewall rules and, after the last instance, the SSH key. Rules are
      * skipped unless requested, because a user who has skep create none may not have permission to list them.
      */
-    private void tidy(TopologyInstances fleet, Site site, boolean rules) throws RemoteException, InterruptedException {
-        Lock alone = gate(fleet).writeLock();
-        alone.lockInterruptibly();
+    private void cleanUp(TopologyInstances instances, Site site, boolean includeRules) throws RemoteException, InterruptedException {
+        Lock writeLock = lockFor(instances).writeLock();
+        writeLock.lockInterruptibly();
         try {
-            for (Firewall rule : rules ? fleet.idleRules() : List.<Firewall>of()) {
-                fleet.cloud().delete(rule);
+            for (Firewall rule : includeRules ? instances.listUnusedRules() : List.<Firewall>of()) {
+                instances.api().delete(rule);
             }
-            if (fleet.instances().isEmpty()) {
+            if (instances.listInstances().isEmpty()) {
                 new LoginKey(site, DRIVER).remove();
             }
         } finally {
-            alone.unlock();
+            writeLock.unlock();
         }
     }
 
-    private ReadWriteLock gate(TopologyInstances fleet) {
-        return gates.computeIfAbsent(fleet.owner(), _ -> new ReentrantReadWriteLock());
+    private ReadWriteLock lockFor(TopologyInstances instances) {
+        return locks.computeIfAbsent(instances.owner(), _ -> new ReentrantReadWriteLock());
     }
 
-    private TopologyInstances fleet(Site site) throws RemoteException {
+    private TopologyInstances topologyInstances(Site site) throws RemoteException {
         GoogleSettings settings = new GoogleSettings(site.settings());
-        String project = settings.text("project").orElseGet(() -> new DefaultProject(environment).need());
-        return new TopologyInstances(clouds.of(project, settings.text("endpoint")), site.owner());
+        String project = settings.text("project").orElseGet(() -> new DefaultProject(environment).require());
+        return new TopologyInstances(apiFactory.forProject(project, settings.text("endpoint")), site.owner());
     }
 }

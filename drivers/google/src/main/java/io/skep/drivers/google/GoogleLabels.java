@@ -24,7 +24,7 @@ final class GoogleLabels {
     private static final String LINEAGE = PREFIX + "lineage";
     private static final String ADDRESS = PREFIX + "address";
     private static final String NAME = PREFIX + "name";
-    private static final Set<String> ALL = Set.of(TOPOLOGY, LINEAGE, ADDRESS, NAME);
+    private static final Set<String> REQUIRED_KEYS = Set.of(TOPOLOGY, LINEAGE, ADDRESS, NAME);
 
     private GoogleLabels() {}
 
@@ -45,45 +45,45 @@ final class GoogleLabels {
 
     /** Returns the list filter that matches the instances of a topology, regardless of lineage. */
     static String filter(String topology) {
-        return equal(TOPOLOGY, topology);
+        return labelEquals(TOPOLOGY, topology);
     }
 
     /** Returns the list filter that matches a host's instance, regardless of lineage. */
     static String filter(HostTag tag) {
         return filter(tag.owner().topology()) + " "
-                + equal(ADDRESS, tag.address().toString());
+                + labelEquals(ADDRESS, tag.address().toString());
     }
 
-    private static String equal(String label, String text) {
-        return "(labels." + label + " = \"" + GoogleNames.label(text) + "\")";
+    private static String labelEquals(String label, String value) {
+        return "(labels." + label + " = \"" + GoogleNames.label(value) + "\")";
     }
 
     /** Reads the host tag from an instance's metadata. Returns empty if a key is missing or a value is invalid. */
-    static Optional<HostTag> of(Instance instance) {
-        Map<String, String> texts = metadata(instance);
-        if (!texts.keySet().containsAll(ALL)) {
+    static Optional<HostTag> readTag(Instance instance) {
+        Map<String, String> entries = metadata(instance);
+        if (!entries.keySet().containsAll(REQUIRED_KEYS)) {
             return Optional.empty();
         }
         try {
-            Ownership owner = new Ownership(texts.getOrDefault(TOPOLOGY, ""), texts.getOrDefault(LINEAGE, ""));
+            Ownership owner = new Ownership(entries.getOrDefault(TOPOLOGY, ""), entries.getOrDefault(LINEAGE, ""));
             return Optional.of(
-                    new HostTag(owner, Address.parse(texts.getOrDefault(ADDRESS, "")), texts.getOrDefault(NAME, "")));
-        } catch (IllegalArgumentException othersMark) {
+                    new HostTag(owner, Address.parse(entries.getOrDefault(ADDRESS, "")), entries.getOrDefault(NAME, "")));
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     static Map<String, String> metadata(Instance instance) {
-        TreeMap<String, String> texts = new TreeMap<>();
+        TreeMap<String, String> entries = new TreeMap<>();
         for (Items item : instance.getMetadata().getItemsList()) {
-            texts.put(item.getKey(), item.getValue());
+            entries.put(item.getKey(), item.getValue());
         }
-        return texts;
+        return entries;
     }
 
     /** Describes the apparent owner of an instance, for use in error messages. */
-    static String whose(Instance instance) {
-        return of(instance)
+    static String describeOwner(Instance instance) {
+        return readTag(instance)
                 .map(tag -> "it belongs to " + tag.address() + " of topology \""
                         + tag.owner().topology() + "\" with lineage "
                         + tag.owner().lineage())

@@ -13,48 +13,48 @@ import java.util.Locale;
  */
 final class GoogleNames {
 
-    private static final int LONGEST = 63;
-    private static final int DIGEST = 10;
+    private static final int MAX_LENGTH = 63;
+    private static final int DIGEST_LENGTH = 10;
 
     private GoogleNames() {}
 
     /** Returns the name of a host's instance. */
-    static String of(HostTag tag) {
+    static String instanceName(HostTag tag) {
         return name(tag.owner().topology() + "-" + tag.name());
     }
 
     /** Converts text into a resource name, which must be an RFC 1035 label. */
     static String name(String text) {
-        return text.length() <= LONGEST && text.matches("[a-z](?:[-a-z0-9]*[a-z0-9])?")
+        return text.length() <= MAX_LENGTH && text.matches("[a-z](?:[-a-z0-9]*[a-z0-9])?")
                 ? text
-                : readable(text, LONGEST - DIGEST - 1) + "-" + digest(text);
+                : readablePrefix(text, MAX_LENGTH - DIGEST_LENGTH - 1) + "-" + digest(text);
     }
 
     /** Converts text into a label value. */
     static String label(String text) {
-        return text.length() <= LONGEST && text.matches("[-_a-z0-9]*")
+        return text.length() <= MAX_LENGTH && text.matches("[-_a-z0-9]*")
                 ? text
-                : readable(text, LONGEST - DIGEST - 1) + "-" + digest(text);
+                : readablePrefix(text, MAX_LENGTH - DIGEST_LENGTH - 1) + "-" + digest(text);
     }
 
     /**
      * Returns a recognizable abbreviation of the text with at most {@code length} characters. It starts with a letter
      * and ends with a letter or digit.
      */
-    static String readable(String text, int length) {
-        String plain =
+    static String readablePrefix(String text, int length) {
+        String sanitized =
                 text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceFirst("^[^a-z]+", "");
-        String cut = plain.substring(0, Math.min(length, plain.length())).replaceFirst("-+$", "");
-        return cut.isEmpty() ? "x" : cut;
+        String truncated = sanitized.substring(0, Math.min(length, sanitized.length())).replaceFirst("-+$", "");
+        return truncated.isEmpty() ? "x" : truncated;
     }
 
     /** Returns the first ten hexadecimal digits of the text's SHA-256 hash. */
     static String digest(String text) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash).substring(0, DIGEST);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this JVM does not support SHA-256", missing);
+            return HexFormat.of().formatHex(hash).substring(0, DIGEST_LENGTH);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this JVM does not support SHA-256", e);
         }
     }
 }

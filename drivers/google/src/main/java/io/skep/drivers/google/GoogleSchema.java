@@ -10,7 +10,7 @@ import io.skep.plans.text.value.Values;
 /** The schema of the {@code driver "google" {}} block. {@link GoogleSettings} reads the values. */
 final class GoogleSchema {
     /** Maps Docker Machine's flags to the equivalent settings. */
-    private static final String FLAGS = """
+    private static final String MACHINE_FLAGS = """
             project               project
             zone                  zone
             machine-type          machine_type
@@ -31,11 +31,11 @@ final class GoogleSchema {
             """;
 
     private static final Type TEXT = new Type.Text();
-    private static final Type TRUTH = new Type.Bool();
-    private static final Type SET = new Type.ListOf(TEXT, false);
-    private static final Type SHARED_TEXTS = new Type.MapOf(TEXT, true);
+    private static final Type BOOL = new Type.Bool();
+    private static final Type TEXT_SET = new Type.ListOf(TEXT, false);
+    private static final Type TEXT_MAP = new Type.MapOf(TEXT, true);
 
-    static final Schema ALL = Schema.of(
+    static final Schema SCHEMA = Schema.of(
                     optional(
                                     "project",
                                     TEXT,
@@ -47,7 +47,7 @@ final class GoogleSchema {
                     defaulted(
                                     "machine_type",
                                     TEXT,
-                                    Values.text(GoogleSettings.MACHINE_TYPE),
+                                    Values.text(GoogleSettings.DEFAULT_MACHINE_TYPE),
                                     "The machine type, such as \"e2-small\".")
                             .replacing(),
                     optional("image", TEXT, "An image name in image_project, or projects/PROJECT/global/images/NAME.")
@@ -60,25 +60,25 @@ final class GoogleSchema {
                             .replacing(),
                     optional("subnetwork", TEXT, "The subnetwork's name in the zone's region, or its path.")
                             .replacing(),
-                    optional("private_only", TRUTH, "Whether to omit the external address.")
+                    optional("private_only", BOOL, "Whether to omit the external address.")
                             .replacing(),
                     optional("external_address", TEXT, "A reserved external address.")
                             .replacing(),
                     optional(
                             "reach_privately",
-                            TRUTH,
+                            BOOL,
                             "Whether skep connects to the private address even if there is an external one."),
                     optional("via", new Type.Reference("host"), "A host of the topology to use as a jump host."),
-                    optional("firewall", TRUTH, "Whether skep creates firewall rules. Default: true."),
-                    optional("ssh_from", SET, "IPv4 ranges that may connect by SSH, such as \"203.0.113.7/32\"."),
-                    optional("engine_from", SET, "IPv4 ranges that may connect to the engine's TLS port 2376."),
-                    optional("open_ports", SET, "Ports open to the internet, such as \"80\" or \"8000-8010/udp\"."),
-                    optional("tags", SET, "Additional network tags, for your own firewall rules and routes."),
+                    optional("firewall", BOOL, "Whether skep creates firewall rules. Default: true."),
+                    optional("ssh_from", TEXT_SET, "IPv4 ranges that may connect by SSH, such as \"203.0.113.7/32\"."),
+                    optional("engine_from", TEXT_SET, "IPv4 ranges that may connect to the engine's TLS port 2376."),
+                    optional("open_ports", TEXT_SET, "Ports open to the internet, such as \"80\" or \"8000-8010/udp\"."),
+                    optional("tags", TEXT_SET, "Additional network tags, for your own firewall rules and routes."),
                     optional("service_account", TEXT, "Email address of the instance's service account. Default: none.")
                             .replacing(),
                     optional(
                                     "scopes",
-                                    SET,
+                                    TEXT_SET,
                                     "The service account's access scopes, as URLs or short names. Default: cloud-platform.")
                             .replacing(),
                     optional("disk", new Type.Size(), "Size of the boot disk. Default: the image's size.")
@@ -89,16 +89,16 @@ final class GoogleSchema {
                             .replacing(),
                     optional("data_disk_type", TEXT, "Type of the data disk. Default: pd-balanced.")
                             .replacing(),
-                    optional("spot", TRUTH, "Whether to create a Spot VM, which Google may stop at any time.")
+                    optional("spot", BOOL, "Whether to create a Spot VM, which Google may stop at any time.")
                             .replacing(),
                     optional("user", TEXT, "The SSH user. Default: skep.").replacing(),
-                    optional("labels", SHARED_TEXTS, "Labels of the instance and its disks."),
+                    optional("labels", TEXT_MAP, "Labels of the instance and its disks."),
                     optional(
                             "metadata",
-                            SHARED_TEXTS,
+                            TEXT_MAP,
                             "Metadata of the instance, such as user-data or startup-script-url."),
                     optional("endpoint", TEXT, "URL of a Compute Engine emulator, which is used without credentials."))
-            .withAliases("google-", FLAGS);
+            .withAliases("google-", MACHINE_FLAGS);
 
     private GoogleSchema() {}
 }

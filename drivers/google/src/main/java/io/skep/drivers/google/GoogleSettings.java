@@ -13,34 +13,34 @@ import java.util.zip.CRC32;
  * Typed access to a host's driver settings, with defaults for those that are not set. {@link GoogleSchema} describes
  * each setting.
  */
-record GoogleSettings(Entries written) {
+record GoogleSettings(Entries values) {
 
-    static final String MACHINE_TYPE = "e2-medium";
+    static final String DEFAULT_MACHINE_TYPE = "e2-medium";
 
     private static final long GIBIBYTE = 1L << 30;
 
     /**
      * Returns whether the setting's value is not known yet because it depends on a resource that does not exist yet.
      */
-    boolean open(String name) {
-        return !OpaqueValues.origins(List.of(written.get(name))).isEmpty();
+    boolean isUnknown(String name) {
+        return !OpaqueValues.origins(List.of(values.get(name))).isEmpty();
     }
 
     Optional<String> text(String name) {
-        return Values.textOf(written, name);
+        return Values.textOf(values, name);
     }
 
     List<String> texts(String name) {
-        return Values.textsOf(written, name);
+        return Values.textsOf(values, name);
     }
 
-    boolean is(String name) {
-        return Values.boolOf(written, name).orElse(false);
+    boolean isEnabled(String name) {
+        return Values.boolOf(values, name).orElse(false);
     }
 
     /** Returns a size setting in Google's GB, which are GiB, rounded up. */
     Optional<Long> gigabytes(String name) {
-        return Values.longOf(written, name).map(bytes -> Math.ceilDiv(bytes, GIBIBYTE));
+        return Values.longOf(values, name).map(bytes -> Math.ceilDiv(bytes, GIBIBYTE));
     }
 
     /**
@@ -48,16 +48,16 @@ record GoogleSettings(Entries written) {
      * assigned to the zones round-robin; other hosts are assigned by a hash of the name.
      */
     Optional<String> zone(String host) {
-        Optional<String> fixed = text("zone");
+        Optional<String> explicitZone = text("zone");
         List<String> zones = texts("zones");
-        if (fixed.isPresent() || zones.isEmpty()) {
-            return fixed;
+        if (explicitZone.isPresent() || zones.isEmpty()) {
+            return explicitZone;
         }
-        String number = host.replaceFirst("^.*?(\\d{0,9})$", "$1");
-        CRC32 rest = new CRC32();
-        rest.update(host.substring(0, host.length() - number.length()).getBytes(UTF_8));
-        long turn = rest.getValue() + (number.isEmpty() ? 0 : Long.parseLong(number));
-        return Optional.of(zones.get((int) (turn % zones.size())));
+        String numericSuffix = host.replaceFirst("^.*?(\\d{0,9})$", "$1");
+        CRC32 prefixHash = new CRC32();
+        prefixHash.update(host.substring(0, host.length() - numericSuffix.length()).getBytes(UTF_8));
+        long index = prefixHash.getValue() + (numericSuffix.isEmpty() ? 0 : Long.parseLong(numericSuffix));
+        return Optional.of(zones.get((int) (index % zones.size())));
     }
 
     /** Returns the region of a zone, such as {@code europe-west1} for {@code europe-west1-b}. */
@@ -66,7 +66,7 @@ record GoogleSettings(Entries written) {
     }
 
     String machineType() {
-        return text("machine_type").orElse(MACHINE_TYPE);
+        return text("machine_type").orElse(DEFAULT_MACHINE_TYPE);
     }
 
     String user() {
@@ -75,12 +75,12 @@ record GoogleSettings(Entries written) {
 
     /** Returns the path of the image, or of the image family whose newest image is used. */
     String image() {
-        String images = "projects/" + text("image_project").orElse("debian-cloud") + "/global/images/";
+        String imagesPath = "projects/" + text("image_project").orElse("debian-cloud") + "/global/images/";
         return text("image")
                 // Docker Machine omits the leading "projects/".
                 .map(image -> image.matches("[^/]+/global/images/.+") ? "projects/" + image : image)
-                .map(image -> image.contains("/") ? image : images + image)
-                .orElse(images + "family/" + text("image_family").orElse("debian-13"));
+                .map(image -> image.contains("/") ? image : imagesPath + image)
+                .orElse(imagesPath + "family/" + text("image_family").orElse("debian-13"));
     }
 
     String network() {
@@ -94,12 +94,12 @@ record GoogleSettings(Entries written) {
     }
 
     /** Returns whether skep manages the firewall rules. */
-    boolean firewall() {
-        return Values.boolOf(written, "firewall").orElse(true);
+    boolean managesFirewall() {
+        return Values.boolOf(values, "firewall").orElse(true);
     }
 
     /** Returns whether SSH connects to the host's private address. */
-    boolean privately() {
-        return is("private_only") || is("reach_privately") || text("via").isPresent();
+    boolean usesPrivateAddress() {
+        return isEnabled("private_only") || isEnabled("reach_privately") || text("via").isPresent();
     }
 }

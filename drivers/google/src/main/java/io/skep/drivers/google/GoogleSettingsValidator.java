@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 final class GoogleSettingsValidator {
 
     private static final Pattern USER = Pattern.compile("[a-z_][a-z0-9_-]{0,31}");
-    private static final Pattern LABEL = Pattern.compile("[a-z][a-z0-9_-]{0,62}");
+    private static final Pattern LABEL_KEY = Pattern.compile("[a-z][a-z0-9_-]{0,62}");
     private static final Pattern LABEL_VALUE = Pattern.compile("[a-z0-9_-]{0,63}");
-    private static final Set<String> OWN_METADATA =
+    private static final Set<String> RESERVED_METADATA =
             Set.of("enable-guest-attributes", "enable-oslogin", "ssh-keys", "startup-script");
 
     private final Entries settings;
@@ -25,79 +25,79 @@ final class GoogleSettingsValidator {
         this.settings = settings;
     }
 
-    static List<String> of(Entries settings) {
-        GoogleSettingsValidator found = new GoogleSettingsValidator(settings);
-        found.place();
-        found.network();
-        found.ways();
-        found.texts();
-        return found.problems;
+    static List<String> validate(Entries settings) {
+        GoogleSettingsValidator validator = new GoogleSettingsValidator(settings);
+        validator.checkZoneAndImage();
+        validator.checkNetwork();
+        validator.checkAccess();
+        validator.checkUserLabelsAndMetadata();
+        return validator.problems;
     }
 
-    private void place() {
-        if (!written("zone") && !written("zones")) {
+    private void checkZoneAndImage() {
+        if (!isSet("zone") && !isSet("zones")) {
             problems.add("A zone is required. Set zone = \"europe-west1-b\", or zones = [...] to spread hosts across zones.");
         }
-        if (written("zone") && written("zones")) {
+        if (isSet("zone") && isSet("zones")) {
             problems.add("zone and zones are mutually exclusive. Use zone for a fixed zone, or zones to spread hosts.");
         }
-        if (written("image") && written("image_family")) {
+        if (isSet("image") && isSet("image_family")) {
             problems.add("image and image_family are mutually exclusive. Use image for a specific image," + " or image_family for the newest in a family.");
         }
     }
 
-    private void network() {
-        if (written("subnetwork") && !written("network")) {
+    private void checkNetwork() {
+        if (isSet("subnetwork") && !isSet("network")) {
             problems.add("subnetwork requires network, because skep creates firewall rules there. Set network = \"...\".");
         }
     }
 
-    private void ways() {
+    private void checkAccess() {
         boolean firewall = Values.boolOf(settings, "firewall").orElse(true);
-        if (firewall && !written("ssh_from") && !written("via")) {
+        if (firewall && !isSet("ssh_from") && !isSet("via")) {
             problems.add("No address is allowed to connect by SSH. Set ssh_from = [\"203.0.113.7/32\"] with your own address" + " (\"0.0.0.0/0\" allows everyone), or firewall = false if the network already has rules.");
         }
-        for (String openings : List.of("ssh_from", "engine_from", "open_ports")) {
-            if (!firewall && written(openings)) {
-                problems.add(openings + " requires a firewall rule, but skep creates none with firewall = false.");
+        for (String setting : List.of("ssh_from", "engine_from", "open_ports")) {
+            if (!firewall && isSet(setting)) {
+                problems.add(setting + " requires a firewall rule, but skep creates none with firewall = false.");
             }
         }
-        for (String ranges : List.of("ssh_from", "engine_from")) {
-            for (String range : Values.textsOf(settings, ranges)) {
+        for (String setting : List.of("ssh_from", "engine_from")) {
+            for (String range : Values.textsOf(settings, setting)) {
                 if (Cidr.parseIpv4(range).isEmpty()) {
-                    problems.add(ranges + ": \"" + range + "\" is not an IPv4 range. Use a value such as 203.0.113.0/24.");
+                    problems.add(setting + ": \"" + range + "\" is not an IPv4 range. Use a value such as 203.0.113.0/24.");
                 }
             }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
-            if (!FirewallPorts.FORM.matcher(port).matches()) {
+            if (!FirewallPorts.SYNTAX.matcher(port).matches()) {
                 problems.add("open_ports: \"" + port + "\" is not a valid port. Use a value such as 80 or 8000-8010/udp.");
             }
         }
-        if (Values.boolOf(settings, "private_only").orElse(false) && written("external_address")) {
+        if (Values.boolOf(settings, "private_only").orElse(false) && isSet("external_address")) {
             problems.add("external_address cannot be set on a private_only host.");
         }
     }
 
-    private void texts() {
+    private void checkUserLabelsAndMetadata() {
         Values.textOf(settings, "user")
                 .filter(user -> !USER.matcher(user).matches() || user.equals("root"))
                 .ifPresent(user -> problems.add("user: \"" + user + "\" cannot log in to Google's images. Use a name other than root" + " that consists of lowercase letters and digits."));
         Values.textMapOf(settings, "labels").forEach((label, value) -> {
-            if (!LABEL.matcher(label).matches() || !LABEL_VALUE.matcher(value).matches()) {
+            if (!LABEL_KEY.matcher(label).matches() || !LABEL_VALUE.matcher(value).matches()) {
                 problems.add("labels: " + label + " = \"" + value + "\" is invalid. Label keys and values may have at most 63" + " lowercase letters, digits, underscores and hyphens. Keys must start with a letter.");
             } else if (label.startsWith(GoogleLabels.PREFIX)) {
                 problems.add("labels: " + label + " is reserved. skep uses such labels to find its hosts.");
             }
         });
         for (String key : Values.entriesOf(settings, "metadata").entries().keySet()) {
-            if (OWN_METADATA.contains(key) || key.startsWith(GoogleLabels.PREFIX)) {
+            if (RESERVED_METADATA.contains(key) || key.startsWith(GoogleLabels.PREFIX)) {
                 problems.add("metadata: " + key + " is reserved for skep. You can use startup-script-url and user-data.");
             }
         }
     }
 
-    private boolean written(String name) {
+    private boolean isSet(String name) {
         return !(settings.get(name) instanceof Value.Nothing);
     }
 }

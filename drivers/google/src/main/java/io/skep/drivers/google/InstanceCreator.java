@@ -27,124 +27,124 @@ import java.util.TreeSet;
  */
 final class InstanceCreator {
 
-    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /** Google allows ten guest attribute queries per minute for each instance. */
-    private static final Duration PAUSE = Duration.ofSeconds(7);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(7);
 
-    private static final Set<String> STOPPED = Set.of("STOPPED", "SUSPENDED", "TERMINATED");
+    private static final Set<String> STOPPED_STATUSES = Set.of("STOPPED", "SUSPENDED", "TERMINATED");
 
-    private final TopologyInstances fleet;
+    private final TopologyInstances instances;
     private final Site site;
     private final HostTag tag;
     private final Pace pace;
     private final GoogleSettings settings;
-    private final List<String> rules;
+    private final List<String> ruleNames;
 
-    InstanceCreator(TopologyInstances fleet, Site site, HostTag tag, Pace pace) {
-        this.fleet = fleet;
+    InstanceCreator(TopologyInstances instances, Site site, HostTag tag, Pace pace) {
+        this.instances = instances;
         this.site = site;
         this.tag = tag;
         this.pace = pace;
         this.settings = new GoogleSettings(site.settings());
-        this.rules =
+        this.ruleNames =
                 FirewallRules.of(tag.owner(), settings).stream().map(Firewall::getName).toList();
     }
 
     /**
-     * Creates what is missing and updates what differs from the configuration. The metadata is left to {@link #finish}.
+     * Creates what is missing and updates what differs from the configuration. The metadata is left to {@link #updateMetadata}.
      */
-    void make() throws RemoteException, InterruptedException {
+    void create() throws RemoteException, InterruptedException {
         String zone = settings.zone(tag.name())
                 .orElseThrow(() -> new UserError("Host " + tag.name() + " has no zone. Set zone or zones in its driver block."));
-        Optional<Instance> there = settled(fleet.instance(tag));
-        if (there.isEmpty()) {
-            fleet.refuseForeign(tag, zone);
+        Optional<Instance> existing = awaitStableStatus(instances.findInstance(tag));
+        if (existing.isEmpty()) {
+            instances.rejectForeignInstance(tag, zone);
         }
-        fleet.ensure(FirewallRules.of(tag.owner(), settings));
-        Instance instance = there.isPresent() ? there.get() : make(zone);
-        if (STOPPED.contains(instance.getStatus())) {
-            fleet.cloud().start(instance);
+        instances.ensureRules(FirewallRules.of(tag.owner(), settings));
+        Instance instance = existing.isPresent() ? existing.get() : create(zone);
+        if (STOPPED_STATUSES.contains(instance.getStatus())) {
+            instances.api().start(instance);
         }
-        awaitFirstStart();
-        changeTags(now());
-        changeLabels(now());
+        awaitFirstBoot();
+        updateTags(requireInstance());
+        updateLabels(requireInstance());
     }
 
     /** Starts the existing instance without changing its configuration. */
     void start() throws RemoteException, InterruptedException {
-        Instance instance = now();
-        if (STOPPED.contains(instance.getStatus())) {
-            fleet.cloud().start(instance);
+        Instance instance = requireInstance();
+        if (STOPPED_STATUSES.contains(instance.getStatus())) {
+            instances.api().start(instance);
         }
     }
 
     /** Stops the existing instance. */
     void stop() throws RemoteException, InterruptedException {
-        Instance instance = now();
-        if (!STOPPED.contains(instance.getStatus())) {
-            fleet.cloud().stop(instance);
+        Instance instance = requireInstance();
+        if (!STOPPED_STATUSES.contains(instance.getStatus())) {
+            instances.api().stop(instance);
         }
     }
 
     /**
      * Returns whether the host's settings have changed, so that one of its previous firewall rules may now be unused.
      */
-    boolean leavesRules() throws RemoteException, InterruptedException {
-        Entries before = before(now());
-        return new GoogleSettings(before).firewall()
-                && !SettingsJson.of(before).equals(SettingsJson.of(settings.written()));
+    boolean mayLeaveUnusedRules() throws RemoteException, InterruptedException {
+        Entries previous = previousSettings(requireInstance());
+        return new GoogleSettings(previous).managesFirewall()
+                && !SettingsJson.encode(previous).equals(SettingsJson.encode(settings.values()));
     }
 
     /**
      * Updates the instance's metadata. This must be the last step, because the other steps read the previous settings
      * from the metadata.
      */
-    void finish() throws RemoteException, InterruptedException {
-        Instance instance = now();
-        InstanceMetadata has = InstanceMetadata.of(instance);
-        InstanceMetadata wanted = has.turnedInto(lasting(has.text(InstanceMetadata.HOST_KEY)));
-        if (!wanted.equals(has)) {
-            fleet.cloud().change(instance, wanted.message(instance.getMetadata().getFingerprint()));
+    void updateMetadata() throws RemoteException, InterruptedException {
+        Instance instance = requireInstance();
+        InstanceMetadata current = InstanceMetadata.of(instance);
+        InstanceMetadata desired = current.updatedTo(permanentMetadata(current.get(InstanceMetadata.HOST_KEY)));
+        if (!desired.equals(current)) {
+            instances.api().update(instance, desired.toApiMetadata(instance.getMetadata().getFingerprint()));
         }
     }
 
-    private Instance make(String zone) throws RemoteException, InterruptedException {
-        site.say("Creating instance " + GoogleNames.of(tag) + " in " + zone);
+    private Instance create(String zone) throws RemoteException, InterruptedException {
+        site.say("Creating instance " + GoogleNames.instanceName(tag) + " in " + zone);
         SshKey hostKey = SshKey.make(tag.name());
-        InstanceMetadata metadata = lasting(hostKey.publicLine());
-        boolean made = fleet.cloud()
+        InstanceMetadata metadata = permanentMetadata(hostKey.publicLine());
+        boolean created = instances.api()
                 .insert(
                         zone,
                         new InstanceRequest(tag, settings, zone)
-                                .with(metadata.withScript(StartupScript.of(settings.user(), hostKey)), tags(Set.of())));
-        if (!made) {
-            fleet.refuseForeign(tag, zone);
+                                .build(metadata.withStartupScript(StartupScript.render(settings.user(), hostKey)), desiredTags(Set.of())));
+        if (!created) {
+            instances.rejectForeignInstance(tag, zone);
         }
-        return now();
+        return requireInstance();
     }
 
     /**
      * Waits until the instance is running or stopped, and returns it. Returns empty if the instance does not exist or
      * was being deleted.
      */
-    private Optional<Instance> settled(Optional<Instance> seen) throws RemoteException, InterruptedException {
-        Instant end = pace.now().plus(LIMIT);
-        Optional<Instance> instance = seen;
+    private Optional<Instance> awaitStableStatus(Optional<Instance> initial) throws RemoteException, InterruptedException {
+        Instant deadline = pace.now().plus(TIMEOUT);
+        Optional<Instance> instance = initial;
         while (instance.isPresent()
                 && !instance.get().getStatus().equals("RUNNING")
-                && !STOPPED.contains(instance.get().getStatus())) {
-            if (pace.now().isAfter(end)) {
-                throw RemoteException.stillOpen("The instance of host " + tag.name() + " is still " + instance.get().getStatus() + " after " + LIMIT.toMinutes() + " minutes");
+                && !STOPPED_STATUSES.contains(instance.get().getStatus())) {
+            if (pace.now().isAfter(deadline)) {
+                throw RemoteException.stillOpen("The instance of host " + tag.name() + " is still " + instance.get().getStatus() + " after " + TIMEOUT.toMinutes() + " minutes");
             }
-            pace.pause(PAUSE);
-            instance = fleet.instance(tag);
+            pace.pause(POLL_INTERVAL);
+            instance = instances.findInstance(tag);
         }
         return instance;
     }
 
-    private Instance now() throws RemoteException, InterruptedException {
-        return settled(fleet.instance(tag))
+    private Instance requireInstance() throws RemoteException, InterruptedException {
+        return awaitStableStatus(instances.findInstance(tag))
                 .orElseThrow(() -> new RemoteException(
                         "The instance of host " + tag.name() + " was deleted while skep was creating it", true));
     }
@@ -153,67 +153,67 @@ final class InstanceCreator {
      * Waits until the startup script reports that it has finished. Until then, the instance presents an unknown SSH
      * host key.
      */
-    private void awaitFirstStart() throws RemoteException, InterruptedException {
-        Instance instance = now();
+    private void awaitFirstBoot() throws RemoteException, InterruptedException {
+        Instance instance = requireInstance();
         InstanceMetadata metadata = InstanceMetadata.of(instance);
-        if (!metadata.starting()) {
+        if (!metadata.hasStartupScript()) {
             return;
         }
         site.say("Waiting for the first boot of " + instance.getName());
-        String done = metadata.text(InstanceMetadata.HOST_KEY);
-        Instant end = pace.now().plus(LIMIT);
-        while (!fleet.cloud()
-                .told(instance)
-                .getOrDefault(StartupScript.TOLD, "")
-                .equals(done)) {
-            if (pace.now().isAfter(end)) {
+        String expectedHostKey = metadata.get(InstanceMetadata.HOST_KEY);
+        Instant deadline = pace.now().plus(TIMEOUT);
+        while (!instances.api()
+                .getGuestAttributes(instance)
+                .getOrDefault(StartupScript.COMPLETION_ATTRIBUTE, "")
+                .equals(expectedHostKey)) {
+            if (pace.now().isAfter(deadline)) {
                 throw new RemoteException(
-                        "Host " + tag.name() + " did not report the end of its first boot within " + LIMIT.toMinutes() + " minutes. The host needs Google's guest agent, and guest attributes must be allowed." + " To see its boot log, run `gcloud compute instances get-serial-port-output " + instance.getName() + " --project " + fleet.cloud().project() + "`.",
+                        "Host " + tag.name() + " did not report the end of its first boot within " + TIMEOUT.toMinutes() + " minutes. The host needs Google's guest agent, and guest attributes must be allowed." + " To see its boot log, run `gcloud compute instances get-serial-port-output " + instance.getName() + " --project " + instances.api().project() + "`.",
                         true);
             }
-            pace.pause(PAUSE);
+            pace.pause(POLL_INTERVAL);
         }
     }
 
-    private void changeTags(Instance instance) throws RemoteException {
-        Set<String> has = new TreeSet<>(instance.getTags().getItemsList());
-        Set<String> others = new TreeSet<>(has);
-        others.removeAll(Values.textsOf(before(instance), "tags"));
-        others.removeIf(each -> each.startsWith(GoogleLabels.PREFIX));
-        List<String> wanted = tags(others);
-        if (has.equals(Set.copyOf(wanted))) {
+    private void updateTags(Instance instance) throws RemoteException {
+        Set<String> current = new TreeSet<>(instance.getTags().getItemsList());
+        Set<String> unmanagedTags = new TreeSet<>(current);
+        unmanagedTags.removeAll(Values.textsOf(previousSettings(instance), "tags"));
+        unmanagedTags.removeIf(networkTag -> networkTag.startsWith(GoogleLabels.PREFIX));
+        List<String> desired = desiredTags(unmanagedTags);
+        if (current.equals(Set.copyOf(desired))) {
             return;
         }
-        fleet.cloud()
-                .change(
+        instances.api()
+                .update(
                         instance,
                         Tags.newBuilder()
-                                .addAllItems(wanted)
+                                .addAllItems(desired)
                                 .setFingerprint(instance.getTags().getFingerprint())
                                 .build());
     }
 
-    private void changeLabels(Instance instance) throws RemoteException {
-        Map<String, String> wanted = new TreeMap<>(instance.getLabelsMap());
-        wanted.keySet().removeAll(Values.textMapOf(before(instance), "labels").keySet());
-        wanted.putAll(InstanceRequest.labels(tag, settings));
-        if (!wanted.equals(instance.getLabelsMap())) {
-            fleet.cloud().change(instance, wanted);
+    private void updateLabels(Instance instance) throws RemoteException {
+        Map<String, String> desired = new TreeMap<>(instance.getLabelsMap());
+        desired.keySet().removeAll(Values.textMapOf(previousSettings(instance), "labels").keySet());
+        desired.putAll(InstanceRequest.labels(tag, settings));
+        if (!desired.equals(instance.getLabelsMap())) {
+            instances.api().update(instance, desired);
         }
     }
 
-    private static Entries before(Instance instance) {
-        return SettingsJson.read(InstanceMetadata.of(instance).text(InstanceMetadata.SETTINGS));
+    private static Entries previousSettings(Instance instance) {
+        return SettingsJson.decode(InstanceMetadata.of(instance).get(InstanceMetadata.SETTINGS));
     }
 
-    private InstanceMetadata lasting(String hostKeyLine) {
-        return InstanceMetadata.lasting(tag, settings, hostKeyLine, new LoginKey(site, GoogleHosts.DRIVER).ensure());
+    private InstanceMetadata permanentMetadata(String hostKeyLine) {
+        return InstanceMetadata.permanent(tag, settings, hostKeyLine, new LoginKey(site, GoogleHosts.DRIVER).ensure());
     }
 
-    private List<String> tags(Set<String> others) {
-        Set<String> all = new TreeSet<>(others);
-        all.addAll(settings.texts("tags"));
-        all.addAll(rules);
-        return List.copyOf(all);
+    private List<String> desiredTags(Set<String> unmanagedTags) {
+        Set<String> networkTags = new TreeSet<>(unmanagedTags);
+        networkTags.addAll(settings.texts("tags"));
+        networkTags.addAll(ruleNames);
+        return List.copyOf(networkTags);
     }
 }

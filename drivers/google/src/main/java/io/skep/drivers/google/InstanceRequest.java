@@ -21,31 +21,31 @@ import java.util.TreeMap;
  */
 record InstanceRequest(HostTag tag, GoogleSettings settings, String zone) {
 
-    private static final String SCOPES = "https://www.googleapis.com/auth/";
+    private static final String SCOPE_PREFIX = "https://www.googleapis.com/auth/";
 
-    Instance with(InstanceMetadata metadata, List<String> tags) {
+    Instance build(InstanceMetadata metadata, List<String> tags) {
         Instance.Builder instance = Instance.newBuilder()
-                .setName(GoogleNames.of(tag))
+                .setName(GoogleNames.instanceName(tag))
                 .setDescription("Host " + tag.name() + " of skep's topology "
                         + tag.owner().topology())
                 .setMachineType("zones/" + zone + "/machineTypes/" + settings.machineType())
                 .putAllLabels(labels(tag, settings))
-                .setMetadata(metadata.message(""))
+                .setMetadata(metadata.toApiMetadata(""))
                 .setTags(Tags.newBuilder().addAllItems(tags))
-                .addNetworkInterfaces(network())
+                .addNetworkInterfaces(networkInterface())
                 .addDisks(bootDisk())
                 .setScheduling(scheduling());
         hostname().ifPresent(instance::setHostname);
-        settings.gigabytes("data_disk").ifPresent(size -> instance.addDisks(dataDisk(size)));
+        settings.gigabytes("data_disk").ifPresent(sizeGb -> instance.addDisks(dataDisk(sizeGb)));
         if (settings.text("service_account").isPresent()
                 || !settings.texts("scopes").isEmpty()) {
-            instance.addServiceAccounts(account());
+            instance.addServiceAccounts(serviceAccount());
         }
         return instance.build();
     }
 
     static Map<String, String> labels(HostTag tag, GoogleSettings settings) {
-        TreeMap<String, String> labels = new TreeMap<>(Values.textMapOf(settings.written(), "labels"));
+        TreeMap<String, String> labels = new TreeMap<>(Values.textMapOf(settings.values(), "labels"));
         labels.putAll(GoogleLabels.labels(tag));
         return labels;
     }
@@ -60,45 +60,45 @@ record InstanceRequest(HostTag tag, GoogleSettings settings, String zone) {
                 : Optional.empty();
     }
 
-    private NetworkInterface network() {
+    private NetworkInterface networkInterface() {
         NetworkInterface.Builder network = NetworkInterface.newBuilder().setNetwork(settings.network());
         settings.subnetwork(zone).ifPresent(network::setSubnetwork);
-        if (!settings.is("private_only")) {
-            AccessConfig.Builder external =
+        if (!settings.isEnabled("private_only")) {
+            AccessConfig.Builder accessConfig =
                     AccessConfig.newBuilder().setName("External NAT").setType("ONE_TO_ONE_NAT");
-            settings.text("external_address").ifPresent(external::setNatIP);
-            network.addAccessConfigs(external);
+            settings.text("external_address").ifPresent(accessConfig::setNatIP);
+            network.addAccessConfigs(accessConfig);
         }
         return network.build();
     }
 
     private AttachedDisk bootDisk() {
-        AttachedDiskInitializeParams.Builder made = disk("disk_type").setSourceImage(settings.image());
-        settings.gigabytes("disk").ifPresent(made::setDiskSizeGb);
+        AttachedDiskInitializeParams.Builder params = diskParams("disk_type").setSourceImage(settings.image());
+        settings.gigabytes("disk").ifPresent(params::setDiskSizeGb);
         return AttachedDisk.newBuilder()
                 .setBoot(true)
                 .setAutoDelete(true)
-                .setInitializeParams(made)
+                .setInitializeParams(params)
                 .build();
     }
 
-    private AttachedDisk dataDisk(long size) {
+    private AttachedDisk dataDisk(long sizeGb) {
         return AttachedDisk.newBuilder()
                 .setAutoDelete(true)
                 .setDeviceName("skep-data")
-                .setInitializeParams(disk("data_disk_type").setDiskSizeGb(size))
+                .setInitializeParams(diskParams("data_disk_type").setDiskSizeGb(sizeGb))
                 .build();
     }
 
-    private AttachedDiskInitializeParams.Builder disk(String type) {
+    private AttachedDiskInitializeParams.Builder diskParams(String typeSetting) {
         return AttachedDiskInitializeParams.newBuilder()
                 .setDiskType(
-                        "zones/" + zone + "/diskTypes/" + settings.text(type).orElse("pd-balanced"))
+                        "zones/" + zone + "/diskTypes/" + settings.text(typeSetting).orElse("pd-balanced"))
                 .putAllLabels(labels(tag, settings));
     }
 
     private Scheduling scheduling() {
-        return settings.is("spot")
+        return settings.isEnabled("spot")
                 ? Scheduling.newBuilder()
                         .setProvisioningModel("SPOT")
                         .setInstanceTerminationAction("STOP")
@@ -108,12 +108,12 @@ record InstanceRequest(HostTag tag, GoogleSettings settings, String zone) {
                 : Scheduling.newBuilder().setAutomaticRestart(true).build();
     }
 
-    private ServiceAccount account() {
+    private ServiceAccount serviceAccount() {
         List<String> scopes = settings.texts("scopes").isEmpty() ? List.of("cloud-platform") : settings.texts("scopes");
         return ServiceAccount.newBuilder()
                 .setEmail(settings.text("service_account").orElse("default"))
                 .addAllScopes(scopes.stream()
-                        .map(scope -> scope.contains("://") ? scope : SCOPES + scope)
+                        .map(scope -> scope.contains("://") ? scope : SCOPE_PREFIX + scope)
                         .toList())
                 .build();
     }

@@ -19,60 +19,60 @@ import java.util.List;
 import java.util.Optional;
 
 /** The observed state of a host, derived from its instance and its topology's firewall rules. */
-record ObservedInstance(Site site, HostTag tag, Instance instance, Entries made, List<Firewall> rules) {
+record ObservedInstance(Site site, HostTag tag, Instance instance, Entries storedSettings, List<Firewall> rules) {
 
-    static ObservedInstance of(TopologyInstances fleet, Site site, HostTag tag, Instance instance) throws RemoteException {
-        Entries made = SettingsJson.read(InstanceMetadata.of(instance).text(InstanceMetadata.SETTINGS));
+    static ObservedInstance read(TopologyInstances instances, Site site, HostTag tag, Instance instance) throws RemoteException {
+        Entries storedSettings = SettingsJson.decode(InstanceMetadata.of(instance).get(InstanceMetadata.SETTINGS));
         // A user who has skep create no firewall rules may not have permission to list them.
-        List<Firewall> rules = new GoogleSettings(made).firewall() ? fleet.rules() : List.of();
-        return new ObservedInstance(site, tag, instance, made, rules);
+        List<Firewall> rules = new GoogleSettings(storedSettings).managesFirewall() ? instances.listRules() : List.of();
+        return new ObservedInstance(site, tag, instance, storedSettings, rules);
     }
 
-    Found found() {
+    Found toFound() {
         InstanceMetadata metadata = InstanceMetadata.of(instance);
-        LoginKey key = new LoginKey(site, GoogleHosts.DRIVER);
+        LoginKey loginKey = new LoginKey(site, GoogleHosts.DRIVER);
         Optional<Endpoint> endpoint = instance.getStatus().equals("RUNNING")
-                ? endpoint(metadata, new GoogleSettings(made.overlaidWith(site.settings())), key)
+                ? endpoint(metadata, new GoogleSettings(storedSettings.overlaidWith(site.settings())), loginKey)
                 : Optional.empty();
-        boolean ready = endpoint.isPresent() && !metadata.starting() && key.exists() && letIn();
-        Optional<String> privately = endpoint.map(Endpoint::address)
-                .filter(address -> !address.equals(network().getNetworkIP()))
-                .map(_ -> network().getNetworkIP());
-        return new Found(instance.getName(), ready, endpoint, privately, settings());
+        boolean ready = endpoint.isPresent() && !metadata.hasStartupScript() && loginKey.exists() && hasRequiredRules();
+        Optional<String> privateAddress = endpoint.map(Endpoint::address)
+                .filter(address -> !address.equals(primaryInterface().getNetworkIP()))
+                .map(_ -> primaryInterface().getNetworkIP());
+        return new Found(instance.getName(), ready, endpoint, privateAddress, observedSettings());
     }
 
-    private Optional<Endpoint> endpoint(InstanceMetadata metadata, GoogleSettings settings, LoginKey key) {
-        String address = settings.privately() ? network().getNetworkIP() : external();
+    private Optional<Endpoint> endpoint(InstanceMetadata metadata, GoogleSettings settings, LoginKey loginKey) {
+        String address = settings.usesPrivateAddress() ? primaryInterface().getNetworkIP() : externalAddress();
         if (address.isEmpty()) {
             return Optional.empty();
         }
         Endpoint endpoint = new Endpoint(
                 address,
                 22,
-                metadata.text(InstanceMetadata.USER),
-                Optional.of(key.file().toAbsolutePath()),
-                new HostTrust.PublicKey(metadata.text(InstanceMetadata.HOST_KEY)));
+                metadata.get(InstanceMetadata.USER),
+                Optional.of(loginKey.file().toAbsolutePath()),
+                new HostTrust.PublicKey(metadata.get(InstanceMetadata.HOST_KEY)));
         return Optional.of(settings.text("via")
-                .map(host -> endpoint.through(new Jump.OfTopology(address(host))))
+                .map(host -> endpoint.through(new Jump.OfTopology(toHostAddress(host))))
                 .orElse(endpoint));
     }
 
     /**
      * Converts a host reference into an address. A reference omits the resource kind unless it points into a module.
      */
-    private static String address(String reference) {
+    private static String toHostAddress(String reference) {
         return reference.startsWith("module.") ? reference : HostType.KIND + "." + reference;
     }
 
-    private NetworkInterface network() {
+    private NetworkInterface primaryInterface() {
         return instance.getNetworkInterfacesCount() > 0
                 ? instance.getNetworkInterfaces(0)
                 : NetworkInterface.getDefaultInstance();
     }
 
-    private String external() {
-        return network().getAccessConfigsCount() > 0
-                ? network().getAccessConfigs(0).getNatIP()
+    private String externalAddress() {
+        return primaryInterface().getAccessConfigsCount() > 0
+                ? primaryInterface().getAccessConfigs(0).getNatIP()
                 : "";
     }
 
@@ -80,21 +80,21 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries made,
      * Returns whether every firewall rule that the host's settings require exists. A rule may have been deleted outside
      * skep.
      */
-    private boolean letIn() {
-        List<String> there = rules.stream().map(Firewall::getName).toList();
-        return FirewallRules.of(tag.owner(), new GoogleSettings(made)).stream()
+    private boolean hasRequiredRules() {
+        List<String> existingNames = rules.stream().map(Firewall::getName).toList();
+        return FirewallRules.of(tag.owner(), new GoogleSettings(storedSettings)).stream()
                 .map(Firewall::getName)
-                .allMatch(there::contains);
+                .allMatch(existingNames::contains);
     }
 
     /**
      * Returns the settings stored on the instance, with its current machine type. Users can change the machine type
      * while an instance is stopped.
      */
-    private Entries settings() {
-        String type = instance.getMachineType();
-        return made.get("machine_type") instanceof Value.Nothing
-                ? made
-                : made.with("machine_type", Values.text(type.substring(type.lastIndexOf('/') + 1)));
+    private Entries observedSettings() {
+        String machineTypeUrl = instance.getMachineType();
+        return storedSettings.get("machine_type") instanceof Value.Nothing
+                ? storedSettings
+                : storedSettings.with("machine_type", Values.text(machineTypeUrl.substring(machineTypeUrl.lastIndexOf('/') + 1)));
     }
 }

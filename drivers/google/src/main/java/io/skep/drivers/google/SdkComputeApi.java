@@ -29,159 +29,159 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Implements {@link ComputeApi} with Google's SDK, which uses JSON over HTTP. */
-record SdkComputeApi(String project, InstancesClient instances, FirewallsClient rules, ComputeRequests requests)
+record SdkComputeApi(String project, InstancesClient instances, FirewallsClient firewallsClient, ComputeRequests requests)
         implements ComputeApi {
 
     @Override
-    public List<Instance> instances(String filter) throws RemoteException {
+    public List<Instance> listInstances(String filter) throws RemoteException {
         AggregatedListInstancesRequest request = AggregatedListInstancesRequest.newBuilder()
                 .setProject(project)
                 .setFilter(filter)
                 .build();
-        return requests.ask("Listing the instances of project " + project, () -> {
-            List<Instance> all = new ArrayList<>();
+        return requests.callWithRetries("Listing the instances of project " + project, () -> {
+            List<Instance> result = new ArrayList<>();
             instances
                     .aggregatedList(request)
                     .iterateAll()
-                    .forEach(zone -> all.addAll(zone.getValue().getInstancesList()));
-            return all;
+                    .forEach(zone -> result.addAll(zone.getValue().getInstancesList()));
+            return result;
         });
     }
 
     @Override
-    public Optional<Instance> instance(String zone, String name) throws RemoteException {
+    public Optional<Instance> findInstance(String zone, String name) throws RemoteException {
         return requests.find("Reading instance " + name, () -> instances.get(project, zone, name));
     }
 
     @Override
-    public List<Firewall> firewalls() throws RemoteException {
-        return requests.ask("Listing the firewall rules of project " + project, () -> {
-            List<Firewall> all = new ArrayList<>();
-            rules.list(project).iterateAll().forEach(all::add);
-            return all;
+    public List<Firewall> listFirewalls() throws RemoteException {
+        return requests.callWithRetries("Listing the firewall rules of project " + project, () -> {
+            List<Firewall> result = new ArrayList<>();
+            firewallsClient.list(project).iterateAll().forEach(result::add);
+            return result;
         });
     }
 
     @Override
-    public Map<String, String> told(Instance instance) throws RemoteException {
+    public Map<String, String> getGuestAttributes(Instance instance) throws RemoteException {
         GetGuestAttributesInstanceRequest request = GetGuestAttributesInstanceRequest.newBuilder()
                 .setProject(project)
-                .setZone(zone(instance))
+                .setZone(zoneName(instance))
                 .setInstance(instance.getName())
                 .setQueryPath("skep/")
                 .build();
-        TreeMap<String, String> told = new TreeMap<>();
+        TreeMap<String, String> attributes = new TreeMap<>();
         requests.find(
                         "Reading the guest attributes of instance " + instance.getName(),
                         () -> instances.getGuestAttributes(request))
-                .ifPresent(answer -> {
-                    for (GuestAttributesEntry entry : answer.getQueryValue().getItemsList()) {
-                        told.put(entry.getKey(), entry.getValue());
+                .ifPresent(response -> {
+                    for (GuestAttributesEntry entry : response.getQueryValue().getItemsList()) {
+                        attributes.put(entry.getKey(), entry.getValue());
                     }
                 });
-        return told;
+        return attributes;
     }
 
     @Override
     public boolean insert(String zone, Instance instance) throws RemoteException {
         try {
-            return requests.make(
+            return requests.create(
                     "Creating instance " + instance.getName() + " in " + zone,
-                    id -> instances
+                    requestId -> instances
                             .insertCallable()
                             .call(InsertInstanceRequest.newBuilder()
                                     .setProject(project)
                                     .setZone(zone)
-                                    .setRequestId(id)
+                                    .setRequestId(requestId)
                                     .setInstanceResource(instance)
                                     .build()));
-        } catch (GoogleCapacityException lacking) {
-            throw new CapacityException(lacking.shortage(project, zone, last(instance.getMachineType())));
+        } catch (GoogleCapacityException e) {
+            throw new CapacityException(e.toShortage(project, zone, lastSegment(instance.getMachineType())));
         }
     }
 
     @Override
     public void stop(Instance instance) throws RemoteException {
-        requests.act(
+        requests.execute(
                 "Stopping instance " + instance.getName(),
-                id -> instances
+                requestId -> instances
                         .stopCallable()
                         .call(StopInstanceRequest.newBuilder()
                                 .setProject(project)
-                                .setZone(zone(instance))
+                                .setZone(zoneName(instance))
                                 .setInstance(instance.getName())
-                                .setRequestId(id)
+                                .setRequestId(requestId)
                                 .build()));
     }
 
     @Override
     public void start(Instance instance) throws RemoteException {
         if (instance.getStatus().equals("SUSPENDED")) {
-            requests.act(
+            requests.execute(
                     "Resuming instance " + instance.getName(),
-                    id -> instances
+                    requestId -> instances
                             .resumeCallable()
                             .call(ResumeInstanceRequest.newBuilder()
                                     .setProject(project)
-                                    .setZone(zone(instance))
+                                    .setZone(zoneName(instance))
                                     .setInstance(instance.getName())
-                                    .setRequestId(id)
+                                    .setRequestId(requestId)
                                     .build()));
         } else {
-            requests.act(
+            requests.execute(
                     "Starting instance " + instance.getName(),
-                    id -> instances
+                    requestId -> instances
                             .startCallable()
                             .call(StartInstanceRequest.newBuilder()
                                     .setProject(project)
-                                    .setZone(zone(instance))
+                                    .setZone(zoneName(instance))
                                     .setInstance(instance.getName())
-                                    .setRequestId(id)
+                                    .setRequestId(requestId)
                                     .build()));
         }
     }
 
     @Override
-    public void change(Instance instance, Metadata metadata) throws RemoteException {
-        requests.act(
+    public void update(Instance instance, Metadata metadata) throws RemoteException {
+        requests.execute(
                 "Updating the metadata of instance " + instance.getName(),
-                id -> instances
+                requestId -> instances
                         .setMetadataCallable()
                         .call(SetMetadataInstanceRequest.newBuilder()
                                 .setProject(project)
-                                .setZone(zone(instance))
+                                .setZone(zoneName(instance))
                                 .setInstance(instance.getName())
-                                .setRequestId(id)
+                                .setRequestId(requestId)
                                 .setMetadataResource(metadata)
                                 .build()));
     }
 
     @Override
-    public void change(Instance instance, Tags tags) throws RemoteException {
-        requests.act(
+    public void update(Instance instance, Tags tags) throws RemoteException {
+        requests.execute(
                 "Updating the network tags of instance " + instance.getName(),
-                id -> instances
+                requestId -> instances
                         .setTagsCallable()
                         .call(SetTagsInstanceRequest.newBuilder()
                                 .setProject(project)
-                                .setZone(zone(instance))
+                                .setZone(zoneName(instance))
                                 .setInstance(instance.getName())
-                                .setRequestId(id)
+                                .setRequestId(requestId)
                                 .setTagsResource(tags)
                                 .build()));
     }
 
     @Override
-    public void change(Instance instance, Map<String, String> labels) throws RemoteException {
-        requests.act(
+    public void update(Instance instance, Map<String, String> labels) throws RemoteException {
+        requests.execute(
                 "Updating the labels of instance " + instance.getName(),
-                id -> instances
+                requestId -> instances
                         .setLabelsCallable()
                         .call(SetLabelsInstanceRequest.newBuilder()
                                 .setProject(project)
-                                .setZone(zone(instance))
+                                .setZone(zoneName(instance))
                                 .setInstance(instance.getName())
-                                .setRequestId(id)
+                                .setRequestId(requestId)
                                 .setInstancesSetLabelsRequestResource(InstancesSetLabelsRequest.newBuilder()
                                         .putAllLabels(labels)
                                         .setLabelFingerprint(instance.getLabelFingerprint()))
@@ -190,48 +190,48 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
 
     @Override
     public void delete(Instance instance) throws RemoteException {
-        requests.remove(
+        requests.delete(
                 "Deleting instance " + instance.getName(),
-                id -> instances
+                requestId -> instances
                         .deleteCallable()
                         .call(DeleteInstanceRequest.newBuilder()
                                 .setProject(project)
-                                .setZone(zone(instance))
+                                .setZone(zoneName(instance))
                                 .setInstance(instance.getName())
-                                .setRequestId(id)
+                                .setRequestId(requestId)
                                 .build()));
     }
 
     @Override
     public void insert(Firewall rule) throws RemoteException {
-        requests.make(
+        requests.create(
                 "Creating firewall rule " + rule.getName(),
-                id -> rules.insertCallable()
+                requestId -> firewallsClient.insertCallable()
                         .call(InsertFirewallRequest.newBuilder()
                                 .setProject(project)
-                                .setRequestId(id)
+                                .setRequestId(requestId)
                                 .setFirewallResource(rule)
                                 .build()));
     }
 
     @Override
     public void delete(Firewall rule) throws RemoteException {
-        requests.remove(
+        requests.delete(
                 "Deleting firewall rule " + rule.getName(),
-                id -> rules.deleteCallable()
+                requestId -> firewallsClient.deleteCallable()
                         .call(DeleteFirewallRequest.newBuilder()
                                 .setProject(project)
                                 .setFirewall(rule.getName())
-                                .setRequestId(id)
+                                .setRequestId(requestId)
                                 .build()));
     }
 
     /** Returns the name of the instance's zone, which Google reports as a URL. */
-    private static String zone(Instance instance) {
-        return last(instance.getZone());
+    private static String zoneName(Instance instance) {
+        return lastSegment(instance.getZone());
     }
 
-    private static String last(String path) {
+    private static String lastSegment(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 }

@@ -18,11 +18,11 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SdkComputeApiFactory implements ComputeApiFactory {
 
-    private static final List<String> SCOPE = List.of("https://www.googleapis.com/auth/compute");
+    private static final List<String> SCOPES = List.of("https://www.googleapis.com/auth/compute");
 
-    private record Place(String project, Optional<String> endpoint) {}
+    private record ClientKey(String project, Optional<String> endpoint) {}
 
-    private final Map<Place, ComputeApi> opened = new ConcurrentHashMap<>();
+    private final Map<ClientKey, ComputeApi> clients = new ConcurrentHashMap<>();
     private final Pace pace;
 
     SdkComputeApiFactory(Pace pace) {
@@ -30,32 +30,32 @@ final class SdkComputeApiFactory implements ComputeApiFactory {
     }
 
     @Override
-    public ComputeApi of(String project, Optional<String> endpoint) throws RemoteException {
-        Place place = new Place(project, endpoint);
-        ComputeApi there = opened.get(place);
-        return there == null ? open(place) : there;
+    public ComputeApi forProject(String project, Optional<String> endpoint) throws RemoteException {
+        ClientKey key = new ClientKey(project, endpoint);
+        ComputeApi cached = clients.get(key);
+        return cached == null ? open(key) : cached;
     }
 
-    private synchronized ComputeApi open(Place place) throws RemoteException {
-        ComputeApi there = opened.get(place);
-        if (there != null) {
-            return there;
+    private synchronized ComputeApi open(ClientKey key) throws RemoteException {
+        ComputeApi cached = clients.get(key);
+        if (cached != null) {
+            return cached;
         }
-        CredentialsProvider credentials = place.endpoint().isPresent() ? NoCredentialsProvider.create() : own();
+        CredentialsProvider credentials = key.endpoint().isPresent() ? NoCredentialsProvider.create() : defaultCredentials();
         try {
-            ComputeApi cloud = new GoogleApiConfig(credentials, place.endpoint(), pace).open(place.project());
-            opened.put(place, cloud);
-            return cloud;
-        } catch (IOException failed) {
-            throw new RemoteException("Cannot initialize the Compute Engine client: " + failed.getMessage(), false, failed);
+            ComputeApi api = new GoogleApiConfig(credentials, key.endpoint(), pace).open(key.project());
+            clients.put(key, api);
+            return api;
+        } catch (IOException e) {
+            throw new RemoteException("Cannot initialize the Compute Engine client: " + e.getMessage(), false, e);
         }
     }
 
-    private static CredentialsProvider own() throws RemoteException {
+    private static CredentialsProvider defaultCredentials() throws RemoteException {
         try {
             return FixedCredentialsProvider.create(
-                    GoogleCredentials.getApplicationDefault().createScoped(SCOPE));
-        } catch (IOException missing) {
+                    GoogleCredentials.getApplicationDefault().createScoped(SCOPES));
+        } catch (IOException e) {
             // Omit the cause: it may quote the credentials file, which is secret.
             throw new MissingCredentialsException("Google credentials are missing or cannot be read." + " Run `gcloud auth application-default login`. To use a service account key instead, run" + " `export GOOGLE_APPLICATION_CREDENTIALS=/path/to/key.json`.");
         }

@@ -18,24 +18,24 @@ final class SettingsJson {
 
     private SettingsJson() {}
 
-    static String of(Entries settings) {
-        TreeMap<String, Value> told = new TreeMap<>(settings.entries());
-        told.remove("metadata");
-        return json(new Entries(told)).toString();
+    static String encode(Entries settings) {
+        TreeMap<String, Value> storable = new TreeMap<>(settings.entries());
+        storable.remove("metadata");
+        return toJson(new Entries(storable)).toString();
     }
 
-    static Entries read(String json) {
-        return !json.isEmpty() && JsonDecoder.value(json) instanceof Entries settings ? settings : Entries.NONE;
+    static Entries decode(String json) {
+        return !json.isEmpty() && JsonDecoder.decode(json) instanceof Entries settings ? settings : Entries.NONE;
     }
 
-    private static JsonElement json(Value value) {
+    private static JsonElement toJson(Value value) {
         return switch (value) {
             case Value.Text(String text) -> new JsonPrimitive(text);
             case Value.Numeric number -> new JsonPrimitive(number.number());
-            case Value.Bool(boolean truth) -> new JsonPrimitive(truth);
+            case Value.Bool(boolean bool) -> new JsonPrimitive(bool);
             case Value.Items(var items) -> {
                 JsonArray array = new JsonArray();
-                items.forEach(item -> array.add(json(item)));
+                items.forEach(item -> array.add(toJson(item)));
                 yield array;
             }
             case Value.Unique(var members) -> {
@@ -45,8 +45,8 @@ final class SettingsJson {
             }
             case Entries(var entries) -> {
                 JsonObject object = new JsonObject();
-                entries.forEach((key, inner) -> {
-                    JsonElement element = json(inner);
+                entries.forEach((key, entryValue) -> {
+                    JsonElement element = toJson(entryValue);
                     if (!element.isJsonNull()) {
                         object.add(key, element);
                     }

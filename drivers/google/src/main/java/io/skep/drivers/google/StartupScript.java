@@ -16,32 +16,32 @@ import java.io.UncheckedIOException;
 final class StartupScript {
 
     /** The metadata key from which Google's guest agent reads the script. */
-    static final String KEY = "startup-script";
+    static final String METADATA_KEY = "startup-script";
 
     /** The guest attribute that the script sets when it has finished. Its value is the public host key. */
-    static final String TOLD = "host-key";
+    static final String COMPLETION_ATTRIBUTE = "host-key";
 
     private StartupScript() {}
 
     /** Returns the text of the script, which contains the private host key. */
-    static String of(String user, SshKey hostKey) {
-        return "#!/bin/sh\nuser=" + quoted(user)
-                + "\nhost_key=" + quoted(new String(hostKey.privateFile(), US_ASCII).strip())
-                + "\nhost_key_line=" + quoted(hostKey.publicLine()) + "\n" + rest();
+    static String render(String user, SshKey hostKey) {
+        return "#!/bin/sh\nuser=" + shellQuote(user)
+                + "\nhost_key=" + shellQuote(new String(hostKey.privateFile(), US_ASCII).strip())
+                + "\nhost_key_line=" + shellQuote(hostKey.publicLine()) + "\n" + loadBody();
     }
 
-    private static String quoted(String text) {
+    private static String shellQuote(String text) {
         return "'" + text.replace("'", "'\\''") + "'";
     }
 
-    private static String rest() {
-        try (InputStream file = StartupScript.class.getResourceAsStream("startup.sh")) {
-            if (file == null) {
+    private static String loadBody() {
+        try (InputStream stream = StartupScript.class.getResourceAsStream("startup.sh")) {
+            if (stream == null) {
                 throw new IllegalStateException("resource startup.sh is missing from the package of " + StartupScript.class);
             }
-            return new String(file.readAllBytes(), UTF_8);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot read startup.sh", unreadable);
+            return new String(stream.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read startup.sh", e);
         }
     }
 }

@@ -15,24 +15,24 @@ import java.util.Set;
  * The instances and firewall rules of one topology in a project. Instances are identified by their labels and metadata,
  * and rules by their description.
  */
-record TopologyInstances(ComputeApi cloud, Ownership owner) {
+record TopologyInstances(ComputeApi api, Ownership owner) {
 
     /** Returns the instance of a host, regardless of its name and zone. */
-    Optional<Instance> instance(HostTag tag) throws RemoteException {
-        return cloud.instances(GoogleLabels.filter(tag)).stream()
+    Optional<Instance> findInstance(HostTag tag) throws RemoteException {
+        return api.listInstances(GoogleLabels.filter(tag)).stream()
                 .filter(instance ->
-                        GoogleLabels.of(instance).filter(its -> same(its, tag)).isPresent())
+                        GoogleLabels.readTag(instance).filter(candidate -> isSameHost(candidate, tag)).isPresent())
                 .findFirst();
     }
 
-    private static boolean same(HostTag one, HostTag other) {
-        return one.owner().equals(other.owner()) && one.address().equals(other.address());
+    private static boolean isSameHost(HostTag first, HostTag second) {
+        return first.owner().equals(second.owner()) && first.address().equals(second.address());
     }
 
-    List<Instance> instances() throws RemoteException {
-        return cloud.instances(GoogleLabels.filter(owner.topology())).stream()
-                .filter(instance -> GoogleLabels.of(instance)
-                        .filter(its -> its.owner().equals(owner))
+    List<Instance> listInstances() throws RemoteException {
+        return api.listInstances(GoogleLabels.filter(owner.topology())).stream()
+                .filter(instance -> GoogleLabels.readTag(instance)
+                        .filter(candidate -> candidate.owner().equals(owner))
                         .isPresent())
                 .toList();
     }
@@ -40,46 +40,46 @@ record TopologyInstances(ComputeApi cloud, Ownership owner) {
     /**
      * Throws {@link ForeignHost} if the host's instance name is in use by an instance that does not belong to the host.
      */
-    void refuseForeign(HostTag tag, String zone) throws RemoteException {
-        Optional<Instance> named = cloud.instance(zone, GoogleNames.of(tag));
-        if (named.isPresent()
-                && GoogleLabels.of(named.get()).filter(its -> same(its, tag)).isEmpty()) {
-            String name = named.get().getName();
-            throw new ForeignHost("Instance " + name + " already exists in " + zone + ", and " + GoogleLabels.whose(named.get()) + ". Delete it with `gcloud compute instances delete " + name + " --zone " + zone + " --project " + cloud.project() + "`, or rename this topology with skep { name = \"...\" }.");
+    void rejectForeignInstance(HostTag tag, String zone) throws RemoteException {
+        Optional<Instance> existing = api.findInstance(zone, GoogleNames.instanceName(tag));
+        if (existing.isPresent()
+                && GoogleLabels.readTag(existing.get()).filter(candidate -> isSameHost(candidate, tag)).isEmpty()) {
+            String name = existing.get().getName();
+            throw new ForeignHost("Instance " + name + " already exists in " + zone + ", and " + GoogleLabels.describeOwner(existing.get()) + ". Delete it with `gcloud compute instances delete " + name + " --zone " + zone + " --project " + api.project() + "`, or rename this topology with skep { name = \"...\" }.");
         }
     }
 
-    List<Firewall> rules() throws RemoteException {
-        String mark = FirewallRules.mark(owner);
-        return cloud.firewalls().stream()
-                .filter(rule -> rule.getDescription().equals(mark))
+    List<Firewall> listRules() throws RemoteException {
+        String ownerDescription = FirewallRules.ownerDescription(owner);
+        return api.listFirewalls().stream()
+                .filter(rule -> rule.getDescription().equals(ownerDescription))
                 .toList();
     }
 
     /** Returns the topology's firewall rules that currently apply to no instance. */
-    List<Firewall> idleRules() throws RemoteException {
-        List<Firewall> rules = rules();
+    List<Firewall> listUnusedRules() throws RemoteException {
+        List<Firewall> rules = listRules();
         if (rules.isEmpty()) {
             return rules;
         }
-        Set<String> borne = new HashSet<>();
-        instances().forEach(instance -> borne.addAll(instance.getTags().getItemsList()));
-        return rules.stream().filter(rule -> !borne.contains(rule.getName())).toList();
+        Set<String> tagsInUse = new HashSet<>();
+        listInstances().forEach(instance -> tagsInUse.addAll(instance.getTags().getItemsList()));
+        return rules.stream().filter(rule -> !tagsInUse.contains(rule.getName())).toList();
     }
 
     /**
      * Creates the rules that do not exist yet. A name conflict with a rule created outside skep is not a concern,
      * because each name contains a digest.
      */
-    void ensure(List<Firewall> needed) throws RemoteException {
-        if (needed.isEmpty()) {
+    void ensureRules(List<Firewall> required) throws RemoteException {
+        if (required.isEmpty()) {
             return;
         }
-        Set<String> there = new HashSet<>();
-        rules().forEach(rule -> there.add(rule.getName()));
-        for (Firewall rule : needed) {
-            if (!there.contains(rule.getName())) {
-                cloud.insert(rule);
+        Set<String> existingNames = new HashSet<>();
+        listRules().forEach(rule -> existingNames.add(rule.getName()));
+        for (Firewall rule : required) {
+            if (!existingNames.contains(rule.getName())) {
+                api.insert(rule);
             }
         }
     }

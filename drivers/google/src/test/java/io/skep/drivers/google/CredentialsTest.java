@@ -24,56 +24,56 @@ import org.junit.jupiter.api.io.TempDir;
 class CredentialsTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /** Looks up a host, then writes the result and any threads that would keep the JVM from exiting to a file. */
-    static final class Look {
-        public static void main(String[] words) throws Exception {
-            Sites sites = new Sites(Path.of(words[0]), "shop", "lineage");
+    static final class FindHostMain {
+        public static void main(String[] args) throws Exception {
+            Sites sites = new Sites(Path.of(args[0]), "shop", "lineage");
             Map<String, Value> settings =
                     new TreeMap<>(Map.of("project", Values.text("acme"), "zone", Values.text("europe-west1-b")));
-            if (words.length > 1) {
-                settings.put("endpoint", Values.text(words[1]));
+            if (args.length > 1) {
+                settings.put("endpoint", Values.text(args[1]));
             }
             Driver driver = new GoogleDriver();
-            StringBuilder said = new StringBuilder();
+            StringBuilder report = new StringBuilder();
             try {
-                said.append(driver.find(sites.site(settings), sites.tag("alpha")));
-            } catch (RemoteException failed) {
-                said.append(failed.getMessage());
+                report.append(driver.find(sites.site(settings), sites.tag("alpha")));
+            } catch (RemoteException e) {
+                report.append(e.getMessage());
             }
             Thread.getAllStackTraces().keySet().stream()
                     .filter(thread -> !thread.isDaemon() && !thread.equals(Thread.currentThread()))
-                    .forEach(thread -> said.append(" alive: ").append(thread.getName()));
-            Files.writeString(Path.of(words[0], "said"), said);
+                    .forEach(thread -> report.append(" alive: ").append(thread.getName()));
+            Files.writeString(Path.of(args[0], "said"), report);
         }
     }
 
-    private String look(Path credentials, String... endpoint) throws IOException, InterruptedException {
+    private String findHostInSubprocess(Path credentials, String... endpoint) throws IOException, InterruptedException {
         ProcessBuilder command = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                Look.class.getName(),
-                folder.toString());
+                FindHostMain.class.getName(),
+                directory.toString());
         command.command().addAll(List.of(endpoint));
         command.environment().put("GOOGLE_APPLICATION_CREDENTIALS", credentials.toString());
         Process process = command.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         assertThat(output).doesNotContain("hunter2");
-        return Files.readString(folder.resolve("said"));
+        return Files.readString(directory.resolve("said"));
     }
 
     @Test
     void missing_or_invalid_credentials_explain_how_to_log_in_without_leaking_the_file() throws Exception {
-        Path broken =
-                Files.writeString(folder.resolve("key.json"), "{\"type\": \"hunter2\", \"private_key\": \"hunter2\"}");
-        assertThat(look(folder.resolve("missing.json")))
+        Path invalidKeyFile =
+                Files.writeString(directory.resolve("key.json"), "{\"type\": \"hunter2\", \"private_key\": \"hunter2\"}");
+        assertThat(findHostInSubprocess(directory.resolve("missing.json")))
                 .startsWith("Google credentials are missing or cannot be read")
                 .contains("Run `gcloud auth application-default login`")
                 .doesNotContain("alive");
-        assertThat(look(broken))
+        assertThat(findHostInSubprocess(invalidKeyFile))
                 .startsWith("Google credentials are missing or cannot be read")
                 .doesNotContain("hunter2");
     }
@@ -81,7 +81,7 @@ class CredentialsTest {
     @Test
     void an_emulator_needs_no_credentials_and_no_thread_blocks_jvm_exit() throws Exception {
         try (FakeCompute compute = new FakeCompute()) {
-            assertThat(look(folder.resolve("missing.json"), compute.endpoint())).isEqualTo("Optional.empty");
+            assertThat(findHostInSubprocess(directory.resolve("missing.json"), compute.endpoint())).isEqualTo("Optional.empty");
         }
     }
 }

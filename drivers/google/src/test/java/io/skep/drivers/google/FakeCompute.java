@@ -24,27 +24,27 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class FakeCompute implements AutoCloseable {
 
-    private static final String PROJECT = "/compute/v1/projects/acme/";
-    private static final int ALL = Integer.MAX_VALUE;
+    private static final String PROJECT_PATH = "/compute/v1/projects/acme/";
+    private static final int UNLIMITED = Integer.MAX_VALUE;
 
     final FakeInstances instances = new FakeInstances();
     final FakeFirewalls firewalls = new FakeFirewalls();
-    final Operations operations = new Operations();
+    final FakeComputeOperations operations = new FakeComputeOperations();
 
     /** A log of the mutating requests, such as {@code POST global/firewalls}. */
-    final List<String> changes = new ArrayList<>();
+    final List<String> mutations = new ArrayList<>();
 
     /** Errors to return for the next requests instead of handling them. */
-    final Deque<Refused> refusals = new ArrayDeque<>();
+    final Deque<FakeComputeException> queuedErrors = new ArrayDeque<>();
 
     /**
      * Counts down with each mutating request. The request that brings it to zero is executed, but its response is
      * dropped.
      */
-    int losing;
+    int dropResponseCountdown;
 
-    private final List<HttpServer> lines = new ArrayList<>();
-    private final String endpoint = line(new AtomicInteger(ALL));
+    private final List<HttpServer> servers = new ArrayList<>();
+    private final String endpoint = openEndpoint(new AtomicInteger(UNLIMITED));
 
     String endpoint() {
         return endpoint;
@@ -54,55 +54,55 @@ final class FakeCompute implements AutoCloseable {
      * Opens another endpoint and returns its URL. The endpoint stops responding permanently after the given number of
      * mutating requests. The last of them is executed, but its response is dropped.
      */
-    String line(AtomicInteger left) {
+    String openEndpoint(AtomicInteger remaining) {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-            server.createContext("/", exchange -> serve(exchange, left));
+            server.createContext("/", exchange -> serve(exchange, remaining));
             server.start();
-            lines.add(server);
+            servers.add(server);
             return "http://127.0.0.1:" + server.getAddress().getPort();
-        } catch (IOException failed) {
-            throw new java.io.UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
         }
     }
 
-    int objects() {
-        int disks = instances.all.values().stream()
+    int resourceCount() {
+        int disks = instances.byPath.values().stream()
                 .mapToInt(instance -> instance.getAsJsonArray("disks").size())
                 .sum();
-        return instances.all.size() + disks + firewalls.all.size();
+        return instances.byPath.size() + disks + firewalls.byPath.size();
     }
 
     @Override
     public void close() {
-        lines.forEach(each -> each.stop(0));
+        servers.forEach(server -> server.stop(0));
     }
 
-    private synchronized void serve(HttpExchange exchange, AtomicInteger left) throws IOException {
+    private synchronized void serve(HttpExchange exchange, AtomicInteger remaining) throws IOException {
         try (exchange) {
-            String verb = exchange.getRequestMethod();
+            String method = exchange.getRequestMethod();
             String path = exchange.getRequestURI().getPath();
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            if (left.get() == 0) {
+            if (remaining.get() == 0) {
                 return;
             }
-            operations.look();
-            boolean changing = !verb.equals("GET");
-            JsonObject answer;
+            operations.tick();
+            boolean mutating = !method.equals("GET");
+            JsonObject response;
             int status = 200;
             try {
-                answer = answer(verb, path, query(exchange), body, changing);
-            } catch (Refused refused) {
-                status = refused.status;
-                answer = refused.body();
-            } catch (RuntimeException unforeseen) {
+                response = handle(method, path, query(exchange), body, mutating);
+            } catch (FakeComputeException apiError) {
+                status = apiError.status;
+                response = apiError.body();
+            } catch (RuntimeException e) {
                 status = 501;
-                answer = new Refused(501, "notImplemented", verb + " " + path + ": " + unforeseen).body();
+                response = new FakeComputeException(501, "notImplemented", method + " " + path + ": " + e).body();
             }
-            if (changing && (--losing == 0 || (left.get() != ALL && left.decrementAndGet() == 0))) {
+            if (mutating && (--dropResponseCountdown == 0 || (remaining.get() != UNLIMITED && remaining.decrementAndGet() == 0))) {
                 return;
             }
-            byte[] bytes = answer.toString().getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = response.toString().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json; charset=UTF-8");
             exchange.sendResponseHeaders(status, bytes.length);
             exchange.getResponseBody().write(bytes);
@@ -119,45 +119,45 @@ final class FakeCompute implements AutoCloseable {
         return query;
     }
 
-    private JsonObject answer(String verb, String path, Map<String, String> query, String body, boolean changing) {
-        if (!refusals.isEmpty()) {
-            throw refusals.remove();
+    private JsonObject handle(String method, String path, Map<String, String> query, String body, boolean mutating) {
+        if (!queuedErrors.isEmpty()) {
+            throw queuedErrors.remove();
         }
-        if (!path.startsWith(PROJECT)) {
-            throw Refused.notFound(path.replaceFirst("^/compute/v1/", ""));
+        if (!path.startsWith(PROJECT_PATH)) {
+            throw FakeComputeException.notFound(path.replaceFirst("^/compute/v1/", ""));
         }
-        String rest = path.substring(PROJECT.length());
-        if (!changing) {
-            return read(rest, query);
+        String relativePath = path.substring(PROJECT_PATH.length());
+        if (!mutating) {
+            return read(relativePath, query);
         }
-        String request = query.getOrDefault("requestId", "");
-        Shape.matches("requestId", request, "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-        JsonObject earlier = operations.ofRequest(request);
-        if (earlier != null) {
-            return earlier;
+        String requestId = query.getOrDefault("requestId", "");
+        ComputeRequestSchema.requireMatch("requestId", requestId, "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+        JsonObject previousOperation = operations.findByRequestId(requestId);
+        if (previousOperation != null) {
+            return previousOperation;
         }
         JsonObject json =
                 body.isEmpty() ? new JsonObject() : JsonParser.parseString(body).getAsJsonObject();
-        JsonObject operation = new FakeActs(this, "https://www.googleapis.com" + PROJECT).act(verb, rest, json);
-        changes.add(verb + " " + rest);
-        operations.remember(request, operation);
+        JsonObject operation = new FakeComputeMutations(this, "https://www.googleapis.com" + PROJECT_PATH).handle(method, relativePath, json);
+        mutations.add(method + " " + relativePath);
+        operations.remember(requestId, operation);
         return operation;
     }
 
-    private JsonObject read(String rest, Map<String, String> query) {
-        if (rest.equals("aggregated/instances")) {
-            return instances.listed("https://www.googleapis.com" + PROJECT, query.getOrDefault("filter", ""));
+    private JsonObject read(String relativePath, Map<String, String> query) {
+        if (relativePath.equals("aggregated/instances")) {
+            return instances.list("https://www.googleapis.com" + PROJECT_PATH, query.getOrDefault("filter", ""));
         }
-        if (rest.equals("global/firewalls")) {
-            return firewalls.listed();
+        if (relativePath.equals("global/firewalls")) {
+            return firewalls.list();
         }
-        if (rest.contains("/operations/")) {
-            return operations.get(rest.replace("/operations/", "/"));
+        if (relativePath.contains("/operations/")) {
+            return operations.get(relativePath.replace("/operations/", "/"));
         }
-        JsonObject instance = instances.all.get(rest.replaceFirst("/getGuestAttributes$", ""));
+        JsonObject instance = instances.byPath.get(relativePath.replaceFirst("/getGuestAttributes$", ""));
         if (instance == null) {
-            throw Refused.notFound("projects/acme/" + rest);
+            throw FakeComputeException.notFound("projects/acme/" + relativePath);
         }
-        return rest.endsWith("/getGuestAttributes") ? instances.told(instance) : instance;
+        return relativePath.endsWith("/getGuestAttributes") ? instances.guestAttributes(instance) : instance;
     }
 }

@@ -11,25 +11,25 @@ import java.util.regex.Pattern;
 /** The mock project's instances and their disks. Also simulates Google's guest agent. */
 final class FakeInstances {
 
-    private static final Pattern TERM = Pattern.compile("\\(labels\\.([-_a-z0-9]+) = \"([-_a-z0-9]*)\"\\)");
+    private static final Pattern FILTER_TERM = Pattern.compile("\\(labels\\.([-_a-z0-9]+) = \"([-_a-z0-9]*)\"\\)");
     private static final Pattern HOST_KEY = Pattern.compile("(?m)^host_key_line='(ssh-ed25519 [^']+)'$");
 
     /** Keyed by {@code zones/ZONE/instances/NAME}. */
-    final Map<String, JsonObject> all = new TreeMap<>();
+    final Map<String, JsonObject> byPath = new TreeMap<>();
 
-    private int made;
+    private int sequence;
 
-    JsonObject listed(String base, String filter) {
-        Map<String, String> wanted = terms(filter);
+    JsonObject list(String baseUrl, String filter) {
+        Map<String, String> requiredLabels = parseFilter(filter);
         JsonObject items = new JsonObject();
-        all.forEach((path, instance) -> {
+        byPath.forEach((path, instance) -> {
             String zone = path.substring(0, path.indexOf("/instances/"));
             if (!items.has(zone)) {
                 JsonObject scoped = new JsonObject();
                 scoped.add("instances", new JsonArray());
                 items.add(zone, scoped);
             }
-            if (wanted.entrySet().stream().allMatch(each -> has(instance, each.getKey(), each.getValue()))) {
+            if (requiredLabels.entrySet().stream().allMatch(label -> hasLabel(instance, label.getKey(), label.getValue()))) {
                 items.getAsJsonObject(zone).getAsJsonArray("instances").add(instance);
             }
         });
@@ -37,115 +37,115 @@ final class FakeInstances {
         list.addProperty("kind", "compute#instanceAggregatedList");
         list.addProperty("id", "projects/acme/aggregated/instances");
         list.add("items", items);
-        list.addProperty("selfLink", base + "aggregated/instances");
+        list.addProperty("selfLink", baseUrl + "aggregated/instances");
         return list;
     }
 
-    private static Map<String, String> terms(String filter) {
+    private static Map<String, String> parseFilter(String filter) {
         Map<String, String> terms = new TreeMap<>();
-        Matcher term = TERM.matcher(filter);
+        Matcher term = FILTER_TERM.matcher(filter);
         while (term.find()) {
             terms.put(term.group(1), term.group(2));
         }
         if (!term.replaceAll("").isBlank() || terms.isEmpty()) {
-            throw Refused.invalid(
+            throw FakeComputeException.invalid(
                     "Invalid value for field 'filter': '" + filter + "'. Invalid list filter expression.");
         }
         return terms;
     }
 
-    private static boolean has(JsonObject instance, String label, String value) {
+    private static boolean hasLabel(JsonObject instance, String label, String value) {
         return instance.get("labels") instanceof JsonObject labels
                 && labels.has(label)
                 && labels.get(label).getAsString().equals(value);
     }
 
     /** Validates a new instance and fills in the fields that the service assigns when provisioning starts. */
-    void add(String base, String zone, JsonObject instance) {
-        Shape.check("instance", instance);
-        Shape.name(text(instance, "name"));
-        Shape.labels(instance);
-        Shape.matches(
-                "resource.machineType", text(instance, "machineType"), "zones/" + zone + "/machineTypes/[-a-z0-9]+");
+    void add(String baseUrl, String zone, JsonObject instance) {
+        ComputeRequestSchema.validate("instance", instance);
+        ComputeRequestSchema.validateName(requireString(instance, "name"));
+        ComputeRequestSchema.validateLabels(instance);
+        ComputeRequestSchema.requireMatch(
+                "resource.machineType", requireString(instance, "machineType"), "zones/" + zone + "/machineTypes/[-a-z0-9]+");
         if (instance.has("hostname")) {
-            Shape.matches(
+            ComputeRequestSchema.requireMatch(
                     "resource.hostname",
-                    text(instance, "hostname"),
+                    requireString(instance, "hostname"),
                     "[a-z]([-a-z0-9]*[a-z0-9])?(\\.[a-z]([-a-z0-9]*[a-z0-9])?)+");
         }
         for (JsonElement tag : instance.getAsJsonObject("tags").getAsJsonArray("items")) {
-            Shape.name(tag.getAsString());
+            ComputeRequestSchema.validateName(tag.getAsString());
         }
         JsonArray disks = instance.getAsJsonArray("disks");
         if (disks.isEmpty() || !disks.get(0).getAsJsonObject().get("boot").getAsBoolean()) {
-            throw Refused.invalid("Invalid value for field 'resource.disks': ''. Boot disk must be specified.");
+            throw FakeComputeException.invalid("Invalid value for field 'resource.disks': ''. Boot disk must be specified.");
         }
         JsonObject network = instance.getAsJsonArray("networkInterfaces").get(0).getAsJsonObject();
-        made++;
+        sequence++;
         network.addProperty("name", "nic0");
-        network.addProperty("networkIP", "10.132.0." + (made + 1));
-        address(network);
+        network.addProperty("networkIP", "10.132.0." + (sequence + 1));
+        assignExternalAddress(network);
         instance.addProperty("kind", "compute#instance");
-        instance.addProperty("id", Long.toString(made));
-        instance.addProperty("zone", base + "zones/" + zone);
-        instance.addProperty("machineType", base + text(instance, "machineType"));
+        instance.addProperty("id", Long.toString(sequence));
+        instance.addProperty("zone", baseUrl + "zones/" + zone);
+        instance.addProperty("machineType", baseUrl + requireString(instance, "machineType"));
         instance.addProperty("status", "PROVISIONING");
-        renew(instance);
+        renewFingerprints(instance);
     }
 
-    private void address(JsonObject network) {
-        if (!(network.get("accessConfigs") instanceof JsonArray external)) {
+    private void assignExternalAddress(JsonObject network) {
+        if (!(network.get("accessConfigs") instanceof JsonArray accessConfigs)) {
             return;
         }
-        JsonObject first = external.get(0).getAsJsonObject();
-        String address = first.has("natIP") ? text(first, "natIP") : "203.0.113." + made;
-        if (all.values().stream().anyMatch(other -> other.toString().contains("\"natIP\":\"" + address + "\""))) {
-            throw new Refused(
+        JsonObject accessConfig = accessConfigs.get(0).getAsJsonObject();
+        String address = accessConfig.has("natIP") ? requireString(accessConfig, "natIP") : "203.0.113." + sequence;
+        if (byPath.values().stream().anyMatch(other -> other.toString().contains("\"natIP\":\"" + address + "\""))) {
+            throw new FakeComputeException(
                     400,
                     "resourceInUseByAnotherResource",
                     "Invalid value for field 'resource.networkInterfaces[0].accessConfigs[0].natIP': '" + address
                             + "'. The specified external IP address '" + address + "' is already in use.");
         }
-        first.addProperty("natIP", address);
+        accessConfig.addProperty("natIP", address);
     }
 
     /** Updates the labels, tags or metadata, provided that the request has the current fingerprint. */
-    void change(JsonObject instance, String verb, JsonObject body) {
-        boolean labels = verb.equals("setLabels");
-        String part = verb.substring(3).toLowerCase(java.util.Locale.ROOT);
-        Shape.check(labels ? verb : part, body);
-        JsonObject versioned = labels ? instance : instance.getAsJsonObject(part);
-        String fingerprint = labels ? "labelFingerprint" : "fingerprint";
-        if (!body.has(fingerprint) || !text(body, fingerprint).equals(text(versioned, fingerprint))) {
-            throw new Refused(
-                    412, "conditionNotMet", "Supplied fingerprint does not match current " + part + " fingerprint.");
+    void update(JsonObject instance, String action, JsonObject body) {
+        boolean isLabelUpdate = action.equals("setLabels");
+        String field = action.substring(3).toLowerCase(java.util.Locale.ROOT);
+        ComputeRequestSchema.validate(isLabelUpdate ? action : field, body);
+        JsonObject versioned = isLabelUpdate ? instance : instance.getAsJsonObject(field);
+        String fingerprint = isLabelUpdate ? "labelFingerprint" : "fingerprint";
+        if (!body.has(fingerprint) || !requireString(body, fingerprint).equals(requireString(versioned, fingerprint))) {
+            throw new FakeComputeException(
+                    412, "conditionNotMet", "Supplied fingerprint does not match current " + field + " fingerprint.");
         }
-        if (labels) {
-            Shape.labels(body);
+        if (isLabelUpdate) {
+            ComputeRequestSchema.validateLabels(body);
         }
-        instance.add(part, labels ? body.get("labels") : body);
-        renew(instance);
+        instance.add(field, isLabelUpdate ? body.get("labels") : body);
+        renewFingerprints(instance);
     }
 
-    private void renew(JsonObject instance) {
-        made++;
-        instance.addProperty("labelFingerprint", "l" + made);
-        instance.getAsJsonObject("metadata").addProperty("fingerprint", "m" + made);
-        instance.getAsJsonObject("tags").addProperty("fingerprint", "t" + made);
+    private void renewFingerprints(JsonObject instance) {
+        sequence++;
+        instance.addProperty("labelFingerprint", "l" + sequence);
+        instance.getAsJsonObject("metadata").addProperty("fingerprint", "m" + sequence);
+        instance.getAsJsonObject("tags").addProperty("fingerprint", "t" + sequence);
     }
 
     /** Returns the guest attributes that the startup script publishes once it has run. */
-    JsonObject told(JsonObject instance) {
+    JsonObject guestAttributes(JsonObject instance) {
         Map<String, String> metadata = new TreeMap<>();
         for (JsonElement item : instance.getAsJsonObject("metadata").getAsJsonArray("items")) {
-            metadata.put(text(item.getAsJsonObject(), "key"), text(item.getAsJsonObject(), "value"));
+            metadata.put(requireString(item.getAsJsonObject(), "key"), requireString(item.getAsJsonObject(), "value"));
         }
         Matcher key = HOST_KEY.matcher(metadata.getOrDefault("startup-script", ""));
-        if (!text(instance, "status").equals("RUNNING")
+        if (!requireString(instance, "status").equals("RUNNING")
                 || !"TRUE".equals(metadata.get("enable-guest-attributes"))
                 || !metadata.getOrDefault("ssh-keys", "").contains(":ssh-ed25519 ")
                 || !key.find()) {
-            throw Refused.notFound("skep/");
+            throw FakeComputeException.notFound("skep/");
         }
         JsonObject entry = new JsonObject();
         entry.addProperty("namespace", "skep");
@@ -162,9 +162,9 @@ final class FakeInstances {
         return attributes;
     }
 
-    static String text(JsonObject object, String field) {
+    static String requireString(JsonObject object, String field) {
         if (!object.has(field)) {
-            throw Refused.invalid("Invalid value for field 'resource." + field + "': ''. It is required.");
+            throw FakeComputeException.invalid("Invalid value for field 'resource." + field + "': ''. It is required.");
         }
         return object.get(field).getAsString();
     }

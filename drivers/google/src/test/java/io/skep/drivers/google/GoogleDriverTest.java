@@ -38,9 +38,9 @@ class GoogleDriverTest extends PoweredContract {
     }
 
     private static Driver driver(Pace pace, String endpoint) {
-        SdkComputeApiFactory clouds = new SdkComputeApiFactory(pace);
+        SdkComputeApiFactory apiFactory = new SdkComputeApiFactory(pace);
         return new GoogleDriver(
-                () -> new GoogleHosts((project, _) -> clouds.of(project, Optional.of(endpoint)), Map.of(), pace));
+                () -> new GoogleHosts((project, _) -> apiFactory.forProject(project, Optional.of(endpoint)), Map.of(), pace));
     }
 
     /**
@@ -48,10 +48,10 @@ class GoogleDriverTest extends PoweredContract {
      * waits to retry.
      */
     @Override
-    protected Driver dyingAfter(int acts) {
-        AtomicInteger left = new AtomicInteger(acts);
+    protected Driver dyingAfter(int mutations) {
+        AtomicInteger remaining = new AtomicInteger(mutations);
         Pace pace = new FakePace();
-        Pace last = new Pace() {
+        Pace killingPace = new Pace() {
             @Override
             public Instant now() {
                 return pace.now();
@@ -59,18 +59,18 @@ class GoogleDriverTest extends PoweredContract {
 
             @Override
             public void pause(Duration duration) throws InterruptedException {
-                if (left.get() == 0) {
-                    throw new Killed(compute.changes.getLast());
+                if (remaining.get() == 0) {
+                    throw new Killed(compute.mutations.getLast());
                 }
                 pace.pause(duration);
             }
         };
-        return driver(last, compute.line(left));
+        return driver(killingPace, compute.openEndpoint(remaining));
     }
 
     @Override
     protected int objects() {
-        return compute.objects();
+        return compute.resourceCount();
     }
 
     @Override
@@ -86,16 +86,16 @@ class GoogleDriverTest extends PoweredContract {
     @Override
     protected Object foreign(HostTag tag) {
         JsonObject instance = new JsonObject();
-        instance.addProperty("name", GoogleNames.of(tag));
+        instance.addProperty("name", GoogleNames.instanceName(tag));
         instance.addProperty("zone", "zones/europe-west1-b");
         instance.addProperty("status", "RUNNING");
-        compute.instances.all.put("zones/europe-west1-b/instances/" + GoogleNames.of(tag), instance);
+        compute.instances.byPath.put("zones/europe-west1-b/instances/" + GoogleNames.instanceName(tag), instance);
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) {
-        return String.valueOf(compute.instances.all.get("zones/europe-west1-b/instances/" + GoogleNames.of(tag)));
+        return String.valueOf(compute.instances.byPath.get("zones/europe-west1-b/instances/" + GoogleNames.instanceName(tag)));
     }
 
     @Test
@@ -104,24 +104,24 @@ class GoogleDriverTest extends PoweredContract {
 
         assertThatThrownBy(() -> dying.create(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(Killed.class);
-        assertThat(compute.changes).hasSize(1);
+        assertThat(compute.mutations).hasSize(1);
     }
 
     @Test
     void a_lost_response_to_any_request_creates_no_duplicate_resource() throws Exception {
         driver().create(sites().site(settings()), sites().tag("alpha"));
         int objects = objects();
-        int requests = compute.changes.size();
+        int requests = compute.mutations.size();
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
 
-        for (int lost = 1; lost <= requests; lost++) {
-            compute.losing = lost;
+        for (int lostResponse = 1; lostResponse <= requests; lostResponse++) {
+            compute.dropResponseCountdown = lostResponse;
             assertThat(driver().create(sites().site(settings()), sites().tag("alpha"))
                             .ready())
                     .isTrue();
-            assertThat(objects()).as("response %d lost", lost).isEqualTo(objects);
+            assertThat(objects()).as("response %d lost", lostResponse).isEqualTo(objects);
             driver().destroy(sites().site(settings()), sites().tag("alpha"));
-            assertThat(objects()).as("response %d lost", lost).isZero();
+            assertThat(objects()).as("response %d lost", lostResponse).isZero();
         }
     }
 

@@ -40,25 +40,25 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class GoogleHostsTest {
 
-    private static final Map<String, Value> USUAL = Map.of(
+    private static final Map<String, Value> DEFAULT_SETTINGS = Map.of(
             "project", Values.text("acme"),
             "zone", Values.text("europe-west1-b"),
             "machine_type", Values.text("e2-small"),
             "ssh_from", Values.texts(List.of("198.51.100.0/24")));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final FakeCompute compute = new FakeCompute();
     private Sites sites;
     private Driver driver;
 
     @BeforeEach
-    void open() {
-        sites = new Sites(folder, "shop", "f81d4fae-7dec-11d0-a765-00a0c91e6bf6");
-        SdkComputeApiFactory clouds = new SdkComputeApiFactory(new FakePace());
+    void setUp() {
+        sites = new Sites(directory, "shop", "f81d4fae-7dec-11d0-a765-00a0c91e6bf6");
+        SdkComputeApiFactory apiFactory = new SdkComputeApiFactory(new FakePace());
         driver = new GoogleDriver(() -> new GoogleHosts(
-                (project, _) -> clouds.of(project, Optional.of(compute.endpoint())),
+                (project, _) -> apiFactory.forProject(project, Optional.of(compute.endpoint())),
                 Map.of("GOOGLE_CLOUD_PROJECT", "acme"),
                 new FakePace()));
     }
@@ -68,10 +68,10 @@ class GoogleHostsTest {
         compute.close();
     }
 
-    private static Map<String, Value> with(Map<String, ? extends Value> more) {
-        Map<String, Value> all = new TreeMap<>(USUAL);
-        all.putAll(more);
-        return all;
+    private static Map<String, Value> settingsWith(Map<String, ? extends Value> overrides) {
+        Map<String, Value> merged = new TreeMap<>(DEFAULT_SETTINGS);
+        merged.putAll(overrides);
+        return merged;
     }
 
     private Found create(String name, Map<String, Value> settings) throws Exception {
@@ -79,27 +79,27 @@ class GoogleHostsTest {
     }
 
     private JsonObject instance(String name) {
-        return Objects.requireNonNull(compute.instances.all.get("zones/europe-west1-b/instances/shop-" + name));
+        return Objects.requireNonNull(compute.instances.byPath.get("zones/europe-west1-b/instances/shop-" + name));
     }
 
-    private List<String> rules() {
-        return compute.firewalls.all.keySet().stream()
+    private List<String> ruleKinds() {
+        return compute.firewalls.byPath.keySet().stream()
                 .map(path -> path.replaceFirst("global/firewalls/skep-shop-([a-z]+)-[0-9a-f]{10}", "$1"))
                 .toList();
     }
 
     @Test
     void creates_rules_before_the_instance_and_then_removes_the_private_host_key() throws Exception {
-        Found host = create("alpha", USUAL);
+        Found host = create("alpha", DEFAULT_SETTINGS);
 
-        assertThat(compute.changes)
+        assertThat(compute.mutations)
                 .containsExactly(
                         "POST global/firewalls",
                         "POST global/firewalls",
                         "POST global/firewalls",
                         "POST zones/europe-west1-b/instances",
                         "POST zones/europe-west1-b/instances/shop-alpha/setMetadata");
-        assertThat(rules()).containsExactly("closed", "members", "ssh");
+        assertThat(ruleKinds()).containsExactly("closed", "members", "ssh");
         assertThat(instance("alpha").toString())
                 .doesNotContain("PRIVATE KEY", "startup-script")
                 .contains("\"hostname\":\"alpha.shop.internal\"");
@@ -116,16 +116,16 @@ class GoogleHostsTest {
 
     @Test
     void a_stopped_host_is_found_but_not_ready_and_is_started_by_create() throws Exception {
-        Found host = create("alpha", USUAL);
+        Found host = create("alpha", DEFAULT_SETTINGS);
         for (String status : List.of("TERMINATED", "SUSPENDED")) {
             instance("alpha").addProperty("status", status);
-            assertThat(driver.find(sites.site(USUAL), sites.tag("alpha"))).hasValueSatisfying(stopped -> {
+            assertThat(driver.find(sites.site(DEFAULT_SETTINGS), sites.tag("alpha"))).hasValueSatisfying(stopped -> {
                 assertThat(stopped.ready()).isFalse();
                 assertThat(stopped.endpoint()).isEmpty();
             });
-            assertThat(create("alpha", USUAL)).isEqualTo(host);
+            assertThat(create("alpha", DEFAULT_SETTINGS)).isEqualTo(host);
         }
-        assertThat(compute.changes)
+        assertThat(compute.mutations)
                 .filteredOn(each -> each.matches(".*/(start|resume)"))
                 .hasSize(2);
     }
@@ -134,7 +134,7 @@ class GoogleHostsTest {
     void updates_ports_labels_and_metadata_in_place_and_keeps_external_changes() throws Exception {
         create(
                 "alpha",
-                with(Map.of(
+                settingsWith(Map.of(
                         "open_ports", Values.texts(List.of("80")),
                         "tags", Values.texts(List.of("old")),
                         "labels", Values.textEntries(Map.of("team", "blue", "stage", "test")),
@@ -142,14 +142,14 @@ class GoogleHostsTest {
         instance("alpha").getAsJsonObject("labels").addProperty("billing", "theirs");
         instance("alpha").getAsJsonObject("tags").getAsJsonArray("items").add("theirs");
 
-        Map<String, Value> changed = with(Map.of(
+        Map<String, Value> changed = settingsWith(Map.of(
                 "tags", Values.texts(List.of("new")),
                 "labels", Values.textEntries(Map.of("team", "red")),
                 "metadata", Values.textEntries(Map.of("colour", "red"))));
         Found host = create("alpha", changed);
 
         assertThat(host.ready()).isTrue();
-        assertThat(rules()).containsExactly("closed", "members", "ssh");
+        assertThat(ruleKinds()).containsExactly("closed", "members", "ssh");
         assertThat(instance("alpha").getAsJsonObject("labels").toString())
                 .contains("\"team\":\"red\"", "\"billing\":\"theirs\"")
                 .doesNotContain("stage");
@@ -159,63 +159,63 @@ class GoogleHostsTest {
         assertThat(instance("alpha").getAsJsonObject("metadata").toString())
                 .contains("\"red\"")
                 .doesNotContain("round");
-        int changes = compute.changes.size();
+        int changes = compute.mutations.size();
         assertThat(create("alpha", changed)).isEqualTo(host);
-        assertThat(compute.changes).hasSize(changes);
+        assertThat(compute.mutations).hasSize(changes);
     }
 
     @Test
     void restores_a_deleted_firewall_rule_and_replaces_a_lost_ssh_key() throws Exception {
-        Found host = create("alpha", USUAL);
-        compute.firewalls.all.clear();
-        assertThat(driver.find(sites.site(USUAL), sites.tag("alpha")))
+        Found host = create("alpha", DEFAULT_SETTINGS);
+        compute.firewalls.byPath.clear();
+        assertThat(driver.find(sites.site(DEFAULT_SETTINGS), sites.tag("alpha")))
                 .map(Found::ready)
                 .contains(false);
-        assertThat(create("alpha", USUAL)).isEqualTo(host);
-        assertThat(rules()).containsExactly("closed", "members", "ssh");
+        assertThat(create("alpha", DEFAULT_SETTINGS)).isEqualTo(host);
+        assertThat(ruleKinds()).containsExactly("closed", "members", "ssh");
 
         String before = instance("alpha").getAsJsonObject("metadata").toString();
-        new LoginKey(sites.site(USUAL), "google").remove();
-        assertThat(driver.find(sites.site(USUAL), sites.tag("alpha")))
+        new LoginKey(sites.site(DEFAULT_SETTINGS), "google").remove();
+        assertThat(driver.find(sites.site(DEFAULT_SETTINGS), sites.tag("alpha")))
                 .map(Found::ready)
                 .contains(false);
-        assertThat(create("alpha", USUAL)).isEqualTo(host);
+        assertThat(create("alpha", DEFAULT_SETTINGS)).isEqualTo(host);
         assertThat(instance("alpha").getAsJsonObject("metadata").toString()).isNotEqualTo(before);
     }
 
     @Test
     void concurrently_created_hosts_share_rules_and_leave_nothing_when_destroyed() throws Exception {
-        atOnce(tag -> driver.create(sites.site(USUAL), tag));
-        assertThat(compute.instances.all).hasSize(12);
-        assertThat(rules()).containsExactly("closed", "members", "ssh");
-        atOnce(tag -> {
-            driver.destroy(sites.site(USUAL), tag);
+        runConcurrently(tag -> driver.create(sites.site(DEFAULT_SETTINGS), tag));
+        assertThat(compute.instances.byPath).hasSize(12);
+        assertThat(ruleKinds()).containsExactly("closed", "members", "ssh");
+        runConcurrently(tag -> {
+            driver.destroy(sites.site(DEFAULT_SETTINGS), tag);
             return tag;
         });
-        assertThat(compute.objects()).isZero();
+        assertThat(compute.resourceCount()).isZero();
         assertThat(sites.ownFolder()).isEmptyDirectory();
     }
 
-    private interface Act {
-        Object on(HostTag tag) throws Exception;
+    private interface HostAction {
+        Object run(HostTag tag) throws Exception;
     }
 
-    private void atOnce(Act act) throws Exception {
-        List<Future<?>> running = new ArrayList<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    private void runConcurrently(HostAction action) throws Exception {
+        List<Future<?>> futures = new ArrayList<>();
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int number = 0; number < 12; number++) {
                 HostTag tag = sites.tag("h" + number);
-                running.add(threads.submit(() -> act.on(tag)));
+                futures.add(executor.submit(() -> action.run(tag)));
             }
         }
-        for (Future<?> each : running) {
+        for (Future<?> each : futures) {
             each.get();
         }
     }
 
     @Test
     void lists_hosts_and_their_settings_without_a_state() throws Exception {
-        Map<String, Value> settings = with(Map.of("disk", Values.number(20L << 30), "spot", Values.bool(true)));
+        Map<String, Value> settings = settingsWith(Map.of("disk", Values.number(20L << 30), "spot", Values.bool(true)));
         Found host = create("alpha", settings);
 
         assertThat(driver.ours(sites.site(Map.of()))).singleElement().satisfies(tagged -> {
@@ -227,22 +227,22 @@ class GoogleHostsTest {
 
     @Test
     void detects_a_machine_type_changed_outside_skep() throws Exception {
-        create("alpha", USUAL);
+        create("alpha", DEFAULT_SETTINGS);
         instance("alpha").addProperty("machineType", "https://www.googleapis.com/zones/z/machineTypes/e2-standard-8");
-        assertThat(driver.find(sites.site(USUAL), sites.tag("alpha")))
+        assertThat(driver.find(sites.site(DEFAULT_SETTINGS), sites.tag("alpha")))
                 .map(host -> host.settings().get("machine_type"))
                 .contains(Values.text("e2-standard-8"));
     }
 
     @Test
     void reaches_a_private_host_through_a_jump_host() throws Exception {
-        Found host = create("beta", with(Map.of("private_only", Values.bool(true), "via", Values.text("gate"))));
+        Found host = create("beta", settingsWith(Map.of("private_only", Values.bool(true), "via", Values.text("gate"))));
         Endpoint endpoint = host.endpoint().orElseThrow();
         assertThat(endpoint.address()).startsWith("10.132.");
         assertThat(endpoint.via()).contains(new Jump.OfTopology("host.gate"));
         assertThat(host.privateAddress()).isEmpty();
         // The jump host connects from its private address, which ssh_from does not cover.
-        assertThat(compute.firewalls.all.toString()).contains("\"ports\":[\"22\",\"2377\",\"7946\"]");
+        assertThat(compute.firewalls.byPath.toString()).contains("\"ports\":[\"22\",\"2377\",\"7946\"]");
         for (JsonElement each : instance("beta").getAsJsonArray("networkInterfaces")) {
             assertThat(each.getAsJsonObject().has("accessConfigs")).isFalse();
         }
@@ -250,28 +250,28 @@ class GoogleHostsTest {
 
     @Test
     void retries_rate_limit_and_backend_errors() throws Exception {
-        compute.refusals.add(new Refused(429, "rateLimitExceeded", "Quota exceeded for quota metric 'Queries'"));
-        compute.refusals.add(new Refused(503, "backendError", "Backend Error"));
-        compute.refusals.add(new Refused(403, "rateLimitExceeded", "Rate Limit Exceeded"));
-        assertThat(create("alpha", USUAL).ready()).isTrue();
-        assertThat(compute.refusals).isEmpty();
+        compute.queuedErrors.add(new FakeComputeException(429, "rateLimitExceeded", "Quota exceeded for quota metric 'Queries'"));
+        compute.queuedErrors.add(new FakeComputeException(503, "backendError", "Backend Error"));
+        compute.queuedErrors.add(new FakeComputeException(403, "rateLimitExceeded", "Rate Limit Exceeded"));
+        assertThat(create("alpha", DEFAULT_SETTINGS).ready()).isTrue();
+        assertThat(compute.queuedErrors).isEmpty();
     }
 
     @Test
     void reports_api_errors_with_advice() throws Exception {
-        compute.refusals.add(new Refused(403, "accessNotConfigured", "Compute Engine API has not been used in acme."));
-        assertThatThrownBy(() -> driver.find(sites.site(USUAL), sites.tag("alpha")))
+        compute.queuedErrors.add(new FakeComputeException(403, "accessNotConfigured", "Compute Engine API has not been used in acme."));
+        assertThatThrownBy(() -> driver.find(sites.site(DEFAULT_SETTINGS), sites.tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessage(
                         "Listing the instances of project acme failed: Compute Engine API has not been used in acme." + " Run `gcloud services enable compute.googleapis.com --project acme`.");
 
         assertThatThrownBy(() ->
-                        driver.find(sites.site(with(Map.of("project", Values.text("other")))), sites.tag("alpha")))
+                        driver.find(sites.site(settingsWith(Map.of("project", Values.text("other")))), sites.tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("'projects/other/aggregated/instances' was not found");
 
-        create("alpha", with(Map.of("external_address", Values.text("192.0.2.9"))));
-        assertThatThrownBy(() -> create("beta", with(Map.of("external_address", Values.text("192.0.2.9")))))
+        create("alpha", settingsWith(Map.of("external_address", Values.text("192.0.2.9"))));
+        assertThatThrownBy(() -> create("beta", settingsWith(Map.of("external_address", Values.text("192.0.2.9")))))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("Creating instance shop-beta in europe-west1-b failed: ")
                 .hasMessageContaining("'192.0.2.9' is already in use")
@@ -283,18 +283,18 @@ class GoogleHostsTest {
         "QUOTA_EXCEEDED, europe-west1, \"Quotas\" page of project acme",
         "ZONE_RESOURCE_POOL_EXHAUSTED, europe-west1-b, other zones",
     })
-    void a_quota_or_capacity_failure_leaves_no_resources_behind(String word, String place, String advice)
+    void a_quota_or_capacity_failure_leaves_no_resources_behind(String errorCode, String location, String advice)
             throws Exception {
-        create("alpha", USUAL);
-        int objects = compute.objects();
-        compute.operations.failure = new String[] {word, "Limit: 8.0."};
-        assertThatThrownBy(() -> create("beta", USUAL))
-                .hasMessage("No e2-small is to be had in " + place + " (" + word + ")")
-                .isInstanceOfSatisfying(CapacityException.class, full -> {
-                    assertThat(full.shortage().said()).isEqualTo("Limit: 8.0.");
-                    assertThat(full.shortage().advice()).contains(advice);
+        create("alpha", DEFAULT_SETTINGS);
+        int objects = compute.resourceCount();
+        compute.operations.nextFailure = new String[] {errorCode, "Limit: 8.0."};
+        assertThatThrownBy(() -> create("beta", DEFAULT_SETTINGS))
+                .hasMessage("No e2-small is to be had in " + location + " (" + errorCode + ")")
+                .isInstanceOfSatisfying(CapacityException.class, e -> {
+                    assertThat(e.shortage().message()).isEqualTo("Limit: 8.0.");
+                    assertThat(e.shortage().advice()).contains(advice);
                 });
-        assertThat(compute.objects()).isEqualTo(objects);
-        assertThat(create("beta", USUAL).ready()).isTrue();
+        assertThat(compute.resourceCount()).isEqualTo(objects);
+        assertThat(create("beta", DEFAULT_SETTINGS).ready()).isTrue();
     }
 }

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("clouds")
 class RealStartTest {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private static final String AGENT = """
+    private static final String FAKE_GUEST_AGENT = """
             until systemctl is-active --quiet ssh.service; do sleep 1; done
             printf '#!/bin/sh\\necho "$@" > /root/told\\n' > /usr/local/bin/curl
             chmod +x /usr/local/bin/curl
@@ -33,13 +33,13 @@ class RealStartTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final LabDriver lab = new LabDriver();
     private final String topology = "start" + Long.toString(System.nanoTime(), 36);
 
     private Sites sites() {
-        return new Sites(folder, topology, "lineage-1");
+        return new Sites(directory, topology, "lineage-1");
     }
 
     @AfterEach
@@ -47,12 +47,12 @@ class RealStartTest {
         lab.destroy(sites().site(Map.of()), sites().tag("alpha"));
     }
 
-    private static String run(List<String> words, String input) throws Exception {
-        CommandResult output = LocalProcess.quiet(words, LIMIT)
-                .fed(input.getBytes(StandardCharsets.UTF_8))
+    private static String run(List<String> command, String input) throws Exception {
+        CommandResult output = LocalProcess.quiet(command, TIMEOUT)
+                .withInput(input.getBytes(StandardCharsets.UTF_8))
                 .run();
-        assertThat(output.exit()).as(output.err()).isZero();
-        return output.out();
+        assertThat(output.exitCode()).as(output.stderr()).isZero();
+        return output.stdout();
     }
 
     @Test
@@ -61,14 +61,14 @@ class RealStartTest {
         List<String> shell = List.of("docker", "exec", "--interactive", host.id(), "sh");
         SshKey key = SshKey.make("alpha");
 
-        run(shell, AGENT);
-        run(shell, StartupScript.of("skep", key));
+        run(shell, FAKE_GUEST_AGENT);
+        run(shell, StartupScript.render("skep", key));
 
         assertThat(run(shell, "cat /root/told")).contains(key.publicLine(), "guest-attributes/skep/host-key");
         String address = host.endpoint().orElseThrow().address();
         assertThat(run(List.of("ssh-keyscan", "-t", "ed25519", address), ""))
                 .contains(key.publicLine().split(" ", -1)[1]);
-        assertThat(run(shell, StartupScript.of("skep", key)))
+        assertThat(run(shell, StartupScript.render("skep", key)))
                 .as("a second boot")
                 .isEmpty();
     }

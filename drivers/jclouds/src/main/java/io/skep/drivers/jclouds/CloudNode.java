@@ -7,26 +7,26 @@ import java.util.Optional;
  * The properties of a cloud machine that skep needs.
  *
  * @param metadata the machine's user metadata or tags
- * @param outer the public IP address
- * @param inner the private IP address
+ * @param publicAddress the public IP address
+ * @param privateAddress the private IP address
  */
 record CloudNode(
         String id,
         String name,
         State state,
         Map<String, String> metadata,
-        Optional<String> outer,
-        Optional<String> inner) {
+        Optional<String> publicAddress,
+        Optional<String> privateAddress) {
 
     /** The lifecycle state of a machine. */
     enum State {
-        COMING,
+        PENDING,
         RUNNING,
         STOPPED,
         FAILED
     }
 
-    String text(String key) {
+    String metadataValue(String key) {
         return metadata.getOrDefault(key, "");
     }
 }

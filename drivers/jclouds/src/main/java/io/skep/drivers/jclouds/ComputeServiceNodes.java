@@ -30,7 +30,7 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
 
     /** Creates a client for a cloud with the credentials in the environment. No request is sent yet. */
     static NodeService open(JcloudsProvider provider, Optional<String> endpoint, Map<String, String> environment) {
-        SilentLoggingModule.keep();
+        SilentLoggingModule.disableLogging();
         Properties properties = provider.properties(environment);
         // After a gateway error, jclouds would repeat the create request and get a second machine.
         properties.setProperty(Constants.PROPERTY_MAX_RETRIES, "0");
@@ -40,7 +40,7 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
                 .overrides(properties);
         endpoint.or(() -> provider.endpoint(environment)).ifPresent(builder::endpoint);
         return new ComputeServiceNodes(
-                provider, builder.buildView(ComputeServiceContext.class).getComputeService(), UserDataOption.OF_CLOUDS);
+                provider, builder.buildView(ComputeServiceContext.class).getComputeService(), UserDataOption.DEFAULT);
     }
 
     @Override
@@ -48,7 +48,7 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
         try {
             List<CloudNode> nodes = service.listNodesDetailsMatching(node -> true).stream()
                     .filter(node -> node.getStatus() != NodeMetadata.Status.TERMINATED)
-                    .map(ComputeServiceNodes::read)
+                    .map(ComputeServiceNodes::toCloudNode)
                     .toList();
             // jclouds turns a 404 into an empty list. Every cloud has hardware profiles, so use them to detect that
             // case.
@@ -58,12 +58,12 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
                         false);
             }
             return nodes;
-        } catch (RuntimeException failed) {
-            throw JcloudsErrors.of(provider, "list its machines", failed);
+        } catch (RuntimeException e) {
+            throw JcloudsErrors.translate(provider, "list its machines", e);
         }
     }
 
-    private static CloudNode read(NodeMetadata node) {
+    private static CloudNode toCloudNode(NodeMetadata node) {
         return new CloudNode(
                 node.getId(),
                 Optional.ofNullable(node.getName()).orElse(""),
@@ -71,7 +71,7 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
                     case RUNNING -> CloudNode.State.RUNNING;
                     case SUSPENDED -> CloudNode.State.STOPPED;
                     case ERROR, TERMINATED -> CloudNode.State.FAILED;
-                    case PENDING, UNRECOGNIZED -> CloudNode.State.COMING;
+                    case PENDING, UNRECOGNIZED -> CloudNode.State.PENDING;
                 },
                 Map.copyOf(node.getUserMetadata()),
                 node.getPublicAddresses().stream().findFirst(),
@@ -79,7 +79,7 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
     }
 
     @Override
-    public void make(String name, Map<String, String> metadata, String userData, JcloudsSettings settings)
+    public void create(String name, Map<String, String> metadata, String userData, JcloudsSettings settings)
             throws RemoteException {
         try {
             TemplateOptions options = service.templateOptions()
@@ -93,14 +93,14 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
             if (!settings.texts("networks").isEmpty()) {
                 options.networks(settings.texts("networks"));
             }
-            userDataOption.tell(options, userData);
+            userDataOption.setUserData(options, userData);
             service.createNodesInGroup(
                     "skep", 1, template(settings).options(options).build());
-        } catch (RunNodesException | RuntimeException failed) {
-            if (failed instanceof UserError wrong) {
-                throw wrong;
+        } catch (RunNodesException | RuntimeException e) {
+            if (e instanceof UserError userError) {
+                throw userError;
             }
-            throw JcloudsErrors.of(provider, "create machine " + name, failed);
+            throw JcloudsErrors.translate(provider, "create machine " + name, e);
         }
     }
 
@@ -108,10 +108,10 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
         TemplateBuilder template = service.templateBuilder();
         settings.text("region").ifPresent(template::locationId);
         String image = settings.text("image").orElse("");
-        template.fromImage(chosen("image", image, service.listImages()));
+        template.fromImage(select("image", image, service.listImages()));
         Optional<String> hardware = settings.text("hardware");
         if (hardware.isPresent()) {
-            template.fromHardware(chosen("hardware", hardware.get(), service.listHardwareProfiles()));
+            template.fromHardware(select("hardware", hardware.get(), service.listHardwareProfiles()));
         } else {
             template.smallest().minCores(settings.cpus()).minRam(settings.memoryInMegabytes());
         }
@@ -122,26 +122,26 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
      * Returns the candidate that matches the given ID, name or name pattern. If several match, returns the one whose
      * name sorts last.
      */
-    private static <T extends ComputeMetadata> T chosen(String kind, String written, Set<T> all) {
-        Pattern pattern = Pattern.compile("\\Q" + written.replace("*", "\\E.*\\Q") + "\\E");
-        return all.stream()
-                .filter(each -> written.equals(each.getId())
-                        || written.equals(each.getProviderId())
-                        || (each.getName() != null
-                                && pattern.matcher(each.getName()).matches()))
+    private static <T extends ComputeMetadata> T select(String kind, String selector, Set<T> candidates) {
+        Pattern pattern = Pattern.compile("\\Q" + selector.replace("*", "\\E.*\\Q") + "\\E");
+        return candidates.stream()
+                .filter(candidate -> selector.equals(candidate.getId())
+                        || selector.equals(candidate.getProviderId())
+                        || (candidate.getName() != null
+                                && pattern.matcher(candidate.getName()).matches()))
                 .max(Comparator.comparing(
-                        each -> Optional.ofNullable(each.getName()).orElse("")))
-                .orElseThrow(() -> new UserError("The cloud has no " + kind + " that matches \"" + written + "\"."));
+                        candidate -> Optional.ofNullable(candidate.getName()).orElse("")))
+                .orElseThrow(() -> new UserError("The cloud has no " + kind + " that matches \"" + selector + "\"."));
     }
 
     @Override
     public void start(String id) throws RemoteException {
         try {
-            if (!startedOnNova(id)) {
+            if (!startIfShutOffOnNova(id)) {
                 service.resumeNode(id);
             }
-        } catch (RuntimeException failed) {
-            throw JcloudsErrors.of(provider, "start machine " + id, failed);
+        } catch (RuntimeException e) {
+            throw JcloudsErrors.translate(provider, "start machine " + id, e);
         }
     }
 
@@ -149,17 +149,17 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
      * Starts the server if it is a Nova server that is shut off, and returns whether it did. jclouds treats such a
      * server as suspended, but Nova refuses to resume it.
      */
-    private boolean startedOnNova(String id) {
+    private boolean startIfShutOffOnNova(String id) {
         if (!(service.templateOptions() instanceof NovaTemplateOptions)) {
             return false;
         }
-        RegionAndId server = RegionAndId.fromSlashEncoded(id);
-        ServerApi servers = service.getContext().unwrapApi(NovaApi.class).getServerApi(server.getRegion());
-        Server now = servers.get(server.getId());
-        if (now == null || now.getStatus() != Server.Status.SHUTOFF) {
+        RegionAndId serverId = RegionAndId.fromSlashEncoded(id);
+        ServerApi servers = service.getContext().unwrapApi(NovaApi.class).getServerApi(serverId.getRegion());
+        Server current = servers.get(serverId.getId());
+        if (current == null || current.getStatus() != Server.Status.SHUTOFF) {
             return false;
         }
-        servers.start(server.getId());
+        servers.start(serverId.getId());
         return true;
     }
 
@@ -167,8 +167,8 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
     public void destroy(String id) throws RemoteException {
         try {
             service.destroyNode(id);
-        } catch (RuntimeException failed) {
-            throw JcloudsErrors.of(provider, "destroy machine " + id, failed);
+        } catch (RuntimeException e) {
+            throw JcloudsErrors.translate(provider, "destroy machine " + id, e);
         }
     }
 }

@@ -21,7 +21,7 @@ import java.util.function.BiFunction;
  */
 public final class JcloudsDriver implements Driver {
 
-    private record Place(JcloudsProvider provider, Optional<String> endpoint) {
+    private record CloudKey(JcloudsProvider provider, Optional<String> endpoint) {
         /** Returns the name of this cloud's SSH key, which is safe to use as a file name. */
         String keyName() {
             return (provider.id() + endpoint.map(url -> "-" + url).orElse("")).replaceAll("[^A-Za-z0-9.]+", "-");
@@ -29,8 +29,8 @@ public final class JcloudsDriver implements Driver {
     }
 
     private final Map<String, String> environment;
-    private final BiFunction<JcloudsProvider, Optional<String>, NodeService> opening;
-    private final Map<Place, JcloudsHosts> clouds = new ConcurrentHashMap<>();
+    private final BiFunction<JcloudsProvider, Optional<String>, NodeService> nodeServiceFactory;
+    private final Map<CloudKey, JcloudsHosts> hostsByCloud = new ConcurrentHashMap<>();
 
     /** Creates a driver that uses the credentials in the process environment. */
     public JcloudsDriver() {
@@ -41,9 +41,9 @@ public final class JcloudsDriver implements Driver {
         this(environment, (provider, endpoint) -> ComputeServiceNodes.open(provider, endpoint, environment));
     }
 
-    JcloudsDriver(Map<String, String> environment, BiFunction<JcloudsProvider, Optional<String>, NodeService> opening) {
+    JcloudsDriver(Map<String, String> environment, BiFunction<JcloudsProvider, Optional<String>, NodeService> nodeServiceFactory) {
         this.environment = environment;
-        this.opening = opening;
+        this.nodeServiceFactory = nodeServiceFactory;
     }
 
     @Override
@@ -63,7 +63,7 @@ public final class JcloudsDriver implements Driver {
 
     @Override
     public List<String> problems(Entries settings) {
-        return JcloudsSettings.problems(settings);
+        return JcloudsSettings.validate(settings);
     }
 
     @Override
@@ -74,17 +74,17 @@ public final class JcloudsDriver implements Driver {
     /** Queries every cloud for which the environment has credentials. */
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        List<Tagged> ours = new ArrayList<>();
+        List<Tagged> hosts = new ArrayList<>();
         for (JcloudsProvider provider : JcloudsProvider.values()) {
-            if (provider.usable(environment)) {
+            if (provider.hasCredentials(environment)) {
                 try {
-                    ours.addAll(hosts(new Place(provider, Optional.empty())).ours(site));
-                } catch (RemoteException failed) {
-                    site.say(String.valueOf(failed.getMessage()));
+                    hosts.addAll(hosts(new CloudKey(provider, Optional.empty())).listHosts(site));
+                } catch (RemoteException e) {
+                    site.say(String.valueOf(e.getMessage()));
                 }
             }
         }
-        return ours;
+        return hosts;
     }
 
     @Override
@@ -99,11 +99,11 @@ public final class JcloudsDriver implements Driver {
 
     private JcloudsHosts hosts(Site site) {
         JcloudsSettings settings = new JcloudsSettings(site.settings());
-        return hosts(new Place(settings.provider(), settings.text("endpoint")));
+        return hosts(new CloudKey(settings.provider(), settings.text("endpoint")));
     }
 
-    private JcloudsHosts hosts(Place place) {
-        return clouds.computeIfAbsent(
-                place, key -> new JcloudsHosts(opening.apply(key.provider(), key.endpoint()), key.keyName()));
+    private JcloudsHosts hosts(CloudKey cloud) {
+        return hostsByCloud.computeIfAbsent(
+                cloud, key -> new JcloudsHosts(nodeServiceFactory.apply(key.provider(), key.endpoint()), key.keyName()));
     }
 }

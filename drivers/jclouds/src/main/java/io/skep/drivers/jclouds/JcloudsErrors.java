@@ -14,42 +14,42 @@ import org.jclouds.util.Throwables2;
  */
 final class JcloudsErrors {
 
-    private static final int LONGEST = 200;
+    private static final int MAX_BODY_LENGTH = 200;
 
     private JcloudsErrors() {}
 
     /**
      * Returns an exception that describes the failure without exposing secrets.
      *
-     * @param act the action that failed, as shown to the user, such as {@code create machine web}
+     * @param action the action that failed, as shown to the user, such as {@code create machine web}
      */
-    static RemoteException of(JcloudsProvider provider, String act, Exception thrown) {
-        Throwable failed = thrown instanceof RunNodesException many
+    static RemoteException translate(JcloudsProvider provider, String action, Exception thrown) {
+        Throwable cause = thrown instanceof RunNodesException runNodesFailure
                 ? Stream.<Throwable>concat(
-                                many.getExecutionErrors().values().stream(), many.getNodeErrors().values().stream())
+                                runNodesFailure.getExecutionErrors().values().stream(), runNodesFailure.getNodeErrors().values().stream())
                         .findFirst()
                         .orElse(thrown)
                 : thrown;
 
-        String cannot = "Provider " + provider.id() + " could not " + act;
-        if (Throwables2.getFirstThrowableOfType(failed, AuthorizationException.class) != null) {
-            return new RemoteException(cannot + ": it rejected the credentials in the environment", false);
+        String prefix = "Provider " + provider.id() + " could not " + action;
+        if (Throwables2.getFirstThrowableOfType(cause, AuthorizationException.class) != null) {
+            return new RemoteException(prefix + ": it rejected the credentials in the environment", false);
         }
-        HttpResponseException answer = Throwables2.getFirstThrowableOfType(failed, HttpResponseException.class);
-        if (answer != null && answer.getResponse() != null) {
-            int status = answer.getResponse().getStatusCode();
-            String said = answer.getContent() == null ? "" : ": " + shortened(answer.getContent());
-            return new RemoteException(cannot + " (HTTP " + status + ")" + said, status == 429 || status >= 500);
+        HttpResponseException httpFailure = Throwables2.getFirstThrowableOfType(cause, HttpResponseException.class);
+        if (httpFailure != null && httpFailure.getResponse() != null) {
+            int status = httpFailure.getResponse().getStatusCode();
+            String detail = httpFailure.getContent() == null ? "" : ": " + abbreviate(httpFailure.getContent());
+            return new RemoteException(prefix + " (HTTP " + status + ")" + detail, status == 429 || status >= 500);
         }
-        IOException lost = Throwables2.getFirstThrowableOfType(failed, IOException.class);
-        if (lost != null || answer != null) {
-            return new RemoteException(cannot + ": it did not respond", true);
+        IOException ioFailure = Throwables2.getFirstThrowableOfType(cause, IOException.class);
+        if (ioFailure != null || httpFailure != null) {
+            return new RemoteException(prefix + ": it did not respond", true);
         }
-        return new RemoteException(cannot + ": jclouds threw " + failed.getClass().getSimpleName(), false);
+        return new RemoteException(prefix + ": jclouds threw " + cause.getClass().getSimpleName(), false);
     }
 
-    private static String shortened(String said) {
-        String line = said.replaceAll("\\s+", " ").strip();
-        return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "...";
+    private static String abbreviate(String body) {
+        String line = body.replaceAll("\\s+", " ").strip();
+        return line.length() <= MAX_BODY_LENGTH ? line : line.substring(0, MAX_BODY_LENGTH) + "...";
     }
 }

@@ -28,42 +28,42 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  *
  * @param keyName the name of the SSH key for these hosts. Each cloud has its own key, because the key is deleted with
  *     the last host.
- * @param gate creating a machine holds the read lock. Deleting the key takes the write lock, because a machine that is
+ * @param keyLock creating a machine holds the read lock. Deleting the key takes the write lock, because a machine that is
  *     not listed yet may already have been given the key.
  */
-record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock gate) {
+record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
 
     JcloudsHosts(NodeService nodes, String keyName) {
         this(nodes, keyName, new ReentrantReadWriteLock());
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return mine(tag).stream().findFirst().map(node -> found(site, node));
+        return findMachines(tag).stream().findFirst().map(node -> toFound(site, node));
     }
 
-    List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        List<Tagged> ours = new ArrayList<>();
+    List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
+        List<Tagged> hosts = new ArrayList<>();
         for (CloudNode node : nodes.list()) {
-            JcloudsMetadata.read(node)
+            JcloudsMetadata.readTag(node)
                     .filter(tag -> tag.owner().topology().equals(site.owner().topology()))
-                    .ifPresent(tag -> ours.add(new Tagged(tag, found(site, node))));
+                    .ifPresent(tag -> hosts.add(new Tagged(tag, toFound(site, node))));
         }
-        return ours;
+        return hosts;
     }
 
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        List<CloudNode> there = mine(tag);
-        if (there.isEmpty()) {
-            gate.readLock().lockInterruptibly();
+        List<CloudNode> existing = findMachines(tag);
+        if (existing.isEmpty()) {
+            keyLock.readLock().lockInterruptibly();
             try {
-                return found(site, make(site, tag));
+                return toFound(site, createMachine(site, tag));
             } finally {
-                gate.readLock().unlock();
+                keyLock.readLock().unlock();
             }
         }
-        CloudNode node = there.getFirst();
-        if (!key(site).exists()) {
-            throw new UserError("The SSH key for host " + tag.name() + " is missing from " + key(site).file() + ". A machine accepts a new key only when it is created. Restore the file, or replace the host with" + " `skep apply -replace='" + tag.address() + "'`.");
+        CloudNode node = existing.getFirst();
+        if (!loginKey(site).exists()) {
+            throw new UserError("The SSH key for host " + tag.name() + " is missing from " + loginKey(site).file() + ". A machine accepts a new key only when it is created. Restore the file, or replace the host with" + " `skep apply -replace='" + tag.address() + "'`.");
         }
         if (node.state() == CloudNode.State.FAILED) {
             throw new RemoteException(
@@ -73,61 +73,61 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock gate) {
         if (node.state() == CloudNode.State.STOPPED) {
             nodes.start(node.id());
         }
-        return found(site, running(tag));
+        return toFound(site, requireRunning(tag));
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
         for (CloudNode node : nodes.list()) {
-            if (JcloudsMetadata.are(node, tag)) {
+            if (JcloudsMetadata.matches(node, tag)) {
                 nodes.destroy(node.id());
             }
         }
         // Check without the lock first, so that only the last host's removal waits for machines being created.
-        if (noneOf(tag.owner())) {
-            gate.writeLock().lockInterruptibly();
+        if (hasNoMachines(tag.owner())) {
+            keyLock.writeLock().lockInterruptibly();
             try {
-                if (noneOf(tag.owner())) {
-                    key(site).remove();
+                if (hasNoMachines(tag.owner())) {
+                    loginKey(site).remove();
                 }
             } finally {
-                gate.writeLock().unlock();
+                keyLock.writeLock().unlock();
             }
         }
     }
 
-    private boolean noneOf(Ownership owner) throws RemoteException, InterruptedException {
-        return nodes.list().stream().noneMatch(node -> JcloudsMetadata.belongs(node, owner));
+    private boolean hasNoMachines(Ownership owner) throws RemoteException, InterruptedException {
+        return nodes.list().stream().noneMatch(node -> JcloudsMetadata.belongsTo(node, owner));
     }
 
-    private CloudNode make(Site site, HostTag tag) throws RemoteException, InterruptedException {
+    private CloudNode createMachine(Site site, HostTag tag) throws RemoteException, InterruptedException {
         JcloudsSettings settings = new JcloudsSettings(site.settings());
         SshKey hostKey = SshKey.make(tag.name());
-        TreeMap<String, String> metadata = new TreeMap<>(Values.textMapOf(settings.written(), "metadata"));
-        settings.lasting().forEach((name, text) -> metadata.put(JcloudsMetadata.SETTING + name, text));
+        TreeMap<String, String> metadata = new TreeMap<>(Values.textMapOf(settings.values(), "metadata"));
+        settings.storableSettings().forEach((name, text) -> metadata.put(JcloudsMetadata.SETTING_PREFIX + name, text));
         metadata.putAll(JcloudsMetadata.of(tag));
         metadata.put(JcloudsMetadata.HOST_KEY, hostKey.publicLine());
-        CloudInit init =
-                new CloudInit(tag.name(), settings.user(), hostKey, key(site).ensure());
-        String userData = settings.text("user_data").map(init::userData).orElseGet(init::userData);
+        CloudInit cloudInit =
+                new CloudInit(tag.name(), settings.user(), hostKey, loginKey(site).ensure());
+        String userData = settings.text("user_data").map(cloudInit::userData).orElseGet(cloudInit::userData);
         try {
-            nodes.make(JcloudsMetadata.nameOf(tag), metadata, userData, settings);
-        } catch (RemoteException lost) {
+            nodes.create(JcloudsMetadata.machineName(tag), metadata, userData, settings);
+        } catch (RemoteException e) {
             // The machine may have been created even though the response was lost.
-            if (!lost.open() || mine(tag).isEmpty()) {
-                throw lost;
+            if (!e.open() || findMachines(tag).isEmpty()) {
+                throw e;
             }
         }
-        return running(tag);
+        return requireRunning(tag);
     }
 
-    private CloudNode running(HostTag tag) throws RemoteException, InterruptedException {
-        List<CloudNode> there = mine(tag);
-        if (there.isEmpty() || there.getFirst().state() != CloudNode.State.RUNNING) {
+    private CloudNode requireRunning(HostTag tag) throws RemoteException, InterruptedException {
+        List<CloudNode> existing = findMachines(tag);
+        if (existing.isEmpty() || existing.getFirst().state() != CloudNode.State.RUNNING) {
             throw new RemoteException(
                     "The machine of host " + tag.name() + " is not running yet. Run `skep apply` again to continue waiting.",
                     true);
         }
-        return there.getFirst();
+        return existing.getFirst();
     }
 
     /**
@@ -135,45 +135,45 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock gate) {
      *
      * @throws ForeignHost if another machine has the host's machine name
      */
-    private List<CloudNode> mine(HostTag tag) throws RemoteException, InterruptedException {
-        List<CloudNode> all = nodes.list();
-        List<CloudNode> mine = all.stream().filter(node -> JcloudsMetadata.are(node, tag)).toList();
-        String name = JcloudsMetadata.nameOf(tag);
-        for (CloudNode node : all) {
-            if (node.name().equals(name) && !JcloudsMetadata.are(node, tag)) {
-                throw new ForeignHost("Machine " + name + " (" + node.id() + ") already exists, and " + JcloudsMetadata.whose(node) + ". Delete it in the cloud's console, or rename this host.");
+    private List<CloudNode> findMachines(HostTag tag) throws RemoteException, InterruptedException {
+        List<CloudNode> allNodes = nodes.list();
+        List<CloudNode> matching = allNodes.stream().filter(node -> JcloudsMetadata.matches(node, tag)).toList();
+        String name = JcloudsMetadata.machineName(tag);
+        for (CloudNode node : allNodes) {
+            if (node.name().equals(name) && !JcloudsMetadata.matches(node, tag)) {
+                throw new ForeignHost("Machine " + name + " (" + node.id() + ") already exists, and " + JcloudsMetadata.describeOwner(node) + ". Delete it in the cloud's console, or rename this host.");
             }
         }
-        return mine;
+        return matching;
     }
 
-    private Found found(Site site, CloudNode node) {
-        Optional<String> reached = node.outer().or(node::inner);
-        Entries settings = settings(node);
+    private Found toFound(Site site, CloudNode node) {
+        Optional<String> sshAddress = node.publicAddress().or(node::privateAddress);
+        Entries settings = storedSettings(node);
         String user = Values.textOf(settings, "user").orElseGet(() -> new JcloudsSettings(Entries.NONE).user());
-        Optional<Endpoint> endpoint = reached.filter(address -> node.state() == CloudNode.State.RUNNING)
+        Optional<Endpoint> endpoint = sshAddress.filter(address -> node.state() == CloudNode.State.RUNNING)
                 .map(address -> new Endpoint(
                         address,
                         22,
                         user,
-                        Optional.of(key(site).file().toAbsolutePath()),
-                        new HostTrust.PublicKey(node.text(JcloudsMetadata.HOST_KEY))));
-        Optional<String> privately = node.outer().isPresent() && endpoint.isPresent() ? node.inner() : Optional.empty();
-        return new Found(node.id(), endpoint.isPresent() && key(site).exists(), endpoint, privately, settings);
+                        Optional.of(loginKey(site).file().toAbsolutePath()),
+                        new HostTrust.PublicKey(node.metadataValue(JcloudsMetadata.HOST_KEY))));
+        Optional<String> privateAddress = node.publicAddress().isPresent() && endpoint.isPresent() ? node.privateAddress() : Optional.empty();
+        return new Found(node.id(), endpoint.isPresent() && loginKey(site).exists(), endpoint, privateAddress, settings);
     }
 
-    private static Entries settings(CloudNode node) {
+    private static Entries storedSettings(CloudNode node) {
         TreeMap<String, Value> settings = new TreeMap<>();
         node.metadata().forEach((key, text) -> {
-            if (key.startsWith(JcloudsMetadata.SETTING)) {
-                String name = key.substring(JcloudsMetadata.SETTING.length());
-                settings.put(name, JcloudsSettings.read(name, text));
+            if (key.startsWith(JcloudsMetadata.SETTING_PREFIX)) {
+                String name = key.substring(JcloudsMetadata.SETTING_PREFIX.length());
+                settings.put(name, JcloudsSettings.parseStored(name, text));
             }
         });
         return new Entries(settings);
     }
 
-    private LoginKey key(Site site) {
+    private LoginKey loginKey(Site site) {
         return new LoginKey(site, keyName);
     }
 }

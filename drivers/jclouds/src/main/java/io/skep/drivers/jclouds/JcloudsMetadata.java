@@ -11,7 +11,7 @@ final class JcloudsMetadata {
 
     static final String HOST = "io.skep.host";
     static final String HOST_KEY = "io.skep.host-key";
-    static final String SETTING = "io.skep.set.";
+    static final String SETTING_PREFIX = "io.skep.set.";
 
     private JcloudsMetadata() {}
 
@@ -28,38 +28,38 @@ final class JcloudsMetadata {
     }
 
     /** Returns the name of a host's machine. No other machine may have that name. */
-    static String nameOf(HostTag tag) {
+    static String machineName(HostTag tag) {
         return tag.owner().topology() + "-" + tag.name();
     }
 
-    static boolean belongs(CloudNode node, Ownership owner) {
-        return node.text(Ownership.TOPOLOGY_LABEL).equals(owner.topology())
-                && node.text(Ownership.LINEAGE_LABEL).equals(owner.lineage());
+    static boolean belongsTo(CloudNode node, Ownership owner) {
+        return node.metadataValue(Ownership.TOPOLOGY_LABEL).equals(owner.topology())
+                && node.metadataValue(Ownership.LINEAGE_LABEL).equals(owner.lineage());
     }
 
-    static boolean are(CloudNode node, HostTag tag) {
-        return belongs(node, tag.owner())
-                && node.text(Ownership.ADDRESS_LABEL).equals(tag.address().toString());
+    static boolean matches(CloudNode node, HostTag tag) {
+        return belongsTo(node, tag.owner())
+                && node.metadataValue(Ownership.ADDRESS_LABEL).equals(tag.address().toString());
     }
 
     /** Reads the host tag from a machine's metadata. Returns empty if the machine is not tagged as a host. */
-    static Optional<HostTag> read(CloudNode node) {
-        if (node.text(Ownership.LINEAGE_LABEL).isEmpty() || node.text(HOST).isEmpty()) {
+    static Optional<HostTag> readTag(CloudNode node) {
+        if (node.metadataValue(Ownership.LINEAGE_LABEL).isEmpty() || node.metadataValue(HOST).isEmpty()) {
             return Optional.empty();
         }
         try {
-            Ownership owner = new Ownership(node.text(Ownership.TOPOLOGY_LABEL), node.text(Ownership.LINEAGE_LABEL));
-            return Optional.of(new HostTag(owner, Address.parse(node.text(Ownership.ADDRESS_LABEL)), node.text(HOST)));
-        } catch (IllegalArgumentException othersMark) {
+            Ownership owner = new Ownership(node.metadataValue(Ownership.TOPOLOGY_LABEL), node.metadataValue(Ownership.LINEAGE_LABEL));
+            return Optional.of(new HostTag(owner, Address.parse(node.metadataValue(Ownership.ADDRESS_LABEL)), node.metadataValue(HOST)));
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     /** Describes the apparent owner of a machine, for use in error messages. */
-    static String whose(CloudNode node) {
-        return node.text(Ownership.TOPOLOGY_LABEL).isEmpty()
+    static String describeOwner(CloudNode node) {
+        return node.metadataValue(Ownership.TOPOLOGY_LABEL).isEmpty()
                 ? "skep did not create it"
-                : "it belongs to " + node.text(Ownership.ADDRESS_LABEL) + " of topology \""
-                        + node.text(Ownership.TOPOLOGY_LABEL) + "\" with lineage " + node.text(Ownership.LINEAGE_LABEL);
+                : "it belongs to " + node.metadataValue(Ownership.ADDRESS_LABEL) + " of topology \""
+                        + node.metadataValue(Ownership.TOPOLOGY_LABEL) + "\" with lineage " + node.metadataValue(Ownership.LINEAGE_LABEL);
     }
 }

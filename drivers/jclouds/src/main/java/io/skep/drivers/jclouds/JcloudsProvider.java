@@ -54,7 +54,7 @@ enum JcloudsProvider {
         return Arrays.stream(values()).map(JcloudsProvider::id).toList();
     }
 
-    static JcloudsProvider named(String id) {
+    static JcloudsProvider fromId(String id) {
         return Arrays.stream(values())
                 .filter(provider -> provider.id.equals(id))
                 .findFirst()
@@ -62,7 +62,7 @@ enum JcloudsProvider {
     }
 
     /** Returns whether the environment sets every variable that this provider's credentials require. */
-    boolean usable(Map<String, String> environment) {
+    boolean hasCredentials(Map<String, String> environment) {
         List<String> variables = new ArrayList<>(propertyVariables().values());
         variables.addAll(List.of(identity, credential, endpoint));
         variables.removeIf(variable -> variable.isEmpty() || variable.equals("OS_PROJECT_DOMAIN_NAME"));
@@ -71,30 +71,30 @@ enum JcloudsProvider {
     }
 
     String identity(Map<String, String> environment) {
-        String name = needed(environment, identity);
+        String name = requireVariable(environment, identity);
         return this == OPENSTACK ? environment.getOrDefault("OS_USER_DOMAIN_NAME", "Default") + ":" + name : name;
     }
 
     String credential(Map<String, String> environment) {
-        return needed(environment, credential);
+        return requireVariable(environment, credential);
     }
 
     /** Returns the API endpoint from the environment, or empty if jclouds has a built-in endpoint for this provider. */
     Optional<String> endpoint(Map<String, String> environment) {
-        return endpoint.isEmpty() ? Optional.empty() : Optional.of(needed(environment, endpoint));
+        return endpoint.isEmpty() ? Optional.empty() : Optional.of(requireVariable(environment, endpoint));
     }
 
     Properties properties(Map<String, String> environment) {
-        Properties given = new Properties();
-        propertyVariables().forEach((property, variable) -> given.setProperty(property, needed(environment, variable)));
+        Properties overrides = new Properties();
+        propertyVariables().forEach((property, variable) -> overrides.setProperty(property, requireVariable(environment, variable)));
         if (this == OPENSTACK) {
-            given.setProperty("jclouds.keystone.version", "3");
-            given.setProperty("jclouds.keystone.scope", "project:" + needed(environment, "OS_PROJECT_NAME"));
+            overrides.setProperty("jclouds.keystone.version", "3");
+            overrides.setProperty("jclouds.keystone.scope", "project:" + requireVariable(environment, "OS_PROJECT_NAME"));
         }
-        return given;
+        return overrides;
     }
 
-    private String needed(Map<String, String> environment, String variable) {
+    private String requireVariable(Map<String, String> environment, String variable) {
         String value = environment.getOrDefault(variable, "");
         if (value.isBlank() && variable.equals("OS_PROJECT_DOMAIN_NAME")) {
             return "Default";

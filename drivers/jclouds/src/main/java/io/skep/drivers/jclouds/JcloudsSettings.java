@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The schema of the {@code driver "jclouds" {}} block, and typed access to its values. */
-record JcloudsSettings(Entries written) {
+record JcloudsSettings(Entries values) {
 
-    private static final String USUAL_USER = "skep";
-    private static final Type TEXTS = new Type.ListOf(new Type.Text(), false);
+    private static final String DEFAULT_USER = "skep";
+    private static final Type TEXT_SET = new Type.ListOf(new Type.Text(), false);
 
     static final Schema SCHEMA = Schema.of(
             required("provider", new Type.OneOf(JcloudsProvider.ids()), "The jclouds provider or API ID.")
@@ -43,9 +43,9 @@ record JcloudsSettings(Entries written) {
                     .replacing(),
             optional("memory", new Type.Size(), "Minimum memory, if hardware is not set.")
                     .replacing(),
-            optional("networks", TEXTS, "IDs of the networks to attach. Default: chosen by the cloud."),
-            optional("security_groups", TEXTS, "Existing security groups that allow SSH. This driver creates none."),
-            defaulted("user", new Type.Text(), Values.text(USUAL_USER), "The SSH user; created if the image lacks it.")
+            optional("networks", TEXT_SET, "IDs of the networks to attach. Default: chosen by the cloud."),
+            optional("security_groups", TEXT_SET, "Existing security groups that allow SSH. This driver creates none."),
+            defaulted("user", new Type.Text(), Values.text(DEFAULT_USER), "The SSH user; created if the image lacks it.")
                     .replacing(),
             optional(
                     "user_data",
@@ -55,27 +55,27 @@ record JcloudsSettings(Entries written) {
                     "metadata", new Type.MapOf(new Type.Text(), true), "Metadata or tags, in addition to skep's own."));
 
     Optional<String> text(String name) {
-        return Values.textOf(written, name);
+        return Values.textOf(values, name);
     }
 
     JcloudsProvider provider() {
-        return JcloudsProvider.named(text("provider").orElse(""));
+        return JcloudsProvider.fromId(text("provider").orElse(""));
     }
 
     List<String> texts(String name) {
-        return Values.textsOf(written, name);
+        return Values.textsOf(values, name);
     }
 
     String user() {
-        return text("user").orElse(USUAL_USER);
+        return text("user").orElse(DEFAULT_USER);
     }
 
     int cpus() {
-        return Values.longOf(written, "cpus").orElse(1L).intValue();
+        return Values.longOf(values, "cpus").orElse(1L).intValue();
     }
 
     int memoryInMegabytes() {
-        return Values.longOf(written, "memory")
+        return Values.longOf(values, "memory")
                 .map(bytes -> (bytes + (1 << 20) - 1) >> 20)
                 .orElse(1L)
                 .intValue();
@@ -85,25 +85,25 @@ record JcloudsSettings(Entries written) {
      * Returns the non-secret settings that force replacement when they change. They are stored in the machine's
      * metadata so that a lost state can be recovered.
      */
-    Map<String, String> lasting() {
-        TreeMap<String, String> lasting = new TreeMap<>();
+    Map<String, String> storableSettings() {
+        TreeMap<String, String> storable = new TreeMap<>();
         for (Attribute attribute : SCHEMA.attributes()) {
-            if (attribute.replaces() && !(written.get(attribute.name()) instanceof Value.Secret)) {
-                text(attribute.name()).ifPresent(text -> lasting.put(attribute.name(), text));
+            if (attribute.replaces() && !(values.get(attribute.name()) instanceof Value.Secret)) {
+                text(attribute.name()).ifPresent(text -> storable.put(attribute.name(), text));
             }
         }
-        return lasting;
+        return storable;
     }
 
-    /** Parses a value returned by {@link #lasting}. */
-    static Value read(String name, String text) {
-        boolean number = name.equals("cpus") || name.equals("memory");
-        return number ? Numeric.spelled(text) : Values.text(text);
+    /** Parses a value returned by {@link #storableSettings}. */
+    static Value parseStored(String name, String text) {
+        boolean numeric = name.equals("cpus") || name.equals("memory");
+        return numeric ? Numeric.spelled(text) : Values.text(text);
     }
 
-    static List<String> problems(Entries settings) {
-        boolean both = !(settings.get("hardware") instanceof Value.Nothing)
+    static List<String> validate(Entries settings) {
+        boolean conflicting = !(settings.get("hardware") instanceof Value.Nothing)
                 && !(settings.get("cpus") instanceof Value.Nothing && settings.get("memory") instanceof Value.Nothing);
-        return both ? List.of("hardware already determines cpus and memory. Set either hardware, or cpus and memory.") : List.of();
+        return conflicting ? List.of("hardware already determines cpus and memory. Set either hardware, or cpus and memory.") : List.of();
     }
 }

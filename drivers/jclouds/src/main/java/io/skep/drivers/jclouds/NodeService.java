@@ -11,7 +11,7 @@ interface NodeService {
     List<CloudNode> list() throws RemoteException, InterruptedException;
 
     /** Creates a machine and waits until it is running. */
-    void make(String name, Map<String, String> metadata, String userData, JcloudsSettings settings)
+    void create(String name, Map<String, String> metadata, String userData, JcloudsSettings settings)
             throws RemoteException, InterruptedException;
 
     /** Starts a stopped machine. */

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 final class SilentLoggingModule {
 
     /** Strong references to the loggers. An unreferenced logger is garbage collected and loses its level. */
-    private static final List<Logger> SILENT =
+    private static final List<Logger> LOGGERS =
             Stream.of("jclouds", "org.jclouds").map(Logger::getLogger).toList();
 
     private SilentLoggingModule() {}
 
     /** Turns the jclouds loggers off. Must be called before a client is created. */
-    static void keep() {
-        SILENT.forEach(logger -> logger.setLevel(Level.OFF));
+    static void disableLogging() {
+        LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));
     }
 }

@@ -11,11 +11,11 @@ import org.jclouds.openstack.nova.v2_0.compute.options.NovaTemplateOptions;
 interface UserDataOption {
 
     /** The implementation for the clouds listed in {@link JcloudsProvider}. */
-    UserDataOption OF_CLOUDS = (options, userData) -> {
+    UserDataOption DEFAULT = (options, userData) -> {
         byte[] bytes = userData.getBytes(StandardCharsets.UTF_8);
         switch (options) {
             case NovaTemplateOptions nova -> nova.userData(bytes);
-            case CloudStackTemplateOptions stack -> stack.userData(bytes);
+            case CloudStackTemplateOptions cloudStack -> cloudStack.userData(bytes);
             // Azure requires Base64, and jclouds leaves the encoding to its caller.
             case AzureTemplateOptions azure ->
                 azure.customData(Base64.getEncoder().encodeToString(bytes));
@@ -23,5 +23,5 @@ interface UserDataOption {
         }
     };
 
-    void tell(TemplateOptions options, String userData);
+    void setUserData(TemplateOptions options, String userData);
 }

@@ -32,25 +32,25 @@ class JcloudsDriverTest extends DriverContract {
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
+    protected Driver dyingAfter(int mutations) {
         return new JcloudsDriver(
-                Map.of(), (provider, endpoint) -> new DyingNodes(cloud.nodes(), new AtomicInteger(acts)));
+                Map.of(), (provider, endpoint) -> new CrashingNodeService(cloud.nodes(), new AtomicInteger(mutations)));
     }
 
     @Override
     protected int objects() {
-        return cloud.running().size();
+        return cloud.runningNodes().size();
     }
 
     @Override
     protected Object foreign(HostTag tag) throws Exception {
-        cloud.makeByHand(JcloudsMetadata.nameOf(tag));
+        cloud.createUnmanaged(JcloudsMetadata.machineName(tag));
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) {
-        return cloud.running().toString();
+        return cloud.runningNodes().toString();
     }
 
     @Override
@@ -76,26 +76,26 @@ class JcloudsDriverTest extends DriverContract {
     void destroying_the_last_host_keeps_the_ssh_key_for_a_host_being_created() throws Exception {
         create();
         Site site = sites().site(settings());
-        ReentrantReadWriteLock gate = new ReentrantReadWriteLock();
-        FutureTask<String> going = new FutureTask<>(() -> {
-            new JcloudsHosts(cloud.nodes(), "openstack-nova", gate).destroy(site, sites().tag("alpha"));
+        ReentrantReadWriteLock keyLock = new ReentrantReadWriteLock();
+        FutureTask<String> destroyTask = new FutureTask<>(() -> {
+            new JcloudsHosts(cloud.nodes(), "openstack-nova", keyLock).destroy(site, sites().tag("alpha"));
             return "gone";
         });
-        NodeService slow = new ComputeServiceNodes(JcloudsProvider.OPENSTACK, cloud.service, (options, userData) -> {
-            Thread.ofPlatform().start(going);
-            while (!going.isDone() && !gate.hasQueuedThreads()) {
+        NodeService slowNodes = new ComputeServiceNodes(JcloudsProvider.OPENSTACK, cloud.service, (options, userData) -> {
+            Thread.ofPlatform().start(destroyTask);
+            while (!destroyTask.isDone() && !keyLock.hasQueuedThreads()) {
                 Thread.onSpinWait();
             }
         });
 
-        new JcloudsHosts(slow, "openstack-nova", gate).create(site, sites().tag("beta"));
+        new JcloudsHosts(slowNodes, "openstack-nova", keyLock).create(site, sites().tag("beta"));
 
-        assertThat(going.get()).isEqualTo("gone");
+        assertThat(destroyTask.get()).isEqualTo("gone");
         assertThat(driver().find(site, sites().tag("beta"))).map(Found::ready).contains(true);
     }
 
     /** A cloud that does not respond. */
-    private record Silent() implements NodeService {
+    private record UnreachableNodeService() implements NodeService {
 
         @Override
         public List<CloudNode> list() throws RemoteException {
@@ -103,7 +103,7 @@ class JcloudsDriverTest extends DriverContract {
         }
 
         @Override
-        public void make(String name, Map<String, String> metadata, String userData, JcloudsSettings settings) {}
+        public void create(String name, Map<String, String> metadata, String userData, JcloudsSettings settings) {}
 
         @Override
         public void start(String id) {}
@@ -115,7 +115,7 @@ class JcloudsDriverTest extends DriverContract {
     @Test
     void an_unreachable_cloud_does_not_hide_the_machines_of_another() throws Exception {
         Found host = create();
-        Map<String, String> both = Map.of(
+        Map<String, String> environment = Map.of(
                 "CLOUDSTACK_KEY", "k",
                 "CLOUDSTACK_SECRET", "s",
                 "CLOUDSTACK_ENDPOINT", "e",
@@ -124,22 +124,22 @@ class JcloudsDriverTest extends DriverContract {
                 "OS_AUTH_URL", "a",
                 "OS_PROJECT_NAME", "n");
         Driver driver = new JcloudsDriver(
-                both, (provider, endpoint) -> provider == JcloudsProvider.OPENSTACK ? cloud.nodes() : new Silent());
+                environment, (provider, endpoint) -> provider == JcloudsProvider.OPENSTACK ? cloud.nodes() : new UnreachableNodeService());
         Site site = sites().site(settings());
-        List<String> unasked = new ArrayList<>();
-        Site listing = new Site(site.owner(), site.folder(), site.ownFolder(), Entries.NONE, unasked::add);
+        List<String> warnings = new ArrayList<>();
+        Site listingSite = new Site(site.owner(), site.folder(), site.ownFolder(), Entries.NONE, warnings::add);
 
-        assertThat(driver.ours(listing)).singleElement().satisfies(tagged -> {
+        assertThat(driver.ours(listingSite)).singleElement().satisfies(tagged -> {
             assertThat(tagged.host().id()).isEqualTo(host.id());
         });
-        assertThat(unasked).containsExactly("CloudStack did not respond");
+        assertThat(warnings).containsExactly("CloudStack did not respond");
     }
 
     @Test
     void a_missing_environment_variable_is_reported_with_the_command_to_set_it() {
         Driver driver = new JcloudsDriver(Map.of("CLOUDSTACK_KEY", "k"));
-        Map<String, Value> stack = Map.of("provider", Values.text("cloudstack"));
-        assertThatThrownBy(() -> driver.find(sites().site(stack), sites().tag("alpha")))
+        Map<String, Value> cloudStackSettings = Map.of("provider", Values.text("cloudstack"));
+        assertThatThrownBy(() -> driver.find(sites().site(cloudStackSettings), sites().tag("alpha")))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("export CLOUDSTACK_SECRET=...");
     }

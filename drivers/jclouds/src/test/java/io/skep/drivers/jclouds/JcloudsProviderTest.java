@@ -24,7 +24,7 @@ class JcloudsProviderTest {
     private static final String SECRET = "secret-word";
 
     /** An endpoint on which nothing listens. */
-    private static final String NOWHERE = "http://127.0.0.1:1/";
+    private static final String UNREACHABLE_ENDPOINT = "http://127.0.0.1:1/";
 
     private static Map<String, String> environment() {
         Map<String, String> environment = new TreeMap<>();
@@ -41,18 +41,18 @@ class JcloudsProviderTest {
         for (String variable : new String[] {"AZURE_CLIENT_SECRET", "CLOUDSTACK_SECRET", "OS_PASSWORD", "OS_API_KEY"}) {
             environment.put(variable, SECRET);
         }
-        environment.put("CLOUDSTACK_ENDPOINT", NOWHERE);
-        environment.put("OS_AUTH_URL", NOWHERE);
+        environment.put("CLOUDSTACK_ENDPOINT", UNREACHABLE_ENDPOINT);
+        environment.put("OS_AUTH_URL", UNREACHABLE_ENDPOINT);
         return environment;
     }
 
     @ParameterizedTest
     @EnumSource
     void every_provider_opens_and_accepts_user_data(JcloudsProvider provider) {
-        assertThat(provider.usable(environment())).isTrue();
+        assertThat(provider.hasCredentials(environment())).isTrue();
         ComputeServiceNodes nodes = (ComputeServiceNodes) ComputeServiceNodes.open(provider, Optional.empty(), environment());
         TemplateOptions options = nodes.service().templateOptions();
-        nodes.userDataOption().tell(options, "#cloud-config");
+        nodes.userDataOption().setUserData(options, "#cloud-config");
         assertThat(options).isNotEqualTo(nodes.service().templateOptions());
     }
 
@@ -60,23 +60,23 @@ class JcloudsProviderTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "AZURE")
     void an_unreachable_cloud_fails_the_listing_without_leaking_secrets(JcloudsProvider provider) {
-        ByteArrayOutputStream written = new ByteArrayOutputStream();
-        PrintStream usual = System.err;
-        Handler handler = new StreamHandler(written, new SimpleFormatter());
+        ByteArrayOutputStream captured = new ByteArrayOutputStream();
+        PrintStream originalErr = System.err;
+        Handler handler = new StreamHandler(captured, new SimpleFormatter());
         Logger.getLogger("").addHandler(handler);
-        System.setErr(new PrintStream(written, true, StandardCharsets.UTF_8));
+        System.setErr(new PrintStream(captured, true, StandardCharsets.UTF_8));
         try {
-            NodeService nodes = ComputeServiceNodes.open(provider, Optional.of(NOWHERE), environment());
+            NodeService nodes = ComputeServiceNodes.open(provider, Optional.of(UNREACHABLE_ENDPOINT), environment());
             assertThatThrownBy(nodes::list)
                     .isInstanceOf(RemoteException.class)
                     .hasMessageContaining(provider.id())
                     .hasMessageNotContaining(SECRET)
                     .hasNoCause();
         } finally {
-            System.setErr(usual);
+            System.setErr(originalErr);
             Logger.getLogger("").removeHandler(handler);
             handler.flush();
         }
-        assertThat(written.toString(StandardCharsets.UTF_8)).doesNotContain(SECRET, "jclouds");
+        assertThat(captured.toString(StandardCharsets.UTF_8)).doesNotContain(SECRET, "jclouds");
     }
 }

@@ -27,20 +27,20 @@ class NothingLoadedTest {
                 return super.loadClass(name, resolve);
             }
             synchronized (getClassLoadingLock(name)) {
-                Class<?> known = findLoadedClass(name);
-                return known == null ? define(name) : known;
+                Class<?> loaded = findLoadedClass(name);
+                return loaded == null ? define(name) : loaded;
             }
         }
 
         private Class<?> define(String name) throws ClassNotFoundException {
-            try (InputStream file = getResourceAsStream(name.replace('.', '/') + ".class")) {
-                if (file == null) {
+            try (InputStream stream = getResourceAsStream(name.replace('.', '/') + ".class")) {
+                if (stream == null) {
                     throw new ClassNotFoundException(name);
                 }
-                byte[] content = file.readAllBytes();
-                return defineClass(name, content, 0, content.length);
-            } catch (IOException unreadable) {
-                throw new ClassNotFoundException(name, unreadable);
+                byte[] bytecode = stream.readAllBytes();
+                return defineClass(name, bytecode, 0, bytecode.length);
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
             }
         }
     }
@@ -49,7 +49,7 @@ class NothingLoadedTest {
     void the_driver_describes_itself_without_loading_jclouds() {
         Driver driver = ServiceLoader.load(Driver.class, new WithoutJclouds()).stream()
                 .map(ServiceLoader.Provider::get)
-                .filter(each -> each.name().equals("jclouds"))
+                .filter(candidate -> candidate.name().equals("jclouds"))
                 .findFirst()
                 .orElseThrow();
         assertThat(driver.getClass()).isNotEqualTo(JcloudsDriver.class);

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Runs the driver contract through jclouds' full OpenStack implementation, against a mock HTTP server. */
 class NovaTest extends DriverContract {
-    private final Nova nova = new Nova();
+    private final FakeNovaServer nova = new FakeNovaServer();
     private final NodeService nodes = ComputeServiceNodes.open(JcloudsProvider.OPENSTACK, Optional.empty(), nova.environment());
 
     NovaTest() throws IOException {}
@@ -39,8 +39,8 @@ class NovaTest extends DriverContract {
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        return new JcloudsDriver(Map.of(), (_, _) -> new DyingNodes(nodes, new AtomicInteger(acts)));
+    protected Driver dyingAfter(int mutations) {
+        return new JcloudsDriver(Map.of(), (_, _) -> new CrashingNodeService(nodes, new AtomicInteger(mutations)));
     }
 
     @Override
@@ -50,7 +50,7 @@ class NovaTest extends DriverContract {
 
     @Override
     protected Object foreign(HostTag tag) {
-        nova.add(JcloudsMetadata.nameOf(tag));
+        nova.add(JcloudsMetadata.machineName(tag));
         return foreignNow(tag);
     }
 
@@ -80,10 +80,10 @@ class NovaTest extends DriverContract {
     void requests_a_server_with_the_configured_settings() throws Exception {
         create();
 
-        JsonNode asked = nova.asked.getFirst();
-        assertThat(asked.path("flavorRef").asString()).isEqualTo("2");
-        assertThat(asked.at("/security_groups/0/name").asString()).isEqualTo("swarm");
-        assertThat(asked.path("user_data").asString())
+        JsonNode request = nova.createRequests.getFirst();
+        assertThat(request.path("flavorRef").asString()).isEqualTo("2");
+        assertThat(request.at("/security_groups/0/name").asString()).isEqualTo("swarm");
+        assertThat(request.path("user_data").asString())
                 .asBase64Decoded()
                 .asString()
                 .startsWith("#cloud-config\nhostname: alpha");
@@ -91,11 +91,11 @@ class NovaTest extends DriverContract {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 504})
-    void a_lost_response_creates_no_duplicate_server(int heard) throws Exception {
-        nova.losses.add(heard);
+    void a_lost_response_creates_no_duplicate_server(int status) throws Exception {
+        nova.lostResponses.add(status);
 
         assertThat(create().ready()).isTrue();
-        assertThat(nova.asked).hasSize(1);
+        assertThat(nova.createRequests).hasSize(1);
     }
 
     @Test

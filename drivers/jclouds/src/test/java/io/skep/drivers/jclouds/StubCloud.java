@@ -23,13 +23,13 @@ final class StubCloud {
         return new ComputeServiceNodes(JcloudsProvider.OPENSTACK, service, (options, userData) -> {});
     }
 
-    List<NodeMetadata> running() {
+    List<NodeMetadata> runningNodes() {
         return service.listNodesDetailsMatching(node -> node.getStatus() == NodeMetadata.Status.RUNNING).stream()
                 .map(NodeMetadata.class::cast)
                 .toList();
     }
 
-    void makeByHand(String name) throws RunNodesException {
+    void createUnmanaged(String name) throws RunNodesException {
         service.createNodesInGroup(
                 "hand", 1, TemplateOptions.Builder.nodeNames(List.of(name)).inboundPorts());
     }

@@ -9,31 +9,31 @@ import java.util.regex.Pattern;
  */
 record HostPatterns(List<String> patterns) {
 
-    boolean match(String host) {
-        boolean found = false;
+    boolean matchesHost(String host) {
+        boolean matched = false;
         for (String pattern : patterns) {
             boolean negated = pattern.startsWith("!");
             if (matches(negated ? pattern.substring(1) : pattern, host)) {
                 if (negated) {
                     return false;
                 }
-                found = true;
+                matched = true;
             }
         }
-        return found;
+        return matched;
     }
 
     /** Returns whether the text matches a pattern with the wildcards {@code *} and {@code ?}. */
     static boolean matches(String pattern, String text) {
-        StringBuilder expression = new StringBuilder();
+        StringBuilder regex = new StringBuilder();
         pattern.codePoints()
-                .forEach(letter -> expression.append(
-                        switch (letter) {
+                .forEach(codePoint -> regex.append(
+                        switch (codePoint) {
                             case '*' -> ".*";
                             case '?' -> ".";
-                            default -> Pattern.quote(Character.toString(letter));
+                            default -> Pattern.quote(Character.toString(codePoint));
                         }));
-        return Pattern.compile(expression.toString(), Pattern.DOTALL)
+        return Pattern.compile(regex.toString(), Pattern.DOTALL)
                 .matcher(text)
                 .matches();
     }

@@ -17,35 +17,35 @@ final class IncludedFiles {
     private IncludedFiles() {}
 
     /** Returns the existing files that match the path. An empty result is not an error. */
-    static List<Path> of(Path path) {
+    static List<Path> expand(Path path) {
         Path root = path.getRoot();
-        List<Path> found = root == null ? List.of() : List.of(root);
-        for (Path part : path) {
+        List<Path> matches = root == null ? List.of() : List.of(root);
+        for (Path segment : path) {
             List<Path> next = new ArrayList<>();
-            found.forEach(folder -> next.addAll(within(folder, part.toString())));
-            found = next;
+            matches.forEach(directory -> next.addAll(expandSegment(directory, segment.toString())));
+            matches = next;
         }
-        return found.stream().filter(Files::isRegularFile).toList();
+        return matches.stream().filter(Files::isRegularFile).toList();
     }
 
-    private static List<Path> within(Path folder, String part) {
-        if (part.indexOf('*') < 0 && part.indexOf('?') < 0) {
-            Path one = folder.resolve(part);
-            return Files.exists(one) ? List.of(one) : List.of();
+    private static List<Path> expandSegment(Path directory, String segment) {
+        if (segment.indexOf('*') < 0 && segment.indexOf('?') < 0) {
+            Path child = directory.resolve(segment);
+            return Files.exists(child) ? List.of(child) : List.of();
         }
-        if (!Files.isDirectory(folder)) {
+        if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> inside = Files.list(folder)) {
-            return inside.filter(each -> names(part, String.valueOf(each.getFileName())))
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.filter(entry -> matchesName(segment, String.valueOf(entry.getFileName())))
                     .sorted()
                     .toList();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read the directory " + folder, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the directory " + directory, e);
         }
     }
 
-    private static boolean names(String pattern, String name) {
+    private static boolean matchesName(String pattern, String name) {
         return HostPatterns.matches(pattern, name) && (pattern.startsWith(".") || !name.startsWith("."));
     }
 }

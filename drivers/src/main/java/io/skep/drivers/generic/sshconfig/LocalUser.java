@@ -15,7 +15,7 @@ import java.util.Map;
 public record LocalUser(Path home, String name, Map<String, String> environment) {
 
     /** Returns the user that this process runs as. */
-    public static LocalUser ours(Map<String, String> environment) {
+    public static LocalUser current(Map<String, String> environment) {
         return new LocalUser(HomeDirectory.of(environment), System.getProperty("user.name"), environment);
     }
 
@@ -24,12 +24,12 @@ public record LocalUser(Path home, String name, Map<String, String> environment)
      *
      * @throws UserError if the text refers to another user's home directory
      */
-    String withoutTilde(String text, String place) {
+    String expandTilde(String text, String location) {
         if (text.equals("~") || text.startsWith("~/")) {
             return home + text.substring(1);
         } else if (text.startsWith("~")) {
             throw new UserError(
-                    place + ": skep cannot expand another user's home directory in " + text + ". Use an absolute path");
+                    location + ": skep cannot expand another user's home directory in " + text + ". Use an absolute path");
         }
         return text;
     }

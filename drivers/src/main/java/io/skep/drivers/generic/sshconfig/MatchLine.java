@@ -24,24 +24,24 @@ record MatchLine(List<Criterion> criteria) {
 
     private static final Set<String> WITHOUT_ARGUMENT = Set.of("all", "canonical", "final");
 
-    static MatchLine of(SshConfigLine line) {
+    static MatchLine parse(SshConfigLine line) {
         List<Criterion> criteria = new ArrayList<>();
-        Iterator<String> words = line.words().iterator();
-        while (words.hasNext()) {
-            String[] parts = words.next().split("=", 2);
+        Iterator<String> args = line.args().iterator();
+        while (args.hasNext()) {
+            String[] parts = args.next().split("=", 2);
             boolean negated = parts[0].startsWith("!");
             String name = parts[0].substring(negated ? 1 : 0).toLowerCase(Locale.ROOT);
             String argument = parts.length > 1 ? parts[1] : "";
             if (parts.length == 1 && !WITHOUT_ARGUMENT.contains(name)) {
-                if (!words.hasNext()) {
-                    throw new UserError(line.place() + ": Match " + name + " requires an argument");
+                if (!args.hasNext()) {
+                    throw new UserError(line.location() + ": Match " + name + " requires an argument");
                 }
-                argument = words.next();
+                argument = args.next();
             }
             criteria.add(new Criterion(name, negated, argument));
         }
         if (criteria.isEmpty()) {
-            throw new UserError(line.place() + ": Match requires a criterion");
+            throw new UserError(line.location() + ": Match requires a criterion");
         }
         return new MatchLine(criteria);
     }
@@ -59,17 +59,17 @@ record MatchLine(List<Criterion> criteria) {
     Result evaluate(Map<String, String> subjects, boolean finalPass) {
         Result result = Result.YES;
         for (Criterion criterion : criteria) {
-            Optional<Boolean> holds = holds(criterion, subjects, finalPass);
-            if (holds.isEmpty()) {
+            Optional<Boolean> matched = evaluateCriterion(criterion, subjects, finalPass);
+            if (matched.isEmpty()) {
                 result = Result.UNKNOWN;
-            } else if (holds.get() == criterion.negated()) {
+            } else if (matched.get() == criterion.negated()) {
                 return Result.NO;
             }
         }
         return result;
     }
 
-    private static Optional<Boolean> holds(Criterion criterion, Map<String, String> subjects, boolean finalPass) {
+    private static Optional<Boolean> evaluateCriterion(Criterion criterion, Map<String, String> subjects, boolean finalPass) {
         if (WITHOUT_ARGUMENT.contains(criterion.name())) {
             return Optional.of(finalPass || criterion.name().equals("all"));
         }
@@ -77,6 +77,6 @@ record MatchLine(List<Criterion> criteria) {
         String patterns = ignoreCase ? criterion.argument().toLowerCase(Locale.ROOT) : criterion.argument();
         return Optional.ofNullable(subjects.get(criterion.name()))
                 .map(subject -> ignoreCase ? subject.toLowerCase(Locale.ROOT) : subject)
-                .map(new HostPatterns(List.of(patterns.split(",", -1)))::match);
+                .map(new HostPatterns(List.of(patterns.split(",", -1)))::matchesHost);
     }
 }

@@ -16,27 +16,27 @@ final class ProxyCommand {
      *
      * @throws UserError if the line is any other command
      */
-    static SshDestination jump(SshConfigLine line, Map<Character, String> tokens) {
-        Iterator<String> words =
-                line.words().stream().dropWhile("exec"::equals).toList().iterator();
-        if (!next(words, line).matches("(.*/)?ssh")) {
+    static SshDestination parseJump(SshConfigLine line, Map<Character, String> tokens) {
+        Iterator<String> args =
+                line.args().stream().dropWhile("exec"::equals).toList().iterator();
+        if (!nextArg(args, line).matches("(.*/)?ssh")) {
             throw unsupported(line);
         }
         boolean forwards = false;
         Optional<SshDestination> jump = Optional.empty();
         Optional<String> user = Optional.empty();
         Optional<Integer> port = Optional.empty();
-        while (words.hasNext()) {
-            String word = words.next();
-            if (word.matches("-[qaxAT]*W")) {
-                forwards = List.of("%h:%p", "[%h]:%p").contains(next(words, line));
-            } else if (word.equals("-l")) {
-                user = Optional.of(TokenExpansion.expanded(next(words, line), tokens, line.place()));
-            } else if (word.equals("-p")) {
-                port = Optional.of(SshHostConfig.port(next(words, line), line.place()));
-            } else if (!word.startsWith("-") && jump.isEmpty()) {
-                jump = Optional.of(SshDestination.of(TokenExpansion.expanded(word, tokens, line.place()), line.place()));
-            } else if (!word.matches("-[qaxAT]+")) {
+        while (args.hasNext()) {
+            String arg = args.next();
+            if (arg.matches("-[qaxAT]*W")) {
+                forwards = List.of("%h:%p", "[%h]:%p").contains(nextArg(args, line));
+            } else if (arg.equals("-l")) {
+                user = Optional.of(TokenExpansion.expandTokens(nextArg(args, line), tokens, line.location()));
+            } else if (arg.equals("-p")) {
+                port = Optional.of(SshHostConfig.port(nextArg(args, line), line.location()));
+            } else if (!arg.startsWith("-") && jump.isEmpty()) {
+                jump = Optional.of(SshDestination.parse(TokenExpansion.expandTokens(arg, tokens, line.location()), line.location()));
+            } else if (!arg.matches("-[qaxAT]+")) {
                 throw unsupported(line);
             }
         }
@@ -46,14 +46,14 @@ final class ProxyCommand {
         return new SshDestination(jump.get().host(), user.or(jump.get()::user), port.or(jump.get()::port));
     }
 
-    private static String next(Iterator<String> words, SshConfigLine line) {
-        if (!words.hasNext()) {
+    private static String nextArg(Iterator<String> args, SshConfigLine line) {
+        if (!args.hasNext()) {
             throw unsupported(line);
         }
-        return words.next();
+        return args.next();
     }
 
     private static UserError unsupported(SshConfigLine line) {
-        return new UserError(line.place() + ": skep does not run a ProxyCommand other than `ssh -W %h:%p HOST`. Use" + " ProxyJump, or add a jump block to the driver block");
+        return new UserError(line.location() + ": skep does not run a ProxyCommand other than `ssh -W %h:%p HOST`. Use" + " ProxyJump, or add a jump block to the driver block");
     }
 }

@@ -11,38 +11,38 @@ import java.util.regex.Pattern;
 /**
  * One line of an OpenSSH configuration: a keyword and its arguments.
  *
- * @param place {@code file:line}, for error messages
+ * @param location {@code file:line}, for error messages
  * @param keyword the keyword in lower case
  */
-record SshConfigLine(String place, String keyword, List<String> words) {
+record SshConfigLine(String location, String keyword, List<String> args) {
 
     /** Matches an optionally quoted keyword, followed by whitespace or one equals sign. */
-    private static final Pattern FORM = Pattern.compile("\"?([A-Za-z0-9]+)\"?(?:[ \\t]*=[ \\t]*|[ \\t]+|$)(.*)");
+    private static final Pattern SYNTAX = Pattern.compile("\"?([A-Za-z0-9]+)\"?(?:[ \\t]*=[ \\t]*|[ \\t]+|$)(.*)");
 
     /**
      * Parses a file, skipping blank lines and comments.
      *
      * @throws UserError if a line is malformed
      */
-    static List<SshConfigLine> of(String file, String content) {
+    static List<SshConfigLine> parseAll(String file, String content) {
         List<SshConfigLine> lines = new ArrayList<>();
-        String[] texts = content.split("\\r?\\n", -1);
-        for (int index = 0; index < texts.length; index++) {
-            String text = texts[index].strip();
+        String[] rawLines = content.split("\\r?\\n", -1);
+        for (int index = 0; index < rawLines.length; index++) {
+            String text = rawLines[index].strip();
             if (!text.isEmpty() && !text.startsWith("#")) {
-                lines.add(line(file + ":" + (index + 1), text));
+                lines.add(parseLine(file + ":" + (index + 1), text));
             }
         }
         return lines;
     }
 
-    private static SshConfigLine line(String place, String text) {
-        Matcher matcher = FORM.matcher(text);
+    private static SshConfigLine parseLine(String location, String text) {
+        Matcher matcher = SYNTAX.matcher(text);
         if (!matcher.matches()) {
-            throw new UserError(place + ": invalid ssh configuration line: " + text);
+            throw new UserError(location + ": invalid ssh configuration line: " + text);
         }
         String keyword = matcher.group(1).toLowerCase(Locale.ROOT);
-        return new SshConfigLine(place, keyword, SshConfigTokenizer.of(matcher.group(2), place));
+        return new SshConfigLine(location, keyword, SshConfigTokenizer.tokenize(matcher.group(2), location));
     }
 
     /**
@@ -50,11 +50,11 @@ record SshConfigLine(String place, String keyword, List<String> words) {
      *
      * @throws UserError if the line has no argument
      */
-    String word() {
-        return first().orElseThrow(() -> new UserError(place + ": " + keyword + " requires an argument"));
+    String firstArg() {
+        return findFirstArg().orElseThrow(() -> new UserError(location + ": " + keyword + " requires an argument"));
     }
 
-    private Optional<String> first() {
-        return words.stream().findFirst();
+    private Optional<String> findFirstArg() {
+        return args.stream().findFirst();
     }
 }

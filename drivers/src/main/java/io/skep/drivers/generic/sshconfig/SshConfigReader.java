@@ -21,12 +21,12 @@ import java.util.TreeMap;
  */
 final class SshConfigReader {
 
-    private static final int DEEPEST = 16;
-    private static final Set<String> ADDING = Set.of("identityfile", "certificatefile");
-    private static final Set<String> REFUSED = Set.of("bindaddress", "bindinterface");
+    private static final int MAX_INCLUDE_DEPTH = 16;
+    private static final Set<String> CUMULATIVE_KEYWORDS = Set.of("identityfile", "certificatefile");
+    private static final Set<String> UNSUPPORTED_KEYWORDS = Set.of("bindaddress", "bindinterface");
 
     /** The keywords that affect where and how skep logs in. */
-    private static final Set<String> USED = Set.of(
+    private static final Set<String> RELEVANT_KEYWORDS = Set.of(
             "hostname",
             "user",
             "port",
@@ -39,100 +39,100 @@ final class SshConfigReader {
             "globalknownhostsfile",
             "hostkeyalias");
 
-    private final SshDestination typed;
-    private final LocalUser person;
-    private final Map<String, List<SshConfigLine>> found = new TreeMap<>();
+    private final SshDestination destination;
+    private final LocalUser localUser;
+    private final Map<String, List<SshConfigLine>> linesByKeyword = new TreeMap<>();
     private boolean finalPassRequested;
     private boolean finalPass;
 
-    private SshConfigReader(SshDestination typed, LocalUser person) {
-        this.typed = typed;
-        this.person = person;
-        typed.user().ifPresent(user -> note(new SshConfigLine(typed.host(), "user", List.of(user))));
-        typed.port().ifPresent(port -> note(new SshConfigLine(typed.host(), "port", List.of(port.toString()))));
+    private SshConfigReader(SshDestination destination, LocalUser localUser) {
+        this.destination = destination;
+        this.localUser = localUser;
+        destination.user().ifPresent(user -> addLine(new SshConfigLine(destination.host(), "user", List.of(user))));
+        destination.port().ifPresent(port -> addLine(new SshConfigLine(destination.host(), "port", List.of(port.toString()))));
     }
 
     /**
      * Returns the lines that apply to a host, by keyword. A user or port in {@code destination} takes precedence, as on
      * ssh's command line.
      */
-    static Map<String, List<SshConfigLine>> of(Path file, SshDestination typed, LocalUser person) {
-        return of(file.toString(), content(file), typed, person);
+    static Map<String, List<SshConfigLine>> readForHost(Path file, SshDestination destination, LocalUser localUser) {
+        return readForHost(file.toString(), readFile(file), destination, localUser);
     }
 
     /**
      * Returns the lines of an in-memory configuration that apply to a host. {@code name} identifies it in error
      * messages.
      */
-    static Map<String, List<SshConfigLine>> of(String name, String text, SshDestination typed, LocalUser person) {
-        SshConfigReader reading = new SshConfigReader(typed, person);
-        reading.read(name, text, 0, Optional.empty());
-        if (reading.canonicalizes() || reading.finalPassRequested) {
+    static Map<String, List<SshConfigLine>> readForHost(String name, String text, SshDestination destination, LocalUser localUser) {
+        SshConfigReader reader = new SshConfigReader(destination, localUser);
+        reader.read(name, text, 0, Optional.empty());
+        if (reader.canonicalizes() || reader.finalPassRequested) {
             // The second pass can no longer change the host name.
-            reading.note(new SshConfigLine(name, "hostname", List.of("%h")));
-            reading.finalPass = true;
-            reading.read(name, text, 0, Optional.empty());
+            reader.addLine(new SshConfigLine(name, "hostname", List.of("%h")));
+            reader.finalPass = true;
+            reader.read(name, text, 0, Optional.empty());
         }
-        return reading.found;
+        return reader.linesByKeyword;
     }
 
     /**
      * Collects the applicable lines of one file.
      *
-     * @param undecided the enclosing {@code Match} line, if it is unknown whether that line applies
+     * @param enclosingUnknownMatch the enclosing {@code Match} line, if it is unknown whether that line applies
      */
-    private void read(String name, String text, int depth, Optional<SshConfigLine> undecided) {
+    private void read(String name, String text, int depth, Optional<SshConfigLine> enclosingUnknownMatch) {
         boolean applies = true;
-        Optional<SshConfigLine> doubt = undecided;
-        for (SshConfigLine line : SshConfigLine.of(name, text)) {
+        Optional<SshConfigLine> unknownMatch = enclosingUnknownMatch;
+        for (SshConfigLine line : SshConfigLine.parseAll(name, text)) {
             if (line.keyword().equals("host")) {
-                applies = new HostPatterns(line.words()).match(finalPass ? soFar().hostName() : typed.host());
-                doubt = undecided;
+                applies = new HostPatterns(line.args()).matchesHost(finalPass ? currentConfig().hostName() : destination.host());
+                unknownMatch = enclosingUnknownMatch;
             } else if (line.keyword().equals("match")) {
-                MatchLine.Result result = match(MatchLine.of(line));
+                MatchLine.Result result = match(MatchLine.parse(line));
                 applies = result != MatchLine.Result.NO;
-                doubt = result == MatchLine.Result.UNKNOWN ? Optional.of(line) : undecided;
+                unknownMatch = result == MatchLine.Result.UNKNOWN ? Optional.of(line) : enclosingUnknownMatch;
             } else if (applies && line.keyword().equals("include")) {
-                for (String word : line.words()) {
-                    include(word, line.place(), depth + 1, doubt);
+                for (String arg : line.args()) {
+                    include(arg, line.location(), depth + 1, unknownMatch);
                 }
-            } else if (applies && doubt.isPresent()) {
-                refuseIfItMatters(line, doubt.get());
+            } else if (applies && unknownMatch.isPresent()) {
+                rejectIfEffective(line, unknownMatch.get());
             } else if (applies) {
-                note(line);
+                addLine(line);
             }
         }
     }
 
     /** Returns whether CanonicalizeHostname requires a second pass. Fails if the name would depend on a DNS lookup. */
     private boolean canonicalizes() {
-        List<SshConfigLine> lines = found.getOrDefault("canonicalizehostname", List.of());
-        if (lines.isEmpty() || lines.getFirst().word().matches("(?i)no|false")) {
+        List<SshConfigLine> lines = linesByKeyword.getOrDefault("canonicalizehostname", List.of());
+        if (lines.isEmpty() || lines.getFirst().firstArg().matches("(?i)no|false")) {
             return false;
         }
-        String name = soFar().hostName();
-        int mostDots = found.containsKey("canonicalizemaxdots") ? Integer.MAX_VALUE : 1;
-        boolean complete = name.matches("[\\d.]+|.*:.*")
-                || name.chars().filter(letter -> letter == '.').count() > mostDots;
-        if (found.containsKey("canonicaldomains") && !complete) {
-            throw new UserError(lines.getFirst().place() + ": skep does not search CanonicalDomains for " + name + ". Set address to the fully qualified name, or add a HostName for it");
+        String name = currentConfig().hostName();
+        int maxDots = linesByKeyword.containsKey("canonicalizemaxdots") ? Integer.MAX_VALUE : 1;
+        boolean fullyQualified = name.matches("[\\d.]+|.*:.*")
+                || name.chars().filter(c -> c == '.').count() > maxDots;
+        if (linesByKeyword.containsKey("canonicaldomains") && !fullyQualified) {
+            throw new UserError(lines.getFirst().location() + ": skep does not search CanonicalDomains for " + name + ". Set address to the fully qualified name, or add a HostName for it");
         }
         return true;
     }
 
-    private SshHostConfig soFar() {
-        return new SshHostConfig(typed.host(), person, found);
+    private SshHostConfig currentConfig() {
+        return new SshHostConfig(destination.host(), localUser, linesByKeyword);
     }
 
     private MatchLine.Result match(MatchLine line) {
         finalPassRequested |= line.requestsFinalPass();
-        SshHostConfig known = soFar();
+        SshHostConfig config = currentConfig();
         Map<String, String> subjects = Map.of(
-                "host", known.hostName(),
-                "originalhost", typed.host(),
-                "user", known.user(),
-                "localuser", person.name(),
-                "tagged", found.containsKey("tag") ? found.get("tag").getFirst().word() : "");
+                "host", config.hostName(),
+                "originalhost", destination.host(),
+                "user", config.user(),
+                "localuser", localUser.name(),
+                "tagged", linesByKeyword.containsKey("tag") ? linesByKeyword.get("tag").getFirst().firstArg() : "");
         return line.evaluate(subjects, finalPass);
     }
 
@@ -140,23 +140,23 @@ final class SshConfigReader {
      * Fails if the line would take effect under a {@code Match} that skep cannot evaluate. Loading a topology must not
      * run commands, so {@code Match exec} is acceptable only where its result changes nothing.
      */
-    private void refuseIfItMatters(SshConfigLine line, SshConfigLine match) {
-        String slot = slot(line);
-        if (USED.contains(slot) && (ADDING.contains(slot) || !found.containsKey(slot))) {
-            throw new UserError(match.place() + ": skep does not evaluate Match " + String.join(" ", match.words()) + ", which decides whether " + line.keyword() + " (" + line.place() + ") applies to " + typed.host() + ". Exclude the host, as in Match !originalhost " + typed.host() + " ..., and move its settings to a Host block");
+    private void rejectIfEffective(SshConfigLine line, SshConfigLine match) {
+        String key = storageKey(line);
+        if (RELEVANT_KEYWORDS.contains(key) && (CUMULATIVE_KEYWORDS.contains(key) || !linesByKeyword.containsKey(key))) {
+            throw new UserError(match.location() + ": skep does not evaluate Match " + String.join(" ", match.args()) + ", which decides whether " + line.keyword() + " (" + line.location() + ") applies to " + destination.host() + ". Exclude the host, as in Match !originalhost " + destination.host() + " ..., and move its settings to a Host block");
         }
     }
 
-    private void include(String word, String place, int depth, Optional<SshConfigLine> undecided) {
-        String path = person.withoutTilde(word, place);
-        Path whole = path.startsWith("/")
+    private void include(String arg, String location, int depth, Optional<SshConfigLine> enclosingUnknownMatch) {
+        String path = localUser.expandTilde(arg, location);
+        Path absolutePath = path.startsWith("/")
                 ? Path.of(path)
-                : person.home().resolve(".ssh").resolve(path);
-        for (Path file : IncludedFiles.of(whole.normalize())) {
-            if (depth > DEEPEST) {
-                throw new UserError("Include is nested more than " + DEEPEST + " levels deep at " + file + ". Check whether the file includes itself");
+                : localUser.home().resolve(".ssh").resolve(path);
+        for (Path file : IncludedFiles.expand(absolutePath.normalize())) {
+            if (depth > MAX_INCLUDE_DEPTH) {
+                throw new UserError("Include is nested more than " + MAX_INCLUDE_DEPTH + " levels deep at " + file + ". Check whether the file includes itself");
             }
-            read(file.toString(), content(file), depth, undecided);
+            read(file.toString(), readFile(file), depth, enclosingUnknownMatch);
         }
     }
 
@@ -164,32 +164,32 @@ final class SshConfigReader {
      * Returns the key under which a line is collected. ProxyJump and ProxyCommand share a key because the first one
      * excludes the other.
      */
-    private static String slot(SshConfigLine line) {
+    private static String storageKey(SshConfigLine line) {
         return List.of("proxyjump", "proxycommand").contains(line.keyword()) ? "proxy" : line.keyword();
     }
 
-    private void note(SshConfigLine line) {
+    private void addLine(SshConfigLine line) {
         String keyword = line.keyword();
-        if (REFUSED.contains(keyword)
-                && !found.containsKey(keyword)
-                && !List.of("no", "none").contains(line.word())) {
-            throw new UserError(line.place() + ": skep does not support " + keyword + ". Remove ssh_config and put the connection" + " settings in the driver block");
+        if (UNSUPPORTED_KEYWORDS.contains(keyword)
+                && !linesByKeyword.containsKey(keyword)
+                && !List.of("no", "none").contains(line.firstArg())) {
+            throw new UserError(line.location() + ": skep does not support " + keyword + ". Remove ssh_config and put the connection" + " settings in the driver block");
         }
-        List<SshConfigLine> known = found.computeIfAbsent(slot(line), _ -> new ArrayList<>());
-        if (known.isEmpty() || ADDING.contains(keyword)) {
-            known.add(line);
+        List<SshConfigLine> lines = linesByKeyword.computeIfAbsent(storageKey(line), _ -> new ArrayList<>());
+        if (lines.isEmpty() || CUMULATIVE_KEYWORDS.contains(keyword)) {
+            lines.add(line);
         }
     }
 
-    private static String content(Path file) {
+    private static String readFile(Path file) {
         try {
-            return UserFiles.text(file);
-        } catch (NoSuchFileException none) {
-            throw new UserError("File " + file + " does not exist", none);
-        } catch (CharacterCodingException binary) {
-            throw new UserError(file + " is not UTF-8 or UTF-16 text", binary);
-        } catch (IOException failed) {
-            throw new UserError("Cannot read " + file + ": " + failed.getMessage(), failed);
+            return UserFiles.readText(file);
+        } catch (NoSuchFileException e) {
+            throw new UserError("File " + file + " does not exist", e);
+        } catch (CharacterCodingException e) {
+            throw new UserError(file + " is not UTF-8 or UTF-16 text", e);
+        } catch (IOException e) {
+            throw new UserError("Cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 }

@@ -11,12 +11,12 @@ import java.util.List;
 final class SshConfigTokenizer {
 
     private final String text;
-    private final String place;
-    private int at;
+    private final String location;
+    private int position;
 
-    private SshConfigTokenizer(String text, String place) {
+    private SshConfigTokenizer(String text, String location) {
         this.text = text;
-        this.place = place;
+        this.location = location;
     }
 
     /**
@@ -24,51 +24,51 @@ final class SshConfigTokenizer {
      *
      * @throws UserError naming {@code location} if a quote is not closed
      */
-    static List<String> of(String text, String place) {
-        return new SshConfigTokenizer(text, place).words();
+    static List<String> tokenize(String text, String location) {
+        return new SshConfigTokenizer(text, location).readTokens();
     }
 
-    private List<String> words() {
-        List<String> words = new ArrayList<>();
+    private List<String> readTokens() {
+        List<String> tokens = new ArrayList<>();
         while (true) {
-            while (at < text.length() && space(text.charAt(at))) {
-                at++;
+            while (position < text.length() && isBlank(text.charAt(position))) {
+                position++;
             }
-            if (at == text.length() || text.charAt(at) == '#') {
-                return words;
+            if (position == text.length() || text.charAt(position) == '#') {
+                return tokens;
             }
-            words.add(word());
+            tokens.add(readToken());
         }
     }
 
-    private String word() {
-        StringBuilder word = new StringBuilder();
+    private String readToken() {
+        StringBuilder token = new StringBuilder();
         char quote = 0;
-        while (at < text.length() && (quote != 0 || !space(text.charAt(at)))) {
-            char letter = text.charAt(at);
-            if (letter == '\\' && at + 1 < text.length() && escaped(text.charAt(at + 1), quote)) {
-                word.append(text.charAt(at + 1));
-                at++;
-            } else if (quote == 0 && (letter == '"' || letter == '\'')) {
-                quote = letter;
-            } else if (letter == quote && quote != 0) {
+        while (position < text.length() && (quote != 0 || !isBlank(text.charAt(position)))) {
+            char c = text.charAt(position);
+            if (c == '\\' && position + 1 < text.length() && isEscapable(text.charAt(position + 1), quote)) {
+                token.append(text.charAt(position + 1));
+                position++;
+            } else if (quote == 0 && (c == '"' || c == '\'')) {
+                quote = c;
+            } else if (c == quote && quote != 0) {
                 quote = 0;
             } else {
-                word.append(letter);
+                token.append(c);
             }
-            at++;
+            position++;
         }
         if (quote != 0) {
-            throw new UserError(place + ": missing closing quote " + quote);
+            throw new UserError(location + ": missing closing quote " + quote);
         }
-        return word.toString();
+        return token.toString();
     }
 
-    private static boolean escaped(char letter, char quote) {
-        return letter == '\\' || letter == '"' || letter == '\'' || (quote == 0 && letter == ' ');
+    private static boolean isEscapable(char c, char quote) {
+        return c == '\\' || c == '"' || c == '\'' || (quote == 0 && c == ' ');
     }
 
-    private static boolean space(char letter) {
-        return letter == ' ' || letter == '\t';
+    private static boolean isBlank(char c) {
+        return c == ' ' || c == '\t';
     }
 }

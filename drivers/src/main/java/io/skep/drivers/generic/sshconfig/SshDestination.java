@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public record SshDestination(String host, Optional<String> user, Optional<Integer> port) {
 
-    private static final Pattern FORM =
+    private static final Pattern SYNTAX =
             Pattern.compile("(?:ssh://)?(?:(\\S+)@)?(?:\\[([^]\\s]+)]|([^@/\\[\\]\\s]+?))(?::(\\d+))?");
     private static final Pattern BARE_IPV6 =
             Pattern.compile("(?:(.+)@)?([0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)");
@@ -24,18 +24,18 @@ public record SshDestination(String host, Optional<String> user, Optional<Intege
      *
      * @throws UserError naming {@code location} if the text is malformed
      */
-    public static SshDestination of(String text, String place) {
-        Matcher six = BARE_IPV6.matcher(text);
-        if (six.matches()) {
-            return new SshDestination(six.group(2), Optional.ofNullable(six.group(1)), Optional.empty());
+    public static SshDestination parse(String text, String location) {
+        Matcher ipv6 = BARE_IPV6.matcher(text);
+        if (ipv6.matches()) {
+            return new SshDestination(ipv6.group(2), Optional.ofNullable(ipv6.group(1)), Optional.empty());
         }
-        Matcher matcher = FORM.matcher(text);
+        Matcher matcher = SYNTAX.matcher(text);
         if (!matcher.matches()) {
-            throw new UserError(place + ": \"" + text + "\" is not a valid destination. Expected [user@]host[:port]");
+            throw new UserError(location + ": \"" + text + "\" is not a valid destination. Expected [user@]host[:port]");
         }
         return new SshDestination(
                 matcher.group(2) == null ? matcher.group(3) : matcher.group(2),
                 Optional.ofNullable(matcher.group(1)),
-                Optional.ofNullable(matcher.group(4)).map(port -> SshHostConfig.port(port, place)));
+                Optional.ofNullable(matcher.group(4)).map(port -> SshHostConfig.port(port, location)));
     }
 }

@@ -16,65 +16,65 @@ import java.util.stream.Stream;
  */
 public final class SshHostConfig {
 
-    private static final int USUAL_PORT = 22;
+    private static final int DEFAULT_PORT = 22;
 
     private final String host;
-    private final LocalUser person;
+    private final LocalUser localUser;
     private final Map<String, List<SshConfigLine>> lines;
 
-    SshHostConfig(String host, LocalUser person, Map<String, List<SshConfigLine>> lines) {
+    SshHostConfig(String host, LocalUser localUser, Map<String, List<SshConfigLine>> lines) {
         this.host = host;
-        this.person = person;
+        this.localUser = localUser;
         this.lines = lines;
     }
 
     /** Reads a file and its includes for a host, named as on ssh's command line. */
-    public static SshHostConfig of(Path file, String host, LocalUser person) {
-        return of(file, new SshDestination(host, Optional.empty(), Optional.empty()), person);
+    public static SshHostConfig of(Path file, String host, LocalUser localUser) {
+        return of(file, new SshDestination(host, Optional.empty(), Optional.empty()), localUser);
     }
 
     /** Reads a file and its includes for a destination whose user or port takes precedence over the file. */
-    public static SshHostConfig of(Path file, SshDestination typed, LocalUser person) {
-        return new SshHostConfig(typed.host(), person, SshConfigReader.of(file, typed, person));
+    public static SshHostConfig of(Path file, SshDestination destination, LocalUser localUser) {
+        return new SshHostConfig(destination.host(), localUser, SshConfigReader.readForHost(file, destination, localUser));
     }
 
     /** Parses an in-memory configuration for a host. {@code name} identifies it in error messages. */
-    public static SshHostConfig of(String name, String text, String host, LocalUser person) {
+    public static SshHostConfig of(String name, String text, String host, LocalUser localUser) {
         return new SshHostConfig(
-                host, person, SshConfigReader.of(name, text, new SshDestination(host, Optional.empty(), Optional.empty()), person));
+                host, localUser, SshConfigReader.readForHost(name, text, new SshDestination(host, Optional.empty(), Optional.empty()), localUser));
     }
 
     /** Returns the names in the {@code Host} lines of a configuration, in order and without patterns. */
-    public static List<String> named(String name, String text) {
-        return SshConfigLine.of(name, text).stream()
+    public static List<String> hostAliases(String name, String text) {
+        return SshConfigLine.parseAll(name, text).stream()
                 .filter(line -> line.keyword().equals("host"))
-                .flatMap(line -> line.words().stream())
-                .filter(word -> word.chars().noneMatch(letter -> "*?!".indexOf(letter) >= 0))
+                .flatMap(line -> line.args().stream())
+                .filter(arg -> arg.chars().noneMatch(c -> "*?!".indexOf(c) >= 0))
                 .distinct()
                 .toList();
     }
 
     /** Returns the name or address to connect to. */
     public String hostName() {
-        String name = first("hostname")
-                .map(line -> TokenExpansion.expanded(line.word(), Map.of('h', host), line.place()))
+        String name = firstLine("hostname")
+                .map(line -> TokenExpansion.expandTokens(line.firstArg(), Map.of('h', host), line.location()))
                 .orElse(host);
         return name.toLowerCase(Locale.ROOT);
     }
 
     /** Returns the remote user, which defaults to the local user's name. */
     public String user() {
-        return first("user").map(SshConfigLine::word).orElse(person.name());
+        return firstLine("user").map(SshConfigLine::firstArg).orElse(localUser.name());
     }
 
     /** Returns the port, which defaults to 22. */
     public int port() {
-        return first("port").map(line -> port(line.word(), line.place())).orElse(USUAL_PORT);
+        return firstLine("port").map(line -> port(line.firstArg(), line.location())).orElse(DEFAULT_PORT);
     }
 
     /** Returns the {@code IdentityFile} values in order and unexpanded, omitting {@code none}. */
     public List<String> identityFiles() {
-        return texts("identityfile");
+        return rawValues("identityfile");
     }
 
     /** Returns the expanded paths of the private keys. */
@@ -84,7 +84,7 @@ public final class SshHostConfig {
 
     /** Returns the {@code CertificateFile} values in order and unexpanded. */
     public List<String> certificateFiles() {
-        return texts("certificatefile");
+        return rawValues("certificatefile");
     }
 
     /** Returns the expanded paths of the certificates. */
@@ -94,12 +94,12 @@ public final class SshHostConfig {
 
     /** Returns the agent's socket, or empty if the host uses the environment's agent or no agent. */
     public Optional<Path> agent() {
-        return first("identityagent")
-                .filter(line -> !line.word().equals("none") && !line.word().equals("SSH_AUTH_SOCK"))
+        return firstLine("identityagent")
+                .filter(line -> !line.firstArg().equals("none") && !line.firstArg().equals("SSH_AUTH_SOCK"))
                 .map(line -> {
-                    String word = line.word();
-                    boolean variable = word.startsWith("$") && !word.startsWith("${");
-                    return path(variable ? "${" + word.substring(1) + "}" : word, line.place());
+                    String arg = line.firstArg();
+                    boolean isBareVariable = arg.startsWith("$") && !arg.startsWith("${");
+                    return expandPath(isBareVariable ? "${" + arg.substring(1) + "}" : arg, line.location());
                 });
     }
 
@@ -107,93 +107,93 @@ public final class SshHostConfig {
      * Returns whether the agent's other keys are withheld: {@code IdentitiesOnly yes} or {@code IdentityAgent none}.
      */
     public boolean identitiesOnly() {
-        return first("identitiesonly")
-                        .filter(line -> line.word().matches("(?i)yes|true"))
+        return firstLine("identitiesonly")
+                        .filter(line -> line.firstArg().matches("(?i)yes|true"))
                         .isPresent()
-                || first("identityagent")
-                        .filter(line -> line.word().equals("none"))
+                || firstLine("identityagent")
+                        .filter(line -> line.firstArg().equals("none"))
                         .isPresent();
     }
 
     /** Returns the jump hosts in order, or an empty list for a direct connection. */
     public List<SshDestination> jumps() {
-        Optional<SshConfigLine> line = first("proxy").filter(each -> !each.words().equals(List.of("none")));
+        Optional<SshConfigLine> line = firstLine("proxy").filter(each -> !each.args().equals(List.of("none")));
         if (line.isEmpty()) {
             return List.of();
         } else if (line.get().keyword().equals("proxycommand")) {
-            return List.of(ProxyCommand.jump(line.get(), tokens()));
+            return List.of(ProxyCommand.parseJump(line.get(), tokens()));
         }
         List<SshDestination> jumps = new ArrayList<>();
-        for (String each : line.get().word().split(",", -1)) {
-            jumps.add(SshDestination.of(
-                    TokenExpansion.expanded(each, tokens(), line.get().place()),
-                    line.get().place()));
+        for (String each : line.get().firstArg().split(",", -1)) {
+            jumps.add(SshDestination.parse(
+                    TokenExpansion.expandTokens(each, tokens(), line.get().location()),
+                    line.get().location()));
         }
         return jumps;
     }
 
     /** Returns the {@code UserKnownHostsFile} paths, or an empty list if none is configured. */
     public List<Path> knownHosts() {
-        return first("userknownhostsfile")
-                .filter(line -> !line.words().equals(List.of("none")))
-                .map(line -> line.words().stream()
-                        .map(word -> path(word, line.place()))
+        return firstLine("userknownhostsfile")
+                .filter(line -> !line.args().equals(List.of("none")))
+                .map(line -> line.args().stream()
+                        .map(arg -> expandPath(arg, line.location()))
                         .toList())
                 .orElse(List.of());
     }
 
     /** Returns every file in which ssh searches for host keys, including the default and global ones. */
     public List<Path> allKnownHosts() {
-        List<Path> own = first("userknownhostsfile").isPresent()
+        List<Path> userFiles = firstLine("userknownhostsfile").isPresent()
                 ? knownHosts()
                 : List.of(
-                        person.home().resolve(".ssh/known_hosts"), person.home().resolve(".ssh/known_hosts2"));
-        List<String> global =
-                first("globalknownhostsfile").map(SshConfigLine::words).orElse(List.of("/etc/ssh/ssh_known_hosts"));
+                        localUser.home().resolve(".ssh/known_hosts"), localUser.home().resolve(".ssh/known_hosts2"));
+        List<String> globalFiles =
+                firstLine("globalknownhostsfile").map(SshConfigLine::args).orElse(List.of("/etc/ssh/ssh_known_hosts"));
         return Stream.concat(
-                        own.stream(),
-                        global.stream().filter(word -> !word.equals("none")).map(Path::of))
+                        userFiles.stream(),
+                        globalFiles.stream().filter(arg -> !arg.equals("none")).map(Path::of))
                 .toList();
     }
 
     /** Returns the name under which the host's key is listed, if that is not its host name. */
     public Optional<String> hostKeyAlias() {
-        return first("hostkeyalias").map(SshConfigLine::word).filter(alias -> !alias.equals("none"));
+        return firstLine("hostkeyalias").map(SshConfigLine::firstArg).filter(alias -> !alias.equals("none"));
     }
 
     /** Returns the {@code StrictHostKeyChecking} value. skep rejects unknown host keys regardless of it. */
     public Optional<String> strictHostKeyChecking() {
-        return first("stricthostkeychecking").map(SshConfigLine::word);
+        return firstLine("stricthostkeychecking").map(SshConfigLine::firstArg);
     }
 
     /** Returns the {@code file:line} that sets a keyword, or empty if the keyword is not set. */
-    public Optional<String> place(String keyword) {
-        return first(keyword.toLowerCase(Locale.ROOT)).map(SshConfigLine::place);
+    public Optional<String> location(String keyword) {
+        return firstLine(keyword.toLowerCase(Locale.ROOT)).map(SshConfigLine::location);
     }
 
-    private Optional<SshConfigLine> first(String keyword) {
+    private Optional<SshConfigLine> firstLine(String keyword) {
         return lines.getOrDefault(keyword, List.of()).stream().findFirst();
     }
 
-    private List<String> texts(String keyword) {
+    private List<String> rawValues(String keyword) {
         return lines.getOrDefault(keyword, List.of()).stream()
-                .map(SshConfigLine::word)
-                .filter(word -> !word.equals("none"))
+                .map(SshConfigLine::firstArg)
+                .filter(arg -> !arg.equals("none"))
                 .distinct()
                 .toList();
     }
 
     private List<Path> paths(String keyword) {
         return lines.getOrDefault(keyword, List.of()).stream()
-                .filter(line -> !line.word().equals("none"))
-                .map(line -> path(line.word(), line.place()))
+                .filter(line -> !line.firstArg().equals("none"))
+                .map(line -> expandPath(line.firstArg(), line.location()))
                 .distinct()
                 .toList();
     }
 
-    private Path path(String word, String place) {
-        String variables = TokenExpansion.withVariables(word, person.environment(), place);
-        String text = TokenExpansion.expanded(person.withoutTilde(variables, place), tokens(), place);
+    private Path expandPath(String arg, String location) {
+        String withVariables = TokenExpansion.expandVariables(arg, localUser.environment(), location);
+        String text = TokenExpansion.expandTokens(localUser.expandTilde(withVariables, location), tokens(), location);
         return Path.of(text).toAbsolutePath();
     }
 
@@ -204,16 +204,16 @@ public final class SshHostConfig {
         tokens.put('k', host);
         tokens.put('p', Integer.toString(port()));
         tokens.put('r', user());
-        tokens.put('u', person.name());
-        tokens.put('d', person.home().toString());
+        tokens.put('u', localUser.name());
+        tokens.put('d', localUser.home().toString());
         return tokens;
     }
 
-    static int port(String text, String place) {
-        boolean digits = text.matches("\\d{1,5}");
-        int port = digits ? Integer.parseInt(text) : 0;
+    static int port(String text, String location) {
+        boolean isNumeric = text.matches("\\d{1,5}");
+        int port = isNumeric ? Integer.parseInt(text) : 0;
         if (port < 1 || port > 65535) {
-            throw new UserError(place + ": \"" + text + "\" is not a port between 1 and 65535");
+            throw new UserError(location + ": \"" + text + "\" is not a port between 1 and 65535");
         }
         return port;
     }

@@ -19,14 +19,14 @@ final class TokenExpansion {
      *
      * @throws UserError if a token is not in {@code tokens}
      */
-    static String expanded(String word, Map<Character, String> tokens, String place) {
-        return TOKEN.matcher(word).replaceAll(found -> {
-            char token = found.group(1).isEmpty() ? ' ' : found.group(1).charAt(0);
-            String known = token == '%' ? "%" : tokens.get(token);
-            if (known == null) {
-                throw new UserError(place + ": unsupported token %" + token + " in \"" + word + "\"");
+    static String expandTokens(String arg, Map<Character, String> tokens, String location) {
+        return TOKEN.matcher(arg).replaceAll(match -> {
+            char token = match.group(1).isEmpty() ? ' ' : match.group(1).charAt(0);
+            String replacement = token == '%' ? "%" : tokens.get(token);
+            if (replacement == null) {
+                throw new UserError(location + ": unsupported token %" + token + " in \"" + arg + "\"");
             }
-            return Matcher.quoteReplacement(known);
+            return Matcher.quoteReplacement(replacement);
         });
     }
 
@@ -35,11 +35,11 @@ final class TokenExpansion {
      *
      * @throws UserError if a variable is not set
      */
-    static String withVariables(String word, Map<String, String> environment, String place) {
-        return VARIABLE.matcher(word).replaceAll(found -> {
-            String value = environment.get(found.group(1));
+    static String expandVariables(String arg, Map<String, String> environment, String location) {
+        return VARIABLE.matcher(arg).replaceAll(match -> {
+            String value = environment.get(match.group(1));
             if (value == null) {
-                throw new UserError(place + ": environment variable " + found.group(1) + " is not set");
+                throw new UserError(location + ": environment variable " + match.group(1) + " is not set");
             }
             return Matcher.quoteReplacement(value);
         });

@@ -26,7 +26,7 @@ import java.util.TreeMap;
  */
 public final class GobReader {
 
-    private static final int LARGEST = 1 << 26;
+    private static final int MAX_MESSAGE_SIZE = 1 << 26;
 
     private final DataInputStream in;
     private final GobTypes types = new GobTypes();
@@ -42,9 +42,9 @@ public final class GobReader {
             throw new IOException("a gob message has unread data after its value");
         }
         try {
-            return whole(type());
-        } catch (BufferUnderflowException ended) {
-            throw new IOException("a gob value is truncated", ended);
+            return readTopLevel(readTypeId());
+        } catch (BufferUnderflowException e) {
+            throw new IOException("a gob value is truncated", e);
         }
     }
 
@@ -52,31 +52,31 @@ public final class GobReader {
      * Reads the type ID of the next value, and any type definitions before it. Each definition is in its own message or
      * follows a length prefix.
      */
-    private int type() throws IOException {
+    private int readTypeId() throws IOException {
         while (true) {
             if (!message.hasRemaining()) {
-                receive();
+                readMessage();
             }
-            int id = (int) signed();
+            int id = (int) readSigned();
             if (id >= 0) {
                 return id;
             }
-            types.define(-id, (Entries) value(types.get(GobTypes.DEFINITION)));
+            types.define(-id, (Entries) readValue(types.get(GobTypes.DEFINITION)));
             if (message.hasRemaining()) {
-                unsigned();
+                readUnsigned();
             }
         }
     }
 
-    private void receive() throws IOException {
+    private void readMessage() throws IOException {
         int first = in.readUnsignedByte();
         ByteBuffer length = ByteBuffer.allocate(9).put((byte) first);
         if (first > Byte.MAX_VALUE) {
             length.put(in.readNBytes(Math.min(8, -(byte) first)));
         }
         message = length.flip();
-        long size = unsigned();
-        if (size < 0 || size > LARGEST) {
+        long size = readUnsigned();
+        if (size < 0 || size > MAX_MESSAGE_SIZE) {
             throw new IOException("a gob message is too large: " + Long.toUnsignedString(size) + " bytes");
         }
         byte[] content = in.readNBytes((int) size);
@@ -87,83 +87,83 @@ public final class GobReader {
     }
 
     /** Reads a top-level value. A zero byte precedes every such value except a struct. */
-    private Value whole(int type) throws IOException {
+    private Value readTopLevel(int type) throws IOException {
         if (!(types.get(type) instanceof Struct)) {
-            unsigned();
+            readUnsigned();
         }
-        return value(types.get(type));
+        return readValue(types.get(type));
     }
 
-    private Value value(GobType type) throws IOException {
+    private Value readValue(GobType type) throws IOException {
         return switch (type) {
             case Basic basic ->
                 switch (basic) {
-                    case TRUTH -> Values.bool(unsigned() != 0);
-                    case SIGNED -> Values.number(signed());
-                    case UNSIGNED -> Values.number(unsigned());
-                    case BYTES, TEXT -> Values.text(text());
-                    case ANYTHING -> named();
+                    case BOOL -> Values.bool(readUnsigned() != 0);
+                    case INT -> Values.number(readSigned());
+                    case UINT -> Values.number(readUnsigned());
+                    case BYTES, STRING -> Values.text(readString());
+                    case INTERFACE -> readInterface();
                 };
-            case Struct(List<Field> fields) -> struct(fields);
+            case Struct(List<Field> fields) -> readStruct(fields);
             case ListOf(int element) -> {
                 List<Value> items = new ArrayList<>();
-                for (long left = unsigned(); left > 0; left--) {
-                    items.add(value(types.get(element)));
+                for (long remaining = readUnsigned(); remaining > 0; remaining--) {
+                    items.add(readValue(types.get(element)));
                 }
                 yield new Value.Items(items);
             }
             case MapOf(int element) -> {
                 TreeMap<String, Value> entries = new TreeMap<>();
-                for (long left = unsigned(); left > 0; left--) {
-                    entries.put(text(), value(types.get(element)));
+                for (long remaining = readUnsigned(); remaining > 0; remaining--) {
+                    entries.put(readString(), readValue(types.get(element)));
                 }
                 yield new Entries(entries);
             }
         };
     }
 
-    private Value struct(List<Field> fields) throws IOException {
+    private Value readStruct(List<Field> fields) throws IOException {
         TreeMap<String, Value> entries = new TreeMap<>();
-        int at = -1;
-        for (long step = unsigned(); step != 0; step = unsigned()) {
-            at += (int) step;
-            if (at < 0 || at >= fields.size()) {
+        int index = -1;
+        for (long delta = readUnsigned(); delta != 0; delta = readUnsigned()) {
+            index += (int) delta;
+            if (index < 0 || index >= fields.size()) {
                 throw new IOException("a gob struct has more fields than its type defines");
             }
-            entries.put(fields.get(at).name(), value(types.get(fields.get(at).type())));
+            entries.put(fields.get(index).name(), readValue(types.get(fields.get(index).type())));
         }
         return new Entries(entries);
     }
 
-    private Value named() throws IOException {
-        String name = text();
+    private Value readInterface() throws IOException {
+        String name = readString();
         if (name.isEmpty()) {
             return Value.NOTHING;
         }
-        int type = type();
-        unsigned(); // skip the value's length
-        return new GobInterfaceValue(name, whole(type)).toEntries();
+        int type = readTypeId();
+        readUnsigned(); // skip the value's length
+        return new GobInterfaceValue(name, readTopLevel(type)).toEntries();
     }
 
-    private String text() {
-        byte[] content = new byte[(int) Math.min(unsigned(), message.remaining() + 1L)];
+    private String readString() {
+        byte[] content = new byte[(int) Math.min(readUnsigned(), message.remaining() + 1L)];
         message.get(content);
         return new String(content, StandardCharsets.UTF_8);
     }
 
-    private long signed() {
-        long bits = unsigned();
+    private long readSigned() {
+        long bits = readUnsigned();
         return (bits & 1) == 0 ? bits >>> 1 : ~(bits >>> 1);
     }
 
     /** Reads an unsigned integer: one byte if it is small, otherwise the negated byte count followed by the bytes. */
-    private long unsigned() {
+    private long readUnsigned() {
         byte first = message.get();
         if (first >= 0) {
             return first;
         }
         long number = 0;
-        for (int left = -first; left > 0; left--) {
+        for (int remaining = -first; remaining > 0; remaining--) {
             number = (number << 8) | (message.get() & 0xff);
         }
         return number;

@@ -7,12 +7,12 @@ sealed interface GobType {
 
     /** The predefined types. Floating-point and complex numbers are omitted, because no plugin sends them. */
     enum Basic implements GobType {
-        TRUTH,
-        SIGNED,
-        UNSIGNED,
+        BOOL,
+        INT,
+        UINT,
         BYTES,
-        TEXT,
-        ANYTHING
+        STRING,
+        INTERFACE
     }
 
     record Struct(List<Field> fields) implements GobType {

@@ -16,12 +16,12 @@ import java.util.Map;
 /** The type table for one direction of a gob stream: the predefined types and those that the stream defines. */
 final class GobTypes {
 
-    static final int TRUTH = 1;
-    static final int SIGNED = 2;
-    static final int UNSIGNED = 3;
+    static final int BOOL = 1;
+    static final int INT = 2;
+    static final int UINT = 3;
     static final int BYTES = 5;
-    static final int TEXT = 6;
-    static final int ANYTHING = 8;
+    static final int STRING = 6;
+    static final int INTERFACE = 8;
 
     /** The type of type definitions (Go's wireType), which are encoded as values. */
     static final int DEFINITION = 16;
@@ -35,16 +35,16 @@ final class GobTypes {
     private static final int MAP = 23;
 
     private final Map<Integer, GobType> types = new HashMap<>(Map.of(
-            TRUTH, Basic.TRUTH,
-            SIGNED, Basic.SIGNED,
-            UNSIGNED, Basic.UNSIGNED,
+            BOOL, Basic.BOOL,
+            INT, Basic.INT,
+            UINT, Basic.UINT,
             BYTES, Basic.BYTES,
-            TEXT, Basic.TEXT,
-            ANYTHING, Basic.ANYTHING));
+            STRING, Basic.STRING,
+            INTERFACE, Basic.INTERFACE));
 
     GobTypes() {
         Field common = new Field("CommonType", COMMON);
-        Field element = new Field("Elem", SIGNED);
+        Field element = new Field("Elem", INT);
         types.put(
                 DEFINITION,
                 struct(
@@ -52,13 +52,13 @@ final class GobTypes {
                         new Field("SliceT", SLICE),
                         new Field("StructT", STRUCT),
                         new Field("MapT", MAP)));
-        types.put(ARRAY, struct(common, element, new Field("Len", SIGNED)));
-        types.put(COMMON, struct(new Field("Name", TEXT), new Field("Id", SIGNED)));
+        types.put(ARRAY, struct(common, element, new Field("Len", INT)));
+        types.put(COMMON, struct(new Field("Name", STRING), new Field("Id", INT)));
         types.put(SLICE, struct(common, element));
         types.put(STRUCT, struct(common, new Field("Field", FIELDS)));
-        types.put(FIELD, struct(new Field("Name", TEXT), new Field("Id", SIGNED)));
+        types.put(FIELD, struct(new Field("Name", STRING), new Field("Id", INT)));
         types.put(FIELDS, new ListOf(FIELD));
-        types.put(MAP, struct(common, new Field("Key", SIGNED), element));
+        types.put(MAP, struct(common, new Field("Key", INT), element));
     }
 
     private static Struct struct(Field... fields) {
@@ -82,17 +82,17 @@ final class GobTypes {
         if (has(id)) {
             throw new IOException("the gob stream defines type " + id + " twice");
         }
-        types.put(id, defined(id, definition));
+        types.put(id, parseDefinition(id, definition));
     }
 
-    private static GobType defined(int id, Entries definition) throws IOException {
+    private static GobType parseDefinition(int id, Entries definition) throws IOException {
         if (definition.get("StructT") instanceof Entries struct) {
             return new Struct(Values.itemsOf(struct, "Field").stream()
                     .map(field -> (Entries) field)
                     .map(field -> new Field(Values.textOf(field, "Name").orElse(""), number(field, "Id")))
                     .toList());
         }
-        if (definition.get("MapT") instanceof Entries map && number(map, "Key") == TEXT) {
+        if (definition.get("MapT") instanceof Entries map && number(map, "Key") == STRING) {
             return new MapOf(number(map, "Elem"));
         }
         for (String list : List.of("SliceT", "ArrayT")) {
@@ -109,11 +109,11 @@ final class GobTypes {
 
     /** Returns the wire definition of a struct type. */
     static Entries struct(String name, int id, List<Map.Entry<String, Integer>> fields) {
-        List<Value> defined = fields.stream()
+        List<Value> fieldDefinitions = fields.stream()
                 .map(field -> (Value)
                         Entries.of(Map.of("Name", Values.text(field.getKey()), "Id", Values.number(field.getValue()))))
                 .toList();
-        return definition("StructT", common(name, id).with("Field", new Value.Items(defined)));
+        return definition("StructT", common(name, id).with("Field", new Value.Items(fieldDefinitions)));
     }
 
     /** Returns the wire definition of a slice type. */
@@ -124,7 +124,7 @@ final class GobTypes {
     /** Returns the wire definition of a map type with string keys. */
     static Entries map(String name, int id, int element) {
         return definition(
-                "MapT", common(name, id).with("Key", Values.number(TEXT)).with("Elem", Values.number(element)));
+                "MapT", common(name, id).with("Key", Values.number(STRING)).with("Elem", Values.number(element)));
     }
 
     private static Entries definition(String kind, Entries type) {

@@ -22,140 +22,140 @@ import java.util.Map;
 public final class GobWriter {
 
     /** The IDs of predefined types. */
-    public static final int UNSIGNED = GobTypes.UNSIGNED;
+    public static final int UINT = GobTypes.UINT;
 
     public static final int BYTES = GobTypes.BYTES;
-    public static final int TEXT = GobTypes.TEXT;
+    public static final int STRING = GobTypes.STRING;
 
     /** The interface type. Its values are {@link GobInterfaceValue}s. */
-    public static final int ANYTHING = GobTypes.ANYTHING;
+    public static final int INTERFACE = GobTypes.INTERFACE;
 
-    private static final int FIRST = 65;
+    private static final int FIRST_USER_TYPE_ID = 65;
 
     private final OutputStream out;
     private final GobTypes types = new GobTypes();
-    private final Map<String, Integer> named =
-            new HashMap<>(Map.of("bool", GobTypes.TRUTH, "int", GobTypes.SIGNED, "string", GobTypes.TEXT));
-    private int next = FIRST;
+    private final Map<String, Integer> typesByName =
+            new HashMap<>(Map.of("bool", GobTypes.BOOL, "int", GobTypes.INT, "string", GobTypes.STRING));
+    private int nextTypeId = FIRST_USER_TYPE_ID;
 
     public GobWriter(OutputStream out) {
         this.out = out;
     }
 
     /** Defines a struct type with the given field names and types, and returns its ID. */
-    public int struct(String name, List<Map.Entry<String, Integer>> fields) throws IOException {
-        return define(GobTypes.struct(name, next, fields));
+    public int defineStruct(String name, List<Map.Entry<String, Integer>> fields) throws IOException {
+        return define(GobTypes.struct(name, nextTypeId, fields));
     }
 
     /** Defines a slice type and returns its ID. */
-    public int list(String name, int element) throws IOException {
-        return define(GobTypes.list(name, next, element));
+    public int defineSlice(String name, int element) throws IOException {
+        return define(GobTypes.list(name, nextTypeId, element));
     }
 
     /** Defines a map type with string keys and returns its ID. */
-    public int map(String name, int element) throws IOException {
-        return define(GobTypes.map(name, next, element));
+    public int defineMap(String name, int element) throws IOException {
+        return define(GobTypes.map(name, nextTypeId, element));
     }
 
     /** Registers the name by which a {@link GobInterfaceValue} refers to a type. */
-    public void name(String name, int type) {
-        named.put(name, type);
+    public void register(String name, int type) {
+        typesByName.put(name, type);
     }
 
     private int define(Entries definition) throws IOException {
-        Bytes content = new Bytes();
-        content.signed(-next);
-        value(content, types.get(GobTypes.DEFINITION), definition);
-        types.define(next, definition);
+        Buffer content = new Buffer();
+        content.writeSigned(-nextTypeId);
+        writeValue(content, types.get(GobTypes.DEFINITION), definition);
+        types.define(nextTypeId, definition);
         send(content);
-        return next++;
+        return nextTypeId++;
     }
 
     /** Writes a value of the given type, and flushes it together with any preceding type definitions. */
     public void write(int type, Value value) throws IOException {
-        Bytes content = new Bytes();
-        content.signed(type);
-        whole(content, type, value);
+        Buffer content = new Buffer();
+        content.writeSigned(type);
+        writeTopLevel(content, type, value);
         send(content);
         out.flush();
     }
 
-    private void send(Bytes content) throws IOException {
-        Bytes length = new Bytes();
-        length.unsigned(content.size());
+    private void send(Buffer content) throws IOException {
+        Buffer length = new Buffer();
+        length.writeUnsigned(content.size());
         length.writeTo(out);
         content.writeTo(out);
     }
 
-    private void whole(Bytes to, int type, Value value) throws IOException {
+    private void writeTopLevel(Buffer buffer, int type, Value value) throws IOException {
         if (!(types.get(type) instanceof Struct)) {
-            to.unsigned(0);
+            buffer.writeUnsigned(0);
         }
-        value(to, types.get(type), value);
+        writeValue(buffer, types.get(type), value);
     }
 
-    private void value(Bytes to, GobType type, Value value) throws IOException {
+    private void writeValue(Buffer buffer, GobType type, Value value) throws IOException {
         switch (type) {
             case Basic basic -> {
                 switch (basic) {
-                    case TRUTH -> to.unsigned(value.equals(Values.bool(true)) ? 1 : 0);
-                    case SIGNED -> to.signed(toLong(value));
-                    case UNSIGNED -> to.unsigned(toLong(value));
-                    case BYTES, TEXT -> to.text(((Value.Text) value).text());
-                    case ANYTHING -> named(to, GobInterfaceValue.of(value));
+                    case BOOL -> buffer.writeUnsigned(value.equals(Values.bool(true)) ? 1 : 0);
+                    case INT -> buffer.writeSigned(toLong(value));
+                    case UINT -> buffer.writeUnsigned(toLong(value));
+                    case BYTES, STRING -> buffer.writeString(((Value.Text) value).text());
+                    case INTERFACE -> writeInterface(buffer, GobInterfaceValue.of(value));
                 }
             }
-            case Struct(List<Field> fields) -> writeStruct(to, fields, (Entries) value);
+            case Struct(List<Field> fields) -> writeStruct(buffer, fields, (Entries) value);
             case ListOf(int element) -> {
                 List<Value> items = ((Items) value).items();
-                to.unsigned(items.size());
+                buffer.writeUnsigned(items.size());
                 for (Value item : items) {
-                    value(to, types.get(element), item);
+                    writeValue(buffer, types.get(element), item);
                 }
             }
             case MapOf(int element) -> {
                 Entries entries = (Entries) value;
-                to.unsigned(entries.entries().size());
+                buffer.writeUnsigned(entries.entries().size());
                 for (Map.Entry<String, Value> entry : entries.entries().entrySet()) {
-                    to.text(entry.getKey());
-                    value(to, types.get(element), entry.getValue());
+                    buffer.writeString(entry.getKey());
+                    writeValue(buffer, types.get(element), entry.getValue());
                 }
             }
         }
     }
 
-    private void writeStruct(Bytes to, List<Field> fields, Entries value) throws IOException {
+    private void writeStruct(Buffer buffer, List<Field> fields, Entries value) throws IOException {
         int last = -1;
-        for (int at = 0; at < fields.size(); at++) {
-            Value field = value.get(fields.get(at).name());
+        for (int index = 0; index < fields.size(); index++) {
+            Value field = value.get(fields.get(index).name());
             if (!isZero(field)) {
-                to.unsigned(at - last);
-                value(to, types.get(fields.get(at).type()), field);
-                last = at;
+                buffer.writeUnsigned(index - last);
+                writeValue(buffer, types.get(fields.get(index).type()), field);
+                last = index;
             }
         }
-        to.unsigned(0);
+        buffer.writeUnsigned(0);
     }
 
     private static boolean isZero(Value value) {
         return value instanceof Value.Nothing
                 || value.equals(Values.text(""))
                 || value.equals(Values.number(0))
-                || (value instanceof Bool(boolean truth) && !truth)
+                || (value instanceof Bool(boolean bool) && !bool)
                 || (value instanceof Items(List<Value> items) && items.isEmpty());
     }
 
-    private void named(Bytes to, GobInterfaceValue value) throws IOException {
-        Integer type = named.get(value.type());
+    private void writeInterface(Buffer buffer, GobInterfaceValue value) throws IOException {
+        Integer type = typesByName.get(value.type());
         if (type == null) {
             throw new IOException("no gob type is registered under the name " + value.type());
         }
-        Bytes content = new Bytes();
-        whole(content, type, value.value());
-        to.text(value.type());
-        to.signed(type);
-        to.unsigned(content.size());
-        content.writeTo(to);
+        Buffer content = new Buffer();
+        writeTopLevel(content, type, value.value());
+        buffer.writeString(value.type());
+        buffer.writeSigned(type);
+        buffer.writeUnsigned(content.size());
+        content.writeTo(buffer);
     }
 
     private static long toLong(Value value) {
@@ -163,27 +163,27 @@ public final class GobWriter {
     }
 
     /** A buffer that writes integers and strings in the gob encoding. */
-    private static final class Bytes extends ByteArrayOutputStream {
+    private static final class Buffer extends ByteArrayOutputStream {
 
-        void unsigned(long number) {
+        void writeUnsigned(long number) {
             if (number >= 0 && number <= Byte.MAX_VALUE) {
                 write((int) number);
                 return;
             }
             int count = Long.BYTES - Long.numberOfLeadingZeros(number) / Byte.SIZE;
             write(-count);
-            for (int left = count - 1; left >= 0; left--) {
-                write((int) (number >>> (left * Byte.SIZE)));
+            for (int index = count - 1; index >= 0; index--) {
+                write((int) (number >>> (index * Byte.SIZE)));
             }
         }
 
-        void signed(long number) {
-            unsigned(number < 0 ? (~number << 1) | 1 : number << 1);
+        void writeSigned(long number) {
+            writeUnsigned(number < 0 ? (~number << 1) | 1 : number << 1);
         }
 
-        void text(String text) {
+        void writeString(String text) {
             byte[] content = text.getBytes(StandardCharsets.UTF_8);
-            unsigned(content.length);
+            writeUnsigned(content.length);
             writeBytes(content);
         }
     }

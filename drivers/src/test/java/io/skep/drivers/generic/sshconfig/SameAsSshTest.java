@@ -24,7 +24,7 @@ class SameAsSshTest {
             "alpha", "alpha.example.org", "beta", "Beta", "gamma-1", "gamma-12", "10.0.0.7", "delta", "x", "::1");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(
@@ -105,54 +105,54 @@ class SameAsSshTest {
                 "Host gamma-*\nInclude conf.d/*.conf\nHost *\nUser last\n",
             })
     void agrees_with_ssh_for_every_host(String text) throws Exception {
-        Path file = written(text);
+        Path file = writeConfig(text);
         // ssh takes the home directory from the user database.
-        LocalUser person =
+        LocalUser localUser =
                 new LocalUser(Path.of(System.getProperty("user.home")), System.getProperty("user.name"), System.getenv());
 
         for (String host : HOSTS) {
-            SshHostConfig ours = SshHostConfig.of(file, host, person);
-            Map<String, List<String>> theirs = ofSsh(file, host);
+            SshHostConfig actual = SshHostConfig.of(file, host, localUser);
+            Map<String, List<String>> expected = settingsFromSsh(file, host);
 
-            assertThat(ours.hostName()).as("HostName of %s in:%n%s", host, text).isEqualTo(one(theirs, "hostname"));
-            assertThat(ours.user()).as("User of %s in:%n%s", host, text).isEqualTo(one(theirs, "user"));
-            assertThat(Integer.toString(ours.port()))
+            assertThat(actual.hostName()).as("HostName of %s in:%n%s", host, text).isEqualTo(firstValue(expected, "hostname"));
+            assertThat(actual.user()).as("User of %s in:%n%s", host, text).isEqualTo(firstValue(expected, "user"));
+            assertThat(Integer.toString(actual.port()))
                     .as("Port of %s in:%n%s", host, text)
-                    .isEqualTo(one(theirs, "port"));
-            assertThat(said(ours.identityFiles(), theirs, "identityfile"))
+                    .isEqualTo(firstValue(expected, "port"));
+            assertThat(identityFilesMatch(actual.identityFiles(), expected, "identityfile"))
                     .as("IdentityFile of %s in:%n%s", host, text)
                     .isTrue();
-            assertThat(ours.certificateFiles())
+            assertThat(actual.certificateFiles())
                     .as("CertificateFile of %s in:%n%s", host, text)
-                    .isEqualTo(theirs.getOrDefault("certificatefile", List.of()));
-            assertThat(ours.agent().map(Path::toString).orElse(""))
+                    .isEqualTo(expected.getOrDefault("certificatefile", List.of()));
+            assertThat(actual.agent().map(Path::toString).orElse(""))
                     .as("IdentityAgent of %s in:%n%s", host, text)
-                    .isEqualTo(socket(theirs));
-            assertThat(jumps(ours)).as("ProxyJump of %s in:%n%s", host, text).isEqualTo(theirJumps(theirs));
-            assertThat(knownHosts(ours, person))
+                    .isEqualTo(socket(expected));
+            assertThat(jumps(actual)).as("ProxyJump of %s in:%n%s", host, text).isEqualTo(expectedJumps(expected));
+            assertThat(knownHosts(actual, localUser))
                     .as("UserKnownHostsFile of %s in:%n%s", host, text)
-                    .isEqualTo(one(theirs, "userknownhostsfile"));
-            assertThat(spelt(ours.strictHostKeyChecking().orElse("ask")))
+                    .isEqualTo(firstValue(expected, "userknownhostsfile"));
+            assertThat(normalizeBoolean(actual.strictHostKeyChecking().orElse("ask")))
                     .as("StrictHostKeyChecking of %s in:%n%s", host, text)
-                    .isEqualTo(one(theirs, "stricthostkeychecking"));
+                    .isEqualTo(firstValue(expected, "stricthostkeychecking"));
         }
     }
 
     @Test
     void rejects_what_ssh_rejects_and_reports_the_same_line() throws Exception {
-        for (String wrong : List.of("User", "Port none", "Port 70000", "User \"ann", "IdentityFile ~nobody-here/x %")) {
-            Path file = written("Host *\n" + wrong + "\n");
+        for (String invalid : List.of("User", "Port none", "Port 70000", "User \"ann", "IdentityFile ~nobody-here/x %")) {
+            Path file = writeConfig("Host *\n" + invalid + "\n");
 
-            assertThat(refusal(file)).as(wrong).contains(file + ":2");
+            assertThat(errorMessage(file)).as(invalid).contains(file + ":2");
         }
     }
 
-    private static String refusal(Path file) {
+    private static String errorMessage(Path file) {
         try {
-            SshHostConfig settings = SshHostConfig.of(file, "alpha", LocalUser.ours(Map.of()));
+            SshHostConfig settings = SshHostConfig.of(file, "alpha", LocalUser.current(Map.of()));
             return settings.user() + settings.port() + settings.keys();
-        } catch (UserError refused) {
-            return String.valueOf(refused.getMessage());
+        } catch (UserError e) {
+            return String.valueOf(e.getMessage());
         }
     }
 
@@ -160,80 +160,80 @@ class SameAsSshTest {
      * Writes the configuration and its includes. Includes use absolute paths, because relative ones resolve against
      * ~/.ssh.
      */
-    private Path written(String text) throws IOException {
-        Files.createDirectories(folder.resolve("conf.d"));
+    private Path writeConfig(String text) throws IOException {
+        Files.createDirectories(directory.resolve("conf.d"));
         Files.writeString(
-                folder.resolve("included"), "User included\nHost alpha\nPort 2203\nHost gamma-1\nPort 2204\n");
-        Files.writeString(folder.resolve("conf.d/a.conf"), "Host alpha gamma-1\nUser a\nIdentityFile ~/a\n");
-        Files.writeString(folder.resolve("conf.d/b.conf"), "User b\nIdentityFile ~/b\n");
-        Files.writeString(folder.resolve("conf.d/.hidden"), "User hidden\n");
-        String whole = text.replace("included", folder + "/included")
-                .replace("conf.d", folder + "/conf.d")
-                .replace("missing", folder + "/missing");
-        return Files.writeString(folder.resolve("config"), whole);
+                directory.resolve("included"), "User included\nHost alpha\nPort 2203\nHost gamma-1\nPort 2204\n");
+        Files.writeString(directory.resolve("conf.d/a.conf"), "Host alpha gamma-1\nUser a\nIdentityFile ~/a\n");
+        Files.writeString(directory.resolve("conf.d/b.conf"), "User b\nIdentityFile ~/b\n");
+        Files.writeString(directory.resolve("conf.d/.hidden"), "User hidden\n");
+        String expanded = text.replace("included", directory + "/included")
+                .replace("conf.d", directory + "/conf.d")
+                .replace("missing", directory + "/missing");
+        return Files.writeString(directory.resolve("config"), expanded);
     }
 
-    private static Map<String, List<String>> ofSsh(Path file, String host) throws IOException, InterruptedException {
+    private static Map<String, List<String>> settingsFromSsh(Path file, String host) throws IOException, InterruptedException {
         Process process;
         try {
             process = new ProcessBuilder("ssh", "-G", "-F", file.toString(), host)
                     .redirectErrorStream(true)
                     .start();
-        } catch (IOException missing) {
+        } catch (IOException e) {
             throw new AssertionError(
-                    "this test requires ssh. Run `apt-get install openssh-client`", missing);
+                    "this test requires ssh. Run `apt-get install openssh-client`", e);
         }
         process.getOutputStream().close();
-        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as("ssh -G of %s: %s", host, printed).isZero();
-        TreeMap<String, List<String>> said = new TreeMap<>();
-        printed.lines().forEach(line -> {
-            String[] words = line.split(" ", 2);
-            said.computeIfAbsent(words[0], _ -> new ArrayList<>()).add(words.length > 1 ? words[1] : "");
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as("ssh -G of %s: %s", host, output).isZero();
+        TreeMap<String, List<String>> settings = new TreeMap<>();
+        output.lines().forEach(line -> {
+            String[] fields = line.split(" ", 2);
+            settings.computeIfAbsent(fields[0], _ -> new ArrayList<>()).add(fields.length > 1 ? fields[1] : "");
         });
-        return said;
+        return settings;
     }
 
-    private static String one(Map<String, List<String>> said, String keyword) {
-        return said.getOrDefault(keyword, List.of("")).getFirst();
+    private static String firstValue(Map<String, List<String>> settings, String keyword) {
+        return settings.getOrDefault(keyword, List.of("")).getFirst();
     }
 
     /** Compares the identity files. If none is configured, ssh prints its defaults. */
-    private static boolean said(List<String> ours, Map<String, List<String>> theirs, String keyword) {
-        List<String> printed = theirs.getOrDefault(keyword, List.of());
-        return ours.isEmpty() ? printed.contains("~/.ssh/id_ed25519") && printed.size() > 3 : ours.equals(printed);
+    private static boolean identityFilesMatch(List<String> actual, Map<String, List<String>> expected, String keyword) {
+        List<String> output = expected.getOrDefault(keyword, List.of());
+        return actual.isEmpty() ? output.contains("~/.ssh/id_ed25519") && output.size() > 3 : actual.equals(output);
     }
 
-    private static String socket(Map<String, List<String>> theirs) {
-        String said = one(theirs, "identityagent");
-        return said.equals("none") || said.equals("SSH_AUTH_SOCK") ? "" : said;
+    private static String socket(Map<String, List<String>> expected) {
+        String value = firstValue(expected, "identityagent");
+        return value.equals("none") || value.equals("SSH_AUTH_SOCK") ? "" : value;
     }
 
     private static List<SshDestination> jumps(SshHostConfig settings) {
         return settings.jumps();
     }
 
-    private static List<SshDestination> theirJumps(Map<String, List<String>> theirs) {
-        String said = one(theirs, "proxyjump");
-        return said.isEmpty()
+    private static List<SshDestination> expectedJumps(Map<String, List<String>> expected) {
+        String value = firstValue(expected, "proxyjump");
+        return value.isEmpty()
                 ? List.of()
-                : List.of(said.split(",", -1)).stream()
-                        .map(each -> SshDestination.of(each, "ssh -G"))
+                : List.of(value.split(",", -1)).stream()
+                        .map(hop -> SshDestination.parse(hop, "ssh -G"))
                         .toList();
     }
 
     /** Formats the known_hosts files as ssh does, which prints its defaults if none is configured. */
-    private static String knownHosts(SshHostConfig ours, LocalUser person) {
-        Path usual = person.home().resolve(".ssh/known_hosts");
-        List<Path> files = ours.knownHosts().isEmpty() ? List.of(usual, Path.of(usual + "2")) : ours.knownHosts();
+    private static String knownHosts(SshHostConfig actual, LocalUser localUser) {
+        Path defaultFile = localUser.home().resolve(".ssh/known_hosts");
+        List<Path> files = actual.knownHosts().isEmpty() ? List.of(defaultFile, Path.of(defaultFile + "2")) : actual.knownHosts();
         return files.stream().map(Path::toString).collect(Collectors.joining(" "));
     }
 
-    private static String spelt(String said) {
-        return switch (said) {
+    private static String normalizeBoolean(String value) {
+        return switch (value) {
             case "yes" -> "true";
             case "no", "off" -> "false";
-            default -> said;
+            default -> value;
         };
     }
 }

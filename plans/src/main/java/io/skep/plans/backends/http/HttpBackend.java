@@ -24,14 +24,14 @@ import java.util.function.UnaryOperator;
  * supports neither is rejected, because two processes could overwrite each other's changes.
  */
 public final class HttpBackend implements RemoteBackend {
-    private static final int TRIES = 20;
+    private static final int MAX_ATTEMPTS = 20;
 
     private final HttpSettings settings;
     private final Map<String, String> headers;
     private final HttpTransport transport;
     private final HttpLock lock;
-    private final ReentrantLock turn = new ReentrantLock();
-    private boolean tried;
+    private final ReentrantLock mutex = new ReentrantLock();
+    private boolean conditionalWritesChecked;
 
     HttpBackend(HttpSettings settings, Map<String, String> headers, HttpTransport transport) {
         this.settings = settings;
@@ -43,83 +43,83 @@ public final class HttpBackend implements RemoteBackend {
     /**
      * The document as the server returned it.
      *
-     * @param tag the strong entity tag, or empty if the server sent none
+     * @param etag the strong entity tag, or empty if the server sent none
      */
-    private record Got(HttpStateDocument document, boolean there, Optional<String> tag) {}
+    private record FetchedDocument(HttpStateDocument document, boolean exists, Optional<String> etag) {}
 
     @Override
-    public String place() {
+    public String location() {
         return settings.address().toString();
     }
 
     @Override
-    public boolean add(String name, byte[] content) throws IOException {
-        return change(kept -> {
-            kept.putIfAbsent(name, content);
-            return kept;
+    public boolean create(String name, byte[] content) throws IOException {
+        return update(entries -> {
+            entries.putIfAbsent(name, content);
+            return entries;
         });
     }
 
     @Override
     public Optional<byte[]> read(String name) throws IOException {
-        return Optional.ofNullable(got().document().kept().get(name));
+        return Optional.ofNullable(fetch().document().entries().get(name));
     }
 
     @Override
-    public SortedMap<String, byte[]> readAll(String beginning) throws IOException {
-        TreeMap<String, byte[]> all = new TreeMap<>(got().document().kept());
-        all.keySet().removeIf(name -> !name.startsWith(beginning));
-        return all;
+    public SortedMap<String, byte[]> readAll(String prefix) throws IOException {
+        TreeMap<String, byte[]> matching = new TreeMap<>(fetch().document().entries());
+        matching.keySet().removeIf(name -> !name.startsWith(prefix));
+        return matching;
     }
 
     @Override
-    public SortedSet<String> names(String beginning) throws IOException {
-        return new TreeSet<>(readAll(beginning).keySet());
+    public SortedSet<String> list(String prefix) throws IOException {
+        return new TreeSet<>(readAll(prefix).keySet());
     }
 
     @Override
     public void put(String name, byte[] content) throws IOException {
-        change(kept -> {
-            kept.put(name, content);
-            return kept;
+        update(entries -> {
+            entries.put(name, content);
+            return entries;
         });
     }
 
     @Override
     public void remove(Collection<String> names) throws IOException {
-        change(kept -> {
-            kept.keySet().removeAll(names);
-            return kept;
+        update(entries -> {
+            entries.keySet().removeAll(names);
+            return entries;
         });
     }
 
     /** Not every server implements DELETE, so the document is emptied first. */
     @Override
     public void clear() throws IOException {
-        change(_ -> new TreeMap<>());
-        HttpResponse<byte[]> answer = transport.send("DELETE", settings.address(), headers, new byte[0]);
-        if (answer.statusCode() != 501 && HttpTransport.isTransient(answer.statusCode())) {
-            throw HttpLock.failure("DELETE", answer, place());
+        update(_ -> new TreeMap<>());
+        HttpResponse<byte[]> response = transport.send("DELETE", settings.address(), headers, new byte[0]);
+        if (response.statusCode() != 501 && HttpTransport.isTransient(response.statusCode())) {
+            throw HttpLock.failure("DELETE", response, location());
         }
     }
 
     @Override
     public Optional<ServerLock> serverLock() throws IOException {
-        turn.lock();
+        mutex.lock();
         try {
-            return lock.exists() ? lock.holder() : Optional.empty();
+            return lock.isConfigured() ? lock.holder() : Optional.empty();
         } finally {
-            turn.unlock();
+            mutex.unlock();
         }
     }
 
     @Override
-    public void release(ServerLock held) throws IOException {
-        lock.release(held);
+    public void release(ServerLock heldLock) throws IOException {
+        lock.release(heldLock);
     }
 
     /** The server's response to a write. */
-    private enum Write {
+    private enum WriteResult {
         DONE,
         /** Another process wrote first. */
         OUTDATED,
@@ -130,32 +130,32 @@ public final class HttpBackend implements RemoteBackend {
      * Applies an update to the stored entries and returns whether it changed them. Retries if another process wrote
      * first.
      */
-    private boolean change(UnaryOperator<SortedMap<String, byte[]>> changing) throws IOException {
-        turn.lock();
+    private boolean update(UnaryOperator<SortedMap<String, byte[]>> updater) throws IOException {
+        mutex.lock();
         try {
             lock.releaseLeftover();
-            for (int tries = 0; tries < TRIES; tries++) {
-                Got got = got();
-                SortedMap<String, byte[]> changed =
-                        changing.apply(new TreeMap<>(got.document().kept()));
-                if (same(changed, got.document().kept())) {
+            for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+                FetchedDocument fetched = fetch();
+                SortedMap<String, byte[]> updated =
+                        updater.apply(new TreeMap<>(fetched.document().entries()));
+                if (hasSameEntries(updated, fetched.document().entries())) {
                     return false;
                 }
-                if (got.tag().isPresent() || (!got.there() && !lock.exists())) {
-                    tryConditions(got);
-                    Write write = write(got.document().with(changed), condition(got), Optional.empty());
-                    if (write == Write.DONE) {
+                if (fetched.etag().isPresent() || (!fetched.exists() && !lock.isConfigured())) {
+                    checkConditionalWrites(fetched);
+                    WriteResult result = write(fetched.document().withEntries(updated), conditionHeaders(fetched), Optional.empty());
+                    if (result == WriteResult.DONE) {
                         return true;
-                    } else if (write == Write.LOCKED && lock.exists()) {
-                        return lock.holding(id -> changeHeld(changing, id));
+                    } else if (result == WriteResult.LOCKED && lock.isConfigured()) {
+                        return lock.runLocked(lockId -> updateUnderLock(updater, lockId));
                     }
                 } else {
-                    return lock.holding(id -> changeHeld(changing, id));
+                    return lock.runLocked(lockId -> updateUnderLock(updater, lockId));
                 }
             }
             throw new IOException("other processes keep changing the state");
         } finally {
-            turn.unlock();
+            mutex.unlock();
         }
     }
 
@@ -163,76 +163,76 @@ public final class HttpBackend implements RemoteBackend {
      * Rejects a server that sends entity tags but ignores {@code If-Match}, because it would let processes overwrite
      * each other's changes.
      */
-    private void tryConditions(Got got) throws IOException {
-        if (!tried && got.tag().isPresent()) {
-            Write write = write(got.document(), Map.of("if-match", "\"nothing-has-this-tag\""), Optional.empty());
-            if (write == Write.DONE) {
-                throw new UserError("The server at " + place() + " sends entity tags but ignores If-Match, so two processes could" + " change the state at the same time. Use another server.");
+    private void checkConditionalWrites(FetchedDocument fetched) throws IOException {
+        if (!conditionalWritesChecked && fetched.etag().isPresent()) {
+            WriteResult result = write(fetched.document(), Map.of("if-match", "\"nothing-has-this-tag\""), Optional.empty());
+            if (result == WriteResult.DONE) {
+                throw new UserError("The server at " + location() + " sends entity tags but ignores If-Match, so two processes could" + " change the state at the same time. Use another server.");
             }
-            tried = write == Write.OUTDATED || !lock.exists();
+            conditionalWritesChecked = result == WriteResult.OUTDATED || !lock.isConfigured();
         }
     }
 
     /** Applies an update while this process holds the server's lock, and returns whether it changed the entries. */
-    private boolean changeHeld(UnaryOperator<SortedMap<String, byte[]>> changing, String id) throws IOException {
-        Got got = got();
-        SortedMap<String, byte[]> changed =
-                changing.apply(new TreeMap<>(got.document().kept()));
-        if (same(changed, got.document().kept())) {
+    private boolean updateUnderLock(UnaryOperator<SortedMap<String, byte[]>> updater, String lockId) throws IOException {
+        FetchedDocument fetched = fetch();
+        SortedMap<String, byte[]> updated =
+                updater.apply(new TreeMap<>(fetched.document().entries()));
+        if (hasSameEntries(updated, fetched.document().entries())) {
             return false;
         }
-        if (write(got.document().with(changed), condition(got), Optional.of(id)) != Write.DONE) {
+        if (write(fetched.document().withEntries(updated), conditionHeaders(fetched), Optional.of(lockId)) != WriteResult.DONE) {
             throw new IOException("the server rejected a write while skep held the lock");
         }
         return true;
     }
 
-    private static Map<String, String> condition(Got got) {
-        return got.tag()
-                .map(tag -> Map.of("if-match", tag))
-                .orElseGet(() -> got.there() ? Map.of() : Map.of("if-none-match", "*"));
+    private static Map<String, String> conditionHeaders(FetchedDocument fetched) {
+        return fetched.etag()
+                .map(etag -> Map.of("if-match", etag))
+                .orElseGet(() -> fetched.exists() ? Map.of() : Map.of("if-none-match", "*"));
     }
 
-    private static boolean same(SortedMap<String, byte[]> one, SortedMap<String, byte[]> other) {
-        return one.keySet().equals(other.keySet())
-                && one.entrySet().stream().allMatch(each -> Arrays.equals(each.getValue(), other.get(each.getKey())));
+    private static boolean hasSameEntries(SortedMap<String, byte[]> first, SortedMap<String, byte[]> second) {
+        return first.keySet().equals(second.keySet())
+                && first.entrySet().stream().allMatch(entry -> Arrays.equals(entry.getValue(), second.get(entry.getKey())));
     }
 
-    private Got got() throws IOException {
-        HttpResponse<byte[]> answer = transport.send("GET", settings.address(), headers, new byte[0]);
-        boolean empty = answer.statusCode() == 404
-                || answer.statusCode() == 204
-                || (answer.statusCode() == 200 && answer.body().length == 0);
+    private FetchedDocument fetch() throws IOException {
+        HttpResponse<byte[]> response = transport.send("GET", settings.address(), headers, new byte[0]);
+        boolean empty = response.statusCode() == 404
+                || response.statusCode() == 204
+                || (response.statusCode() == 200 && response.body().length == 0);
         if (empty) {
-            return new Got(HttpStateDocument.EMPTY, false, Optional.empty());
-        } else if (answer.statusCode() == 200) {
-            Optional<String> tag = answer.headers().firstValue("etag").filter(each -> !each.startsWith("W/"));
-            return new Got(HttpStateDocument.read(answer.body(), place()), true, tag);
+            return new FetchedDocument(HttpStateDocument.EMPTY, false, Optional.empty());
+        } else if (response.statusCode() == 200) {
+            Optional<String> etag = response.headers().firstValue("etag").filter(value -> !value.startsWith("W/"));
+            return new FetchedDocument(HttpStateDocument.parse(response.body(), location()), true, etag);
         }
-        throw HttpLock.failure("GET", answer, place());
+        throw HttpLock.failure("GET", response, location());
     }
 
-    private Write write(HttpStateDocument document, Map<String, String> condition, Optional<String> id) throws IOException {
-        Map<String, String> sent = new TreeMap<>(headers);
-        sent.putAll(condition);
-        sent.put("content-type", "application/json");
-        URI address = id.map(each -> HttpLock.with(settings.address(), each)).orElse(settings.address());
-        HttpResponse<byte[]> answer = transport.send(settings.updateMethod(), address, sent, document.bytes());
-        if (answer.statusCode() == 412) {
-            return Write.OUTDATED;
-        } else if (answer.statusCode() == 409 || (answer.statusCode() == 423 && lock.exists())) {
-            return Write.LOCKED;
-        } else if (answer.statusCode() / 100 != 2) {
-            throw HttpLock.failure(settings.updateMethod(), answer, place());
+    private WriteResult write(HttpStateDocument document, Map<String, String> condition, Optional<String> lockId) throws IOException {
+        Map<String, String> requestHeaders = new TreeMap<>(headers);
+        requestHeaders.putAll(condition);
+        requestHeaders.put("content-type", "application/json");
+        URI address = lockId.map(value -> HttpLock.withLockId(settings.address(), value)).orElse(settings.address());
+        HttpResponse<byte[]> response = transport.send(settings.updateMethod(), address, requestHeaders, document.toBytes());
+        if (response.statusCode() == 412) {
+            return WriteResult.OUTDATED;
+        } else if (response.statusCode() == 409 || (response.statusCode() == 423 && lock.isConfigured())) {
+            return WriteResult.LOCKED;
+        } else if (response.statusCode() / 100 != 2) {
+            throw HttpLock.failure(settings.updateMethod(), response, location());
         }
-        refuseBlindServer(id);
-        return Write.DONE;
+        requireConcurrencyControl(lockId);
+        return WriteResult.DONE;
     }
 
     /** Checks after a write that the server offers a lock or an entity tag to protect the next write. */
-    private void refuseBlindServer(Optional<String> id) throws IOException {
-        if (id.isEmpty() && !lock.exists() && got().tag().isEmpty()) {
-            throw new UserError("The server at " + place() + " sends no entity tags and lock_address is not set, so two processes" + " could change the state at the same time. Set lock_address, or use another server.");
+    private void requireConcurrencyControl(Optional<String> lockId) throws IOException {
+        if (lockId.isEmpty() && !lock.isConfigured() && fetch().etag().isEmpty()) {
+            throw new UserError("The server at " + location() + " sends no entity tags and lock_address is not set, so two processes" + " could change the state at the same time. Set lock_address, or use another server.");
         }
     }
 }

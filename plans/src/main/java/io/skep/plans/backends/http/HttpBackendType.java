@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** The {@code http} backend block, for example {@code http { address = "https://state.example.org/shop" }}. */
 public final class HttpBackendType implements BackendType {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
 
     @Override
     public String name() {
@@ -22,40 +22,40 @@ public final class HttpBackendType implements BackendType {
     }
 
     @Override
-    public Set<String> required() {
+    public Set<String> requiredAttributes() {
         return Set.of("address");
     }
 
     @Override
-    public RemoteBackend depot(Asked asked) {
-        URI address = asked.address("address").orElseThrow();
+    public RemoteBackend createBackend(BackendConfig config) {
+        URI address = config.address("address").orElseThrow();
         HttpSettings settings = new HttpSettings(
-                inWorkspace(address, address, asked),
-                asked.address("lock_address").map(lock -> inWorkspace(lock, address, asked)),
-                asked.word("lock_method", "LOCK"),
-                asked.word("unlock_method", "UNLOCK"),
-                asked.word("update_method", "POST"));
+                forWorkspace(address, address, config),
+                config.address("lock_address").map(lock -> forWorkspace(lock, address, config)),
+                config.attribute("lock_method", "LOCK"),
+                config.attribute("unlock_method", "UNLOCK"),
+                config.attribute("update_method", "POST"));
         return new HttpBackend(
-                settings, HttpSettings.headers(asked.environment()), JdkHttpTransport.forBackend(PATIENCE));
+                settings, HttpSettings.authHeaders(config.environment()), JdkHttpTransport.forBackend(REQUEST_TIMEOUT));
     }
 
     /**
      * Returns the workspace's variant of an address. An address below the state document, as lock addresses often are,
      * moves below the workspace's document.
      */
-    private static URI inWorkspace(URI address, URI document, Asked asked) {
+    private static URI forWorkspace(URI address, URI document, BackendConfig config) {
         String path = address.getRawPath();
-        String above = document.getRawPath();
-        String moved = path.startsWith(above + "/") && !above.isEmpty()
-                ? asked.inWorkspace(above) + path.substring(above.length())
-                : asked.inWorkspace(path);
+        String documentPath = document.getRawPath();
+        String workspacePath = path.startsWith(documentPath + "/") && !documentPath.isEmpty()
+                ? config.withWorkspaceSuffix(documentPath) + path.substring(documentPath.length())
+                : config.withWorkspaceSuffix(path);
         String query = address.getRawQuery() == null ? "" : "?" + address.getRawQuery();
-        return URI.create(address.getScheme() + "://" + address.getRawAuthority() + moved + query);
+        return URI.create(address.getScheme() + "://" + address.getRawAuthority() + workspacePath + query);
     }
 
     /** Keeps few generations, because every write uploads all of them. */
     @Override
-    public int generations() {
+    public int retainedGenerations() {
         return 3;
     }
 }

@@ -32,26 +32,26 @@ final class HttpLock {
     }
 
     @FunctionalInterface
-    interface Work {
-        boolean done(String id) throws IOException;
+    interface LockedAction {
+        boolean run(String id) throws IOException;
     }
 
-    boolean exists() {
+    boolean isConfigured() {
         return settings.lockAddress().isPresent();
     }
 
-    /** Runs the action under the lock. Throws {@link RemoteBackend.Busy} if another process holds the lock. */
-    boolean holding(Work work) throws IOException {
+    /** Runs the action under the lock. Throws {@link RemoteBackend.BusyException} if another process holds the lock. */
+    boolean runLocked(LockedAction action) throws IOException {
         Optional<ServerLock> holder = acquire();
-        if (holder.filter(ServerLock::holderIsDead).isPresent()) {
+        if (holder.filter(ServerLock::isHolderDead).isPresent()) {
             release(holder.get());
             holder = acquire();
         }
         if (holder.isPresent()) {
-            throw new RemoteBackend.Busy("The server at " + settings.address() + " is locked: " + holder.get() + ". skep holds this lock only during a write. If that run has ended, run `skep force-unlock " + holder.get().id() + "`.");
+            throw new RemoteBackend.BusyException("The server at " + settings.address() + " is locked: " + holder.get() + ". skep holds this lock only during a write. If that run has ended, run `skep force-unlock " + holder.get().id() + "`.");
         }
         try (Closeable _ = this::releaseOwn) {
-            return work.done(outstanding.orElseThrow().id());
+            return action.run(outstanding.orElseThrow().id());
         }
     }
 
@@ -78,29 +78,29 @@ final class HttpLock {
      * Releases a lock. A conflict counts as success, because it means that another process has acquired the lock since.
      */
     void release(ServerLock lock) throws IOException {
-        HttpResponse<byte[]> answer = transport.send(settings.unlockMethod(), address(), json(), LockInfo.bytes(lock));
-        if (answer.statusCode() / 100 != 2 && !isConflict(answer)) {
-            throw failure(settings.unlockMethod(), answer, address().toString());
+        HttpResponse<byte[]> response = transport.send(settings.unlockMethod(), address(), jsonHeaders(), LockInfo.toBytes(lock));
+        if (response.statusCode() / 100 != 2 && !isConflict(response)) {
+            throw failure(settings.unlockMethod(), response, address().toString());
         }
     }
 
     /** Acquires the lock and returns empty, or returns the lock of the process that holds it. */
     private Optional<ServerLock> acquire() throws IOException {
-        boolean uncertain = outstanding.isPresent();
-        ServerLock own = outstanding.orElseGet(
+        boolean mayBeHeld = outstanding.isPresent();
+        ServerLock ownLock = outstanding.orElseGet(
                 () -> LockInfo.ofThisProcess(UUID.randomUUID().toString()));
         URI address = address();
-        outstanding = Optional.of(own);
-        HttpResponse<byte[]> answer = transport.send(settings.lockMethod(), address, json(), LockInfo.bytes(own));
-        if (answer.statusCode() == 200) {
+        outstanding = Optional.of(ownLock);
+        HttpResponse<byte[]> response = transport.send(settings.lockMethod(), address, jsonHeaders(), LockInfo.toBytes(ownLock));
+        if (response.statusCode() == 200) {
             return Optional.empty();
-        } else if (!isConflict(answer)) {
-            throw failure(settings.lockMethod(), answer, address.toString());
+        } else if (!isConflict(response)) {
+            throw failure(settings.lockMethod(), response, address.toString());
         }
-        ServerLock holder = LockInfo.read(answer.body());
-        if (uncertain && holder.id().equals(own.id())) {
+        ServerLock holder = LockInfo.parse(response.body());
+        if (mayBeHeld && holder.id().equals(ownLock.id())) {
             return Optional.empty();
-        } else if (uncertain && holder.id().equals(LockInfo.UNKNOWN)) {
+        } else if (mayBeHeld && holder.id().equals(LockInfo.UNKNOWN)) {
             // The server does not identify the holder, which may be this process.
             releaseOwn();
             return acquire();
@@ -120,27 +120,27 @@ final class HttpLock {
     }
 
     /** Returns whether the server refused a request because its lock is held. */
-    static boolean isConflict(HttpResponse<byte[]> answer) {
-        return answer.statusCode() == 423 || answer.statusCode() == 409;
+    static boolean isConflict(HttpResponse<byte[]> response) {
+        return response.statusCode() == 423 || response.statusCode() == 409;
     }
 
     /** Appends the lock ID to an address, as the protocol requires for writes under a lock. */
-    static URI with(URI address, String id) {
+    static URI withLockId(URI address, String id) {
         String text = address.toString();
         return URI.create(text + (text.contains("?") ? "&" : "?") + "ID=" + id);
     }
 
-    static IOException failure(String method, HttpResponse<byte[]> answer, String place) {
-        String told = method + " returned HTTP " + answer.statusCode();
-        if (HttpTransport.isTransient(answer.statusCode()) || answer.statusCode() == 423) {
-            return new IOException(told);
+    static IOException failure(String method, HttpResponse<byte[]> response, String location) {
+        String message = method + " returned HTTP " + response.statusCode();
+        if (HttpTransport.isTransient(response.statusCode()) || response.statusCode() == 423) {
+            return new IOException(message);
         }
-        throw new UserError("The server at " + place + " rejected the request: " + told + ". Check the address and the credentials (SKEP_HTTP_TOKEN, or SKEP_HTTP_USERNAME and" + " SKEP_HTTP_PASSWORD).");
+        throw new UserError("The server at " + location + " rejected the request: " + message + ". Check the address and the credentials (SKEP_HTTP_TOKEN, or SKEP_HTTP_USERNAME and" + " SKEP_HTTP_PASSWORD).");
     }
 
-    private Map<String, String> json() {
-        Map<String, String> all = new TreeMap<>(headers);
-        all.put("content-type", "application/json");
-        return all;
+    private Map<String, String> jsonHeaders() {
+        Map<String, String> requestHeaders = new TreeMap<>(headers);
+        requestHeaders.put("content-type", "application/json");
+        return requestHeaders;
     }
 }

@@ -31,16 +31,16 @@ public record HttpSettings(
      * Returns the authorization header for every request, built from {@code SKEP_HTTP_TOKEN} or else from {@code
      * SKEP_HTTP_USERNAME} and {@code SKEP_HTTP_PASSWORD}. The map is empty if neither a token nor a user name is set.
      */
-    static Map<String, String> headers(Map<String, String> environment) {
+    static Map<String, String> authHeaders(Map<String, String> environment) {
         Map<String, String> headers = new TreeMap<>();
         String token = environment.get("SKEP_HTTP_TOKEN");
         String user = environment.get("SKEP_HTTP_USERNAME");
         if (token != null) {
             headers.put("authorization", "Bearer " + token);
         } else if (user != null) {
-            String both = user + ":" + environment.getOrDefault("SKEP_HTTP_PASSWORD", "");
-            String coded = Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
-            headers.put("authorization", "Basic " + coded);
+            String credentials = user + ":" + environment.getOrDefault("SKEP_HTTP_PASSWORD", "");
+            String encoded = Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
+            headers.put("authorization", "Basic " + encoded);
         }
         return headers;
     }

@@ -18,10 +18,10 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The JSON document that holds all stored entries of a state. Immutable.
  *
- * @param writes the number of writes so far, stored as {@code serial} because servers built for Terraform states check
+ * @param serial the number of writes so far, stored as {@code serial} because servers built for Terraform states check
  *     that field
  */
-record HttpStateDocument(long writes, SortedMap<String, byte[]> kept) {
+record HttpStateDocument(long serial, SortedMap<String, byte[]> entries) {
     static final HttpStateDocument EMPTY = new HttpStateDocument(0, new TreeMap<>());
 
     private static final int FORMAT = 1;
@@ -31,18 +31,18 @@ record HttpStateDocument(long writes, SortedMap<String, byte[]> kept) {
             .build();
 
     HttpStateDocument {
-        kept = Collections.unmodifiableSortedMap(new TreeMap<>(kept));
+        entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
     }
 
-    HttpStateDocument with(SortedMap<String, byte[]> other) {
-        return new HttpStateDocument(writes + 1, other);
+    HttpStateDocument withEntries(SortedMap<String, byte[]> newEntries) {
+        return new HttpStateDocument(serial + 1, newEntries);
     }
 
-    byte[] bytes() {
+    byte[] toBytes() {
         ObjectNode document = JsonNodeFactory.instance.objectNode();
-        document.put("version", 4).put("serial", writes).put("lineage", "skep").put("skep_format", FORMAT);
-        ObjectNode things = document.putObject("kept");
-        kept.forEach((name, content) -> things.put(name, Base64.getEncoder().encodeToString(content)));
+        document.put("version", 4).put("serial", serial).put("lineage", "skep").put("skep_format", FORMAT);
+        ObjectNode entriesNode = document.putObject("kept");
+        entries.forEach((name, content) -> entriesNode.put(name, Base64.getEncoder().encodeToString(content)));
         return document.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -51,28 +51,28 @@ record HttpStateDocument(long writes, SortedMap<String, byte[]> kept) {
      *
      * @throws UserError naming the location, if skep did not write the document or its format is too new
      */
-    static HttpStateDocument read(byte[] bytes, String place) {
+    static HttpStateDocument parse(byte[] bytes, String location) {
         try {
             JsonNode document = MAPPER.readTree(new String(bytes, StandardCharsets.UTF_8));
             int format = document.path("skep_format").asInt(0);
             if (format > FORMAT) {
-                throw new UserError("The state at " + place + " was written by a newer skep (format " + format + "; this version supports format " + FORMAT + "). Use the newer version of skep.");
+                throw new UserError("The state at " + location + " was written by a newer skep (format " + format + "; this version supports format " + FORMAT + "). Use the newer version of skep.");
             } else if (format < 1 || !document.path("kept").isObject()) {
-                throw foreign(place);
+                throw foreignDocumentError(location);
             }
-            SortedMap<String, byte[]> kept = new TreeMap<>();
-            for (Map.Entry<String, JsonNode> each : document.path("kept").properties()) {
-                kept.put(
-                        each.getKey(),
-                        Base64.getDecoder().decode(each.getValue().asString("")));
+            SortedMap<String, byte[]> entries = new TreeMap<>();
+            for (Map.Entry<String, JsonNode> entry : document.path("kept").properties()) {
+                entries.put(
+                        entry.getKey(),
+                        Base64.getDecoder().decode(entry.getValue().asString("")));
             }
-            return new HttpStateDocument(document.path("serial").asLong(0), kept);
-        } catch (JacksonException | IllegalArgumentException none) {
-            throw foreign(place);
+            return new HttpStateDocument(document.path("serial").asLong(0), entries);
+        } catch (JacksonException | IllegalArgumentException e) {
+            throw foreignDocumentError(location);
         }
     }
 
-    private static UserError foreign(String place) {
-        return new UserError("The document at " + place + " was not written by skep. Nothing was changed. Configure a separate" + " address for this state.");
+    private static UserError foreignDocumentError(String location) {
+        return new UserError("The document at " + location + " was not written by skep. Nothing was changed. Configure a separate" + " address for this state.");
     }
 }

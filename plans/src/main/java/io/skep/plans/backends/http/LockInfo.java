@@ -28,33 +28,33 @@ final class LockInfo {
                 "write",
                 System.getProperty("user.name", "?"),
                 Instant.now().toString(),
-                Optional.of(ProcessIdentity.now()));
+                Optional.of(ProcessIdentity.current()));
     }
 
     /** Returns the body of a lock or unlock request. As in Terraform, an unlock without a known ID has none. */
-    static byte[] bytes(ServerLock lock) {
+    static byte[] toBytes(ServerLock lock) {
         if (lock.id().equals(UNKNOWN)) {
             return new byte[0];
         }
         ObjectNode info = JsonNodeFactory.instance.objectNode();
         info.put("ID", lock.id()).put("Operation", lock.operation());
-        info.put("Info", lock.process().map(LockInfo::text).orElse("")).put("Who", lock.user());
+        info.put("Info", lock.process().map(LockInfo::toJson).orElse("")).put("Who", lock.user());
         info.put("Version", "skep").put("Created", Instant.now().toString()).put("Path", "");
         return info.toString().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Parses the response body of a rejected lock request. */
-    static ServerLock read(byte[] body) {
-        JsonNode info = object(new String(body, StandardCharsets.UTF_8));
+    static ServerLock parse(byte[] body) {
+        JsonNode info = parseOrEmpty(new String(body, StandardCharsets.UTF_8));
         return new ServerLock(
-                field(info, "ID"),
-                field(info, "Operation"),
-                field(info, "Who"),
-                field(info, "Created"),
-                process(object(field(info, "Info"))));
+                fieldOrUnknown(info, "ID"),
+                fieldOrUnknown(info, "Operation"),
+                fieldOrUnknown(info, "Who"),
+                fieldOrUnknown(info, "Created"),
+                parseProcess(parseOrEmpty(fieldOrUnknown(info, "Info"))));
     }
 
-    private static String text(ProcessIdentity process) {
+    private static String toJson(ProcessIdentity process) {
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("host", process.machineName())
@@ -66,28 +66,28 @@ final class LockInfo {
                 .toString();
     }
 
-    private static Optional<ProcessIdentity> process(JsonNode info) {
+    private static Optional<ProcessIdentity> parseProcess(JsonNode info) {
         if (!info.path("machine").isString() || !info.path("pid").isIntegralNumber()) {
             return Optional.empty();
         }
         return Optional.of(new ProcessIdentity(
-                field(info, "host"),
-                field(info, "machine"),
+                fieldOrUnknown(info, "host"),
+                fieldOrUnknown(info, "machine"),
                 info.path("boot").asString(""),
                 info.path("pid_namespace").asString(""),
                 info.path("pid").asLong(0),
                 info.path("started").asLong(0)));
     }
 
-    private static String field(JsonNode info, String name) {
+    private static String fieldOrUnknown(JsonNode info, String name) {
         String text = info.path(name).asString("");
         return text.isEmpty() ? UNKNOWN : text;
     }
 
-    private static JsonNode object(String text) {
+    private static JsonNode parseOrEmpty(String text) {
         try {
             return MAPPER.readTree(text);
-        } catch (JacksonException notJson) {
+        } catch (JacksonException e) {
             // The protocol does not oblige a server to describe the lock.
             return JsonNodeFactory.instance.objectNode();
         }

@@ -28,83 +28,83 @@ final class LayoutV1 {
      * Replaces {@code state.json} after the upgrade. It points users to the new location, and an older skep rejects its
      * format version.
      */
-    private static final byte[] NOTE =
+    private static final byte[] UPGRADE_NOTICE =
             ("{\n  \"format_version\" : 2,\n  \"about\" : \"The state is in the folder state beside"
                             + " this file. skep state pull prints it.\"\n}\n")
                     .getBytes(StandardCharsets.UTF_8);
 
-    private final Path folder;
+    private final Path directory;
     private final Path snapshot;
     private final Path journal;
-    private final StateCodec texts;
+    private final StateCodec codec;
 
-    LayoutV1(Path folder, StateCodec texts) {
-        this.folder = folder;
-        this.snapshot = folder.resolve("state.json");
-        this.journal = folder.resolve("journal.jsonl");
-        this.texts = texts;
+    LayoutV1(Path directory, StateCodec codec) {
+        this.directory = directory;
+        this.snapshot = directory.resolve("state.json");
+        this.journal = directory.resolve("journal.jsonl");
+        this.codec = codec;
     }
 
     /** Loads the state in format 1, or returns empty if none of its files exist. */
-    Optional<State> state() {
-        Optional<byte[]> bytes = bytes(snapshot);
-        if (bytes.isPresent() && Arrays.equals(bytes.get(), NOTE)) {
-            throw new UserError("All state files in " + folder.resolve("state") + " are missing. Nothing was changed." + " Restore the directory from a backup. If you have none, run `skep recover`.");
+    Optional<State> load() {
+        Optional<byte[]> bytes = readIfExists(snapshot);
+        if (bytes.isPresent() && Arrays.equals(bytes.get(), UPGRADE_NOTICE)) {
+            throw new UserError("All state files in " + directory.resolve("state") + " are missing. Nothing was changed." + " Restore the directory from a backup. If you have none, run `skep recover`.");
         } else if (bytes.isEmpty()) {
-            mustHaveNoTrace();
+            requireNoLeftovers();
             return Optional.empty();
         }
-        return Optional.of(replayed(texts.snapshot(bytes.get(), snapshot.toString())));
+        return Optional.of(replayJournal(codec.snapshot(bytes.get(), snapshot.toString())));
     }
 
     /** Returns the snapshot without its journal, or the backup snapshot if the snapshot is unreadable. */
-    SalvageResult salvaged() {
-        List<String> remarks = new ArrayList<>();
+    SalvageResult salvage() {
+        List<String> messages = new ArrayList<>();
         for (String name : List.of("state.json", "state.backup.json")) {
             try {
-                Optional<State> state = bytes(folder.resolve(name))
-                        .filter(bytes -> !Arrays.equals(bytes, NOTE))
-                        .map(bytes -> texts.snapshot(bytes, name));
+                Optional<State> state = readIfExists(directory.resolve(name))
+                        .filter(bytes -> !Arrays.equals(bytes, UPGRADE_NOTICE))
+                        .map(bytes -> codec.snapshot(bytes, name));
                 if (state.isPresent()) {
-                    remarks.add("Read " + name + " (format 1) without its journal.");
-                    return new SalvageResult(state, false, remarks);
+                    messages.add("Read " + name + " (format 1) without its journal.");
+                    return new SalvageResult(state, false, messages);
                 }
-            } catch (NewerFormatException newer) {
-                throw newer;
-            } catch (UserError damaged) {
-                remarks.add(damaged.getMessage()); // the backup may still be intact
+            } catch (NewerFormatException e) {
+                throw e;
+            } catch (UserError e) {
+                messages.add(e.getMessage()); // the backup may still be intact
             }
         }
-        return new SalvageResult(Optional.empty(), false, remarks);
+        return new SalvageResult(Optional.empty(), false, messages);
     }
 
-    /** Replaces the snapshot with {@link #NOTE}. The old files are preserved under the prefix {@code format-1.}. */
-    void replace() {
-        if (bytes(snapshot).filter(bytes -> Arrays.equals(bytes, NOTE)).isPresent()) {
+    /** Replaces the snapshot with {@link #UPGRADE_NOTICE}. The old files are preserved under the prefix {@code format-1.}. */
+    void retire() {
+        if (readIfExists(snapshot).filter(bytes -> Arrays.equals(bytes, UPGRADE_NOTICE)).isPresent()) {
             return;
         }
         for (String name : List.of("journal.jsonl", "journal.previous.jsonl", "state.backup.json", "state.json")) {
-            Path file = folder.resolve(name);
-            bytes(file).ifPresent(bytes -> AtomicFile.write(folder.resolve("format-1." + name), bytes));
+            Path file = directory.resolve(name);
+            readIfExists(file).ifPresent(bytes -> AtomicFile.write(directory.resolve("format-1." + name), bytes));
         }
-        AtomicFile.write(snapshot, NOTE);
+        AtomicFile.write(snapshot, UPGRADE_NOTICE);
         for (String name : List.of("journal.jsonl", "journal.previous.jsonl", "state.backup.json")) {
-            remove(folder.resolve(name));
+            remove(directory.resolve(name));
         }
     }
 
-    private void mustHaveNoTrace() {
-        for (String trace : List.of("state.backup.json", "journal.jsonl", "journal.previous.jsonl")) {
-            if (Files.exists(folder.resolve(trace))) {
-                throw new UserError(snapshot + " is missing, but " + trace + " exists. Nothing was changed." + " Restore it from a backup, or run `skep recover` to continue with what is still readable.");
+    private void requireNoLeftovers() {
+        for (String leftover : List.of("state.backup.json", "journal.jsonl", "journal.previous.jsonl")) {
+            if (Files.exists(directory.resolve(leftover))) {
+                throw new UserError(snapshot + " is missing, but " + leftover + " exists. Nothing was changed." + " Restore it from a backup, or run `skep recover` to continue with what is still readable.");
             }
         }
     }
 
-    private State replayed(State base) {
-        Optional<byte[]> bytes = bytes(journal);
-        StateBuilder ledger = new StateBuilder(base);
-        List<JournalCodec.Line> lines = bytes.map(each -> texts.journal(base.lineage())
+    private State replayJournal(State base) {
+        Optional<byte[]> bytes = readIfExists(journal);
+        StateBuilder builder = new StateBuilder(base);
+        List<JournalCodec.Line> lines = bytes.map(each -> codec.journal(base.lineage())
                         .read(each, journal.toString())
                         .lines())
                 .orElse(List.of());
@@ -113,25 +113,25 @@ final class LayoutV1 {
                     && !opened.lineage().equals(base.lineage())) {
                 throw new UserError(journal + " belongs to a different state than " + snapshot + ". Nothing was changed. Restore both from the same backup.");
             } else if (line.serial() > base.serial()) {
-                ledger.enter(line.serial(), line.entry());
+                builder.apply(line.serial(), line.entry());
             }
         }
-        return ledger.state();
+        return builder.build();
     }
 
-    private static Optional<byte[]> bytes(Path file) {
+    private static Optional<byte[]> readIfExists(Path file) {
         try {
             return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot read " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 
     private static void remove(Path file) {
         try {
             Files.deleteIfExists(file);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot remove " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot remove " + file + ": " + e.getMessage(), e);
         }
     }
 }

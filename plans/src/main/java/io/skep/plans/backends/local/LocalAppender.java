@@ -26,12 +26,12 @@ final class LocalAppender implements Appender {
     static Optional<Appender> create(Path file) {
         try {
             FileOutputStream stream = AtomicFile.create(file);
-            AtomicFile.forceFolderOf(file);
+            AtomicFile.syncParentDirectory(file);
             return Optional.of(new LocalAppender(file, stream));
-        } catch (FileAlreadyExistsException taken) {
+        } catch (FileAlreadyExistsException alreadyExists) {
             return Optional.empty();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot create " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot create " + file + ": " + e.getMessage(), e);
         }
     }
 
@@ -40,18 +40,18 @@ final class LocalAppender implements Appender {
         try {
             stream.write(content);
             stream.getFD().sync();
-        } catch (IOException failed) {
-            giveUp(failed);
-            throw new UncheckedIOException("Cannot write " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            closeAfterFailure(e);
+            throw new UncheckedIOException("Cannot write " + file + ": " + e.getMessage(), e);
         }
     }
 
     /** Closes the stream so that nothing is appended after a line that may be incomplete. */
-    private void giveUp(IOException failed) {
+    private void closeAfterFailure(IOException failure) {
         try {
             stream.close();
-        } catch (IOException again) {
-            failed.addSuppressed(again);
+        } catch (IOException closeFailure) {
+            failure.addSuppressed(closeFailure);
         }
     }
 
@@ -59,8 +59,8 @@ final class LocalAppender implements Appender {
     public synchronized void close() {
         try {
             stream.close();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot close " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot close " + file + ": " + e.getMessage(), e);
         }
     }
 }

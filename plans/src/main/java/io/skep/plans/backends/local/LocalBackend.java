@@ -29,42 +29,42 @@ import java.util.stream.Stream;
  * otherwise by a rename.
  */
 public final class LocalBackend implements Backend {
-    private static final Duration LEFT_FOR = Duration.ofHours(1);
-    private static final AtomicLong TEMPORARY = new AtomicLong();
+    private static final Duration TEMP_FILE_MAX_AGE = Duration.ofHours(1);
+    private static final AtomicLong TEMP_FILE_COUNTER = new AtomicLong();
 
-    private final Path folder;
+    private final Path directory;
 
     /** Creates a backend for a directory. The directory is created on the first write. */
-    public LocalBackend(Path folder) {
-        this.folder = folder.toAbsolutePath().normalize();
+    public LocalBackend(Path directory) {
+        this.directory = directory.toAbsolutePath().normalize();
     }
 
     @Override
-    public String place() {
-        return folder.toString();
+    public String location() {
+        return directory.toString();
     }
 
     @Override
     public SortedSet<String> names() {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> !name.startsWith("."))
                     .collect(Collectors.toCollection(TreeSet::new));
-        } catch (NoSuchFileException nothingYet) {
+        } catch (NoSuchFileException notCreatedYet) {
             return Collections.emptySortedSet();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot read the directory " + folder + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the directory " + directory + ": " + e.getMessage(), e);
         }
     }
 
     @Override
-    public boolean has(String name) {
-        return Files.exists(folder.resolve(name));
+    public boolean exists(String name) {
+        return Files.exists(directory.resolve(name));
     }
 
     @Override
     public Optional<byte[]> read(String name) {
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         // Use a stream, because an interrupt would close a channel.
         try (FileInputStream stream = new FileInputStream(file.toFile())) {
             return Optional.of(stream.readAllBytes());
@@ -73,57 +73,57 @@ public final class LocalBackend implements Backend {
                 return Optional.empty();
             }
             throw new UncheckedIOException("Cannot read " + file + ": " + missing.getMessage(), missing);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot read " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 
     @Override
-    public boolean keep(String name, byte[] content) {
-        boolean kept = add(name, content, true);
-        if (kept) {
-            forced(name);
-            sweep();
+    public boolean create(String name, byte[] content) {
+        boolean created = createIfAbsent(name, content, true);
+        if (created) {
+            syncDirectory(name);
+            deleteStaleTempFiles();
         }
-        return kept;
+        return created;
     }
 
     /** Deletes temporary files that a killed process left behind, once they are too old to be in use. */
-    private void sweep() {
-        FileTime old = FileTime.from(Instant.now().minus(LEFT_FOR));
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(LocalBackend::temporary).toList()) {
-                if (Files.exists(file) && Files.getLastModifiedTime(file).compareTo(old) < 0) {
+    private void deleteStaleTempFiles() {
+        FileTime cutoff = FileTime.from(Instant.now().minus(TEMP_FILE_MAX_AGE));
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.filter(LocalBackend::isTempFile).toList()) {
+                if (Files.exists(file) && Files.getLastModifiedTime(file).compareTo(cutoff) < 0) {
                     Files.deleteIfExists(file);
                 }
             }
-        } catch (NoSuchFileException goneMeanwhile) {
+        } catch (NoSuchFileException alreadyDeleted) {
             return; // another process is cleaning up too
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot clean up the directory " + folder + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot clean up the directory " + directory + ": " + e.getMessage(), e);
         }
     }
 
-    private static boolean temporary(Path file) {
+    private static boolean isTempFile(Path file) {
         String name = file.getFileName().toString();
         return name.startsWith(".") && name.endsWith(".new");
     }
 
     @Override
-    public boolean claim(String name, byte[] content) {
-        return add(name, content, false);
+    public boolean createNonDurable(String name, byte[] content) {
+        return createIfAbsent(name, content, false);
     }
 
-    private boolean add(String name, byte[] content, boolean forced) {
-        Path file = folder.resolve(name);
-        Path temporary = written(name, content, forced);
+    private boolean createIfAbsent(String name, byte[] content, boolean durable) {
+        Path file = directory.resolve(name);
+        Path temporary = writeTempFile(name, content, durable);
         try {
             Files.createLink(file, temporary);
             return true;
-        } catch (FileAlreadyExistsException taken) {
+        } catch (FileAlreadyExistsException alreadyExists) {
             return false;
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot write " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write " + file + ": " + e.getMessage(), e);
         } finally {
             remove(temporary.getFileName().toString());
         }
@@ -137,80 +137,80 @@ public final class LocalBackend implements Backend {
     @Override
     public void rewrite(String name, byte[] content) {
         replace(name, content, true);
-        forced(name);
+        syncDirectory(name);
     }
 
     private void replace(String name, byte[] content, boolean durable) {
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         try {
             Files.move(
-                    written(name, content, durable),
+                    writeTempFile(name, content, durable),
                     file,
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot write " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write " + file + ": " + e.getMessage(), e);
         }
     }
 
-    private Path written(String name, byte[] content, boolean forced) {
-        makeFolder();
-        String own = ProcessHandle.current().pid() + "-" + TEMPORARY.incrementAndGet();
-        Path temporary = folder.resolve("." + name + "." + own + ".new");
+    private Path writeTempFile(String name, byte[] content, boolean durable) {
+        createDirectory();
+        String uniqueSuffix = ProcessHandle.current().pid() + "-" + TEMP_FILE_COUNTER.incrementAndGet();
+        Path temporary = directory.resolve("." + name + "." + uniqueSuffix + ".new");
         try {
             Files.deleteIfExists(temporary);
             try (FileOutputStream stream = AtomicFile.create(temporary)) {
                 stream.write(content);
-                if (forced) {
+                if (durable) {
                     stream.getFD().sync();
                 }
             }
             return temporary;
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot write " + temporary + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write " + temporary + ": " + e.getMessage(), e);
         }
     }
 
     @Override
     public void remove(String name) {
         try {
-            Files.deleteIfExists(folder.resolve(name));
-        } catch (IOException failed) {
+            Files.deleteIfExists(directory.resolve(name));
+        } catch (IOException e) {
             throw new UncheckedIOException(
-                    "Cannot remove " + name + " in " + folder + ": " + failed.getMessage(), failed);
+                    "Cannot remove " + name + " in " + directory + ": " + e.getMessage(), e);
         }
     }
 
     @Override
-    public Optional<Appender> begin(String name) {
-        makeFolder();
-        return LocalAppender.create(folder.resolve(name));
+    public Optional<Appender> createAppendable(String name) {
+        createDirectory();
+        return LocalAppender.create(directory.resolve(name));
     }
 
     @Override
-    public Optional<Gate> pass(String name) {
-        makeFolder();
+    public Optional<ProcessLock> tryProcessLock(String name) {
+        createDirectory();
         try {
-            return LocalFileLock.pass(folder.toRealPath().resolve(name));
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot lock " + folder + ": " + failed.getMessage(), failed);
+            return LocalFileLock.tryLock(directory.toRealPath().resolve(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot lock " + directory + ": " + e.getMessage(), e);
         }
     }
 
-    private void forced(String name) {
+    private void syncDirectory(String name) {
         try {
-            AtomicFile.forceFolderOf(folder.resolve(name));
-        } catch (IOException failed) {
+            AtomicFile.syncParentDirectory(directory.resolve(name));
+        } catch (IOException e) {
             throw new UncheckedIOException(
-                    "Cannot write " + name + " in " + folder + ": " + failed.getMessage(), failed);
+                    "Cannot write " + name + " in " + directory + ": " + e.getMessage(), e);
         }
     }
 
-    private void makeFolder() {
+    private void createDirectory() {
         try {
-            Files.createDirectories(folder);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot create the directory " + folder + ": " + failed.getMessage(), failed);
+            Files.createDirectories(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot create the directory " + directory + ": " + e.getMessage(), e);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.skep.plans.backends.local;
 
-import io.skep.plans.core.store.Backend.Gate;
+import io.skep.plans.core.store.Backend.ProcessLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -14,9 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * An operating system lock on a file, which is released when its process ends. No other code may open that file,
  * because closing it anywhere in this process would silently release the lock.
  */
-final class LocalFileLock implements Gate {
+final class LocalFileLock implements ProcessLock {
     /** The files that this process has locked. The operating system does not exclude a process from its own locks. */
-    private static final Set<Path> HERE = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> LOCKED_BY_THIS_PROCESS = ConcurrentHashMap.newKeySet();
 
     private final Path file;
     private final FileChannel channel;
@@ -27,8 +27,8 @@ final class LocalFileLock implements Gate {
     }
 
     /** Locks a file, or returns empty if it is already locked. The same file must always be given by the same path. */
-    static Optional<Gate> pass(Path file) {
-        if (!HERE.add(file)) {
+    static Optional<ProcessLock> tryLock(Path file) {
+        if (!LOCKED_BY_THIS_PROCESS.add(file)) {
             return Optional.empty();
         }
         boolean locked = false;
@@ -42,11 +42,11 @@ final class LocalFileLock implements Gate {
             }
             channel.close();
             return Optional.empty();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot lock " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot lock " + file + ": " + e.getMessage(), e);
         } finally {
             if (!locked) {
-                HERE.remove(file);
+                LOCKED_BY_THIS_PROCESS.remove(file);
             }
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -58,10 +58,10 @@ final class LocalFileLock implements Gate {
     public void close() {
         try {
             channel.close();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot release the lock on " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot release the lock on " + file + ": " + e.getMessage(), e);
         } finally {
-            HERE.remove(file);
+            LOCKED_BY_THIS_PROCESS.remove(file);
         }
     }
 }

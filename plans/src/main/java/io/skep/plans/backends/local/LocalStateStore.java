@@ -1,7 +1,7 @@
 package io.skep.plans.backends.local;
 
 import io.skep.plans.apply.Pace;
-import io.skep.plans.backends.remote.BackendType.Asked;
+import io.skep.plans.backends.remote.BackendType.BackendConfig;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.State;
@@ -29,54 +29,54 @@ public final class LocalStateStore extends BackendStateStore {
     /** How long the lock stays valid without a heartbeat. */
     public static final Duration LEASE = Duration.ofSeconds(60);
 
-    private final LayoutV1 formatOne;
+    private final LayoutV1 legacyLayout;
 
-    public LocalStateStore(Path folder, ResourceTypes types, Pace pace) {
-        this(folder, types, pace, LEASE);
+    public LocalStateStore(Path directory, ResourceTypes types, Pace pace) {
+        this(directory, types, pace, LEASE);
     }
 
-    public LocalStateStore(Path folder, ResourceTypes types, Pace pace, Duration lease) {
-        this(folder, new StateCodec(types), pace, lease);
+    public LocalStateStore(Path directory, ResourceTypes types, Pace pace, Duration lease) {
+        this(directory, new StateCodec(types), pace, lease);
     }
 
-    public LocalStateStore(Path folder, StateCodec texts, Pace pace, Duration lease) {
-        super(new LocalBackend(folder.resolve("state")), texts, pace, GENERATIONS, lease);
-        this.formatOne = new LayoutV1(folder, texts);
-    }
-
-    @Override
-    protected Optional<State> earlier() {
-        return formatOne.state();
+    public LocalStateStore(Path directory, StateCodec codec, Pace pace, Duration lease) {
+        super(new LocalBackend(directory.resolve("state")), codec, pace, GENERATIONS, lease);
+        this.legacyLayout = new LayoutV1(directory, codec);
     }
 
     @Override
-    protected SalvageResult earlierSalvaged() {
-        return formatOne.salvaged();
+    protected Optional<State> loadLegacy() {
+        return legacyLayout.load();
     }
 
     @Override
-    public State begin(String topology, String lineage) {
-        State state = super.begin(topology, lineage);
-        formatOne.replace();
+    protected SalvageResult salvageLegacy() {
+        return legacyLayout.salvage();
+    }
+
+    @Override
+    public State create(String topology, String lineage) {
+        State state = super.create(topology, lineage);
+        legacyLayout.retire();
         return state;
     }
 
     @Override
-    public Journal open(State state, String topology, String plan) {
-        Journal journal = super.open(state, topology, plan);
-        formatOne.replace();
+    public Journal openJournal(State state, String topology, String plan) {
+        Journal journal = super.openJournal(state, topology, plan);
+        legacyLayout.retire();
         return journal;
     }
 
     @Override
     public State supersede(State state) {
         State next = super.supersede(state);
-        formatOne.replace();
+        legacyLayout.retire();
         return next;
     }
 
     /** Returns whether a workspace's directory holds a state. */
-    public static boolean exists(Path ownFolder) {
-        return Files.exists(ownFolder.resolve("state")) || Files.exists(ownFolder.resolve("state.json"));
+    public static boolean exists(Path dataDirectory) {
+        return Files.exists(dataDirectory.resolve("state")) || Files.exists(dataDirectory.resolve("state.json"));
     }
 }

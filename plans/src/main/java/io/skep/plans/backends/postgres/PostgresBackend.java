@@ -31,18 +31,18 @@ public final class PostgresBackend implements RemoteBackend {
     public PostgresBackend(PostgresSettings settings, Map<String, String> environment) {
         this.settings = settings;
         this.environment = Map.copyOf(environment);
-        this.session = session();
+        this.session = newSession();
         this.table = settings.schema() + ".kept";
     }
 
     @Override
-    public String place() {
-        return settings.place();
+    public String location() {
+        return settings.location();
     }
 
     @Override
-    public boolean add(String name, byte[] content) throws IOException {
-        return changed(
+    public boolean create(String name, byte[] content) throws IOException {
+        return executeUpdate(
                         "INSERT INTO " + table + " (state, name, content) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
                         name,
                         content)
@@ -51,22 +51,22 @@ public final class PostgresBackend implements RemoteBackend {
 
     @Override
     public Optional<byte[]> read(String name) throws IOException {
-        return Optional.ofNullable(found("SELECT name, content FROM " + table + " WHERE state = ? AND name = ?", name)
+        return Optional.ofNullable(queryObjects("SELECT name, content FROM " + table + " WHERE state = ? AND name = ?", name)
                 .get(name));
     }
 
     @Override
-    public SortedMap<String, byte[]> readAll(String beginning) throws IOException {
-        return found(
+    public SortedMap<String, byte[]> readAll(String prefix) throws IOException {
+        return queryObjects(
                 "SELECT name, content FROM " + table + " WHERE state = ? AND starts_with(name, ?) ORDER BY name",
-                beginning);
+                prefix);
     }
 
     @Override
-    public SortedSet<String> names(String beginning) throws IOException {
-        return session.done(connection -> {
-            String words = "SELECT name FROM " + table + " WHERE state = ? AND starts_with(name, ?)";
-            try (PreparedStatement statement = prepared(connection, words, beginning);
+    public SortedSet<String> list(String prefix) throws IOException {
+        return session.execute(connection -> {
+            String sql = "SELECT name FROM " + table + " WHERE state = ? AND starts_with(name, ?)";
+            try (PreparedStatement statement = prepare(connection, sql, prefix);
                     ResultSet rows = statement.executeQuery()) {
                 SortedSet<String> names = new TreeSet<>();
                 while (rows.next()) {
@@ -79,7 +79,7 @@ public final class PostgresBackend implements RemoteBackend {
 
     @Override
     public void put(String name, byte[] content) throws IOException {
-        changed(
+        executeUpdate(
                 "INSERT INTO " + table + " AS old (state, name, content) VALUES (?, ?, ?) ON CONFLICT (state, name) DO"
                         + " UPDATE SET content = EXCLUDED.content, since = now()",
                 name,
@@ -88,7 +88,7 @@ public final class PostgresBackend implements RemoteBackend {
 
     @Override
     public void remove(Collection<String> names) throws IOException {
-        session.done(connection -> {
+        session.execute(connection -> {
             try (PreparedStatement statement =
                     connection.prepareStatement("DELETE FROM " + table + " WHERE state = ? AND name = ANY (?)")) {
                 statement.setString(1, settings.state());
@@ -99,70 +99,70 @@ public final class PostgresBackend implements RemoteBackend {
     }
 
     @Override
-    public Optional<Backend.Gate> pass(String name) throws IOException {
-        PostgresSession own = session();
-        boolean passed = own.done(connection -> {
-            String words = "SELECT pg_try_advisory_lock(hashtextextended(?, 0))";
-            try (PreparedStatement statement = connection.prepareStatement(words)) {
+    public Optional<Backend.ProcessLock> tryProcessLock(String name) throws IOException {
+        PostgresSession lockSession = newSession();
+        boolean locked = lockSession.execute(connection -> {
+            String sql = "SELECT pg_try_advisory_lock(hashtextextended(?, 0))";
+            try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 statement.setString(1, settings.schema() + "/" + settings.state() + "/" + name);
                 try (ResultSet rows = statement.executeQuery()) {
                     return rows.next() && rows.getBoolean(1);
                 }
             }
         });
-        if (!passed) {
-            own.close();
+        if (!locked) {
+            lockSession.close();
             return Optional.empty();
         }
-        return Optional.of(() -> leave(own));
+        return Optional.of(() -> unlock(lockSession));
     }
 
     /**
      * Unlocks explicitly so that the next process can lock at once. The server notices a closed connection only after a
      * delay.
      */
-    private static void leave(PostgresSession own) {
+    private static void unlock(PostgresSession lockSession) {
         try {
-            own.done(connection -> {
+            lockSession.execute(connection -> {
                 try (Statement statement = connection.createStatement()) {
                     return statement.execute("SELECT pg_advisory_unlock_all()");
                 }
             });
-        } catch (IOException lost) {
+        } catch (IOException connectionLost) {
             // The lock is released when the connection ends.
         } finally {
-            own.close();
+            lockSession.close();
         }
     }
 
-    private PostgresSession session() {
-        return new PostgresSession(settings, PostgresSettings.properties(environment));
+    private PostgresSession newSession() {
+        return new PostgresSession(settings, PostgresSettings.connectionProperties(environment));
     }
 
-    private int changed(String words, String name, byte[] content) throws IOException {
-        return session.done(connection -> {
-            try (PreparedStatement statement = prepared(connection, words, name)) {
+    private int executeUpdate(String sql, String name, byte[] content) throws IOException {
+        return session.execute(connection -> {
+            try (PreparedStatement statement = prepare(connection, sql, name)) {
                 statement.setBytes(3, content);
                 return statement.executeUpdate();
             }
         });
     }
 
-    private SortedMap<String, byte[]> found(String words, String name) throws IOException {
-        return session.done(connection -> {
-            try (PreparedStatement statement = prepared(connection, words, name);
+    private SortedMap<String, byte[]> queryObjects(String sql, String name) throws IOException {
+        return session.execute(connection -> {
+            try (PreparedStatement statement = prepare(connection, sql, name);
                     ResultSet rows = statement.executeQuery()) {
-                SortedMap<String, byte[]> found = new TreeMap<>();
+                SortedMap<String, byte[]> objects = new TreeMap<>();
                 while (rows.next()) {
-                    found.put(rows.getString(1), rows.getBytes(2));
+                    objects.put(rows.getString(1), rows.getBytes(2));
                 }
-                return found;
+                return objects;
             }
         });
     }
 
-    private PreparedStatement prepared(Connection connection, String words, String name) throws SQLException {
-        PreparedStatement statement = connection.prepareStatement(words);
+    private PreparedStatement prepare(Connection connection, String sql, String name) throws SQLException {
+        PreparedStatement statement = connection.prepareStatement(sql);
         statement.setString(1, settings.state());
         statement.setString(2, name);
         return statement;

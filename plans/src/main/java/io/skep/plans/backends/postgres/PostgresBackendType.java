@@ -17,13 +17,13 @@ public final class PostgresBackendType implements BackendType {
     }
 
     @Override
-    public Set<String> required() {
+    public Set<String> requiredAttributes() {
         return Set.of("url");
     }
 
     @Override
-    public RemoteBackend depot(Asked asked) {
-        PostgresSettings settings = new PostgresSettings(asked.word("url"), asked.word("schema", "skep"), asked.key());
-        return new PostgresBackend(settings, asked.environment());
+    public RemoteBackend createBackend(BackendConfig config) {
+        PostgresSettings settings = new PostgresSettings(config.attribute("url"), config.attribute("schema", "skep"), config.key());
+        return new PostgresBackend(settings, config.environment());
     }
 }

@@ -14,12 +14,12 @@ import org.postgresql.Driver;
 
 /** One database connection, opened on first use and reopened after a failure. Concurrent calls are serialized. */
 final class PostgresSession {
-    private static final String NO_SUCH_THING = "42P01";
-    private static final String NO_SUCH_SCHEMA = "3F000";
+    private static final String UNDEFINED_TABLE = "42P01";
+    private static final String INVALID_SCHEMA_NAME = "3F000";
 
     private final PostgresSettings settings;
     private final Properties properties;
-    private final ReentrantLock turn = new ReentrantLock();
+    private final ReentrantLock lock = new ReentrantLock();
     private Optional<Connection> connection = Optional.empty();
 
     PostgresSession(PostgresSettings settings, Properties properties) {
@@ -29,37 +29,37 @@ final class PostgresSession {
 
     @FunctionalInterface
     interface Work<T> {
-        T done(Connection connection) throws SQLException;
+        T execute(Connection connection) throws SQLException;
     }
 
     /**
      * Runs the work and returns its result, creating the schema and the table if they are missing. A failure closes the
      * connection.
      */
-    <T> T done(Work<T> work) throws IOException {
-        turn.lock();
+    <T> T execute(Work<T> work) throws IOException {
+        lock.lock();
         try {
-            Connection open = opened();
+            Connection openConnection = connect();
             try {
-                return work.done(open);
+                return work.execute(openConnection);
             } catch (SQLException missing) {
-                if (!NO_SUCH_THING.equals(missing.getSQLState()) && !NO_SUCH_SCHEMA.equals(missing.getSQLState())) {
+                if (!UNDEFINED_TABLE.equals(missing.getSQLState()) && !INVALID_SCHEMA_NAME.equals(missing.getSQLState())) {
                     throw missing;
                 }
-                makeTable(open);
-                return work.done(open);
+                createTable(openConnection);
+                return work.execute(openConnection);
             }
-        } catch (SQLException failed) {
+        } catch (SQLException e) {
             close();
-            throw failure(failed);
+            throw translate(e);
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
     /** Closes the connection if it is open. */
     void close() {
-        turn.lock();
+        lock.lock();
         try {
             if (connection.isPresent()) {
                 connection.get().close();
@@ -68,26 +68,26 @@ final class PostgresSession {
             connection.ifPresent(PostgresSession::abort);
         } finally {
             connection = Optional.empty();
-            turn.unlock();
+            lock.unlock();
         }
     }
 
-    private static void abort(Connection lost) {
+    private static void abort(Connection brokenConnection) {
         try {
-            lost.abort(Runnable::run);
-        } catch (SQLException gone) {
-            throw new IllegalStateException("the JDBC driver cannot abort the connection", gone);
+            brokenConnection.abort(Runnable::run);
+        } catch (SQLException e) {
+            throw new IllegalStateException("the JDBC driver cannot abort the connection", e);
         }
     }
 
-    private Connection opened() throws SQLException {
+    private Connection connect() throws SQLException {
         if (connection.isEmpty()) {
-            Connection made = new Driver().connect(settings.url(), properties);
-            if (made == null) {
-                throw new UserError("The URL of the state database is invalid: " + settings.place());
+            Connection newConnection = new Driver().connect(settings.url(), properties);
+            if (newConnection == null) {
+                throw new UserError("The URL of the state database is invalid: " + settings.location());
             }
-            connection = Optional.of(made);
-            try (Statement statement = made.createStatement()) {
+            connection = Optional.of(newConnection);
+            try (Statement statement = newConnection.createStatement()) {
                 // An acknowledged write must survive a server crash, regardless of the server's default.
                 statement.execute("SET synchronous_commit = on");
             }
@@ -95,10 +95,10 @@ final class PostgresSession {
         return connection.get();
     }
 
-    private void makeTable(Connection open) throws SQLException {
-        try (Statement statement = open.createStatement()) {
+    private void createTable(Connection openConnection) throws SQLException {
+        try (Statement statement = openConnection.createStatement()) {
             // Even with IF NOT EXISTS, CREATE SCHEMA needs the CREATE privilege on the database.
-            if (!schemaExists(open)) {
+            if (!schemaExists(openConnection)) {
                 statement.execute("CREATE SCHEMA IF NOT EXISTS " + settings.schema());
             }
             statement.execute(
@@ -108,9 +108,9 @@ final class PostgresSession {
         }
     }
 
-    private boolean schemaExists(Connection open) throws SQLException {
+    private boolean schemaExists(Connection openConnection) throws SQLException {
         try (PreparedStatement statement =
-                open.prepareStatement("SELECT 1 FROM pg_catalog.pg_namespace WHERE nspname = ?")) {
+                openConnection.prepareStatement("SELECT 1 FROM pg_catalog.pg_namespace WHERE nspname = ?")) {
             statement.setString(1, settings.schema());
             try (ResultSet rows = statement.executeQuery()) {
                 return rows.next();
@@ -124,18 +124,18 @@ final class PostgresSession {
      * @throws UserError for the SQLSTATE classes that a retry cannot fix: syntax error or missing privilege (42),
      *     failed authentication (28), unknown database (3D) and unsupported feature (0A)
      */
-    private IOException failure(SQLException failed) {
-        String code = Optional.ofNullable(failed.getSQLState()).orElse("");
-        if (code.startsWith("42") || code.startsWith("28") || code.startsWith("3D") || code.startsWith("0A")) {
+    private IOException translate(SQLException e) {
+        String sqlState = Optional.ofNullable(e.getSQLState()).orElse("");
+        if (sqlState.startsWith("42") || sqlState.startsWith("28") || sqlState.startsWith("3D") || sqlState.startsWith("0A")) {
             throw new UserError(
-                    "The state database " + settings.place() + " rejected the request: " + message(failed) + ". Check PGUSER, PGPASSWORD and the user's privileges: skep needs USAGE and CREATE on the schema " + settings.schema() + ", or CREATE on the database if that schema does not exist.",
-                    failed);
+                    "The state database " + settings.location() + " rejected the request: " + firstLineOf(e) + ". Check PGUSER, PGPASSWORD and the user's privileges: skep needs USAGE and CREATE on the schema " + settings.schema() + ", or CREATE on the database if that schema does not exist.",
+                    e);
         }
-        return new IOException(message(failed), failed);
+        return new IOException(firstLineOf(e), e);
     }
 
-    private static String message(SQLException failed) {
-        return Optional.ofNullable(failed.getMessage())
+    private static String firstLineOf(SQLException e) {
+        return Optional.ofNullable(e.getMessage())
                 .orElse("?")
                 .lines()
                 .findFirst()

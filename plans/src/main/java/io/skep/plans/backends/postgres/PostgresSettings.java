@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param state the key that distinguishes this state from others in the schema
  */
 public record PostgresSettings(String url, String schema, String state) {
-    private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_]{0,62}");
+    private static final Pattern SCHEMA_NAME = Pattern.compile("[a-z_][a-z0-9_]{0,62}");
 
     public PostgresSettings {
         if (url.contains("@") || url.contains("password=")) {
@@ -24,19 +24,19 @@ public record PostgresSettings(String url, String schema, String state) {
         if (!url.startsWith("jdbc:postgresql://")) {
             throw new UserError("The URL of the state database must have the form postgresql://host:5432/database.");
         }
-        if (!NAME.matcher(schema).matches()) {
+        if (!SCHEMA_NAME.matcher(schema).matches()) {
             throw new UserError(
                     "\"" + schema + "\" is not a valid schema name. Use only lowercase letters, digits and underscores.");
         }
     }
 
     /** Returns the location for messages, without the {@code jdbc:} prefix. */
-    String place() {
+    String location() {
         return url.substring("jdbc:".length()) + " (" + state + ")";
     }
 
     /** Returns the JDBC connection properties. Without a password, the driver reads {@code ~/.pgpass}. */
-    static Properties properties(Map<String, String> environment) {
+    static Properties connectionProperties(Map<String, String> environment) {
         Properties properties = new Properties();
         String user = environment.get("PGUSER");
         String password = environment.get("PGPASSWORD");

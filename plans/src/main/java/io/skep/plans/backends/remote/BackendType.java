@@ -18,13 +18,13 @@ public interface BackendType {
     Set<String> attributes();
 
     /** Returns the attributes that the block requires. */
-    Set<String> required();
+    Set<String> requiredAttributes();
 
     /** Creates the backend that a block describes, without connecting to it. */
-    RemoteBackend depot(Asked asked);
+    RemoteBackend createBackend(BackendConfig config);
 
     /** Returns the number of state generations to retain in the backend. */
-    default int generations() {
+    default int retainedGenerations() {
         return 10;
     }
 
@@ -35,21 +35,21 @@ public interface BackendType {
      * @param workspace the workspace's name, or {@code default}
      * @param home the user's home directory
      */
-    record Asked(
-            Map<String, String> words,
+    record BackendConfig(
+            Map<String, String> attributes,
             String topology,
             String workspace,
             Map<String, String> environment,
             Path home,
             Pace pace) {
-        public Asked {
-            words = Map.copyOf(words);
+        public BackendConfig {
+            attributes = Map.copyOf(attributes);
             environment = Map.copyOf(environment);
         }
 
         /** Returns a configuration for the given block, topology and workspace in the same environment. */
-        public Asked asking(Map<String, String> block, String name, String inWorkspace) {
-            return new Asked(block, name, inWorkspace, environment, home, pace);
+        public BackendConfig withBlock(Map<String, String> block, String topologyName, String workspaceName) {
+            return new BackendConfig(block, topologyName, workspaceName, environment, home, pace);
         }
 
         /**
@@ -57,22 +57,22 @@ public interface BackendType {
          * else the topology's name. Both get the workspace's suffix, so two workspaces never share a state.
          */
         public String key() {
-            return Optional.ofNullable(words.get("key")).map(this::inWorkspace).orElse(topology);
+            return Optional.ofNullable(attributes.get("key")).map(this::withWorkspaceSuffix).orElse(topology);
         }
 
         /** Returns a configured location with the workspace's name appended, or unchanged in the default workspace. */
-        public String inWorkspace(String place) {
-            return workspace.equals("default") ? place : place.replaceAll("/+$", "") + "-" + workspace;
+        public String withWorkspaceSuffix(String location) {
+            return workspace.equals("default") ? location : location.replaceAll("/+$", "") + "-" + workspace;
         }
 
         /** Returns a required attribute. */
-        public String word(String name) {
-            return Optional.ofNullable(words.get(name)).orElseThrow(() -> new IllegalArgumentException(name));
+        public String attribute(String name) {
+            return Optional.ofNullable(attributes.get(name)).orElseThrow(() -> new IllegalArgumentException(name));
         }
 
         /** Returns an attribute, or the default value if it is not set. */
-        public String word(String name, String otherwise) {
-            return words.getOrDefault(name, otherwise);
+        public String attribute(String name, String defaultValue) {
+            return attributes.getOrDefault(name, defaultValue);
         }
 
         /**
@@ -81,15 +81,15 @@ public interface BackendType {
          * @throws UserError if the value is not an HTTP or HTTPS URL
          */
         public Optional<URI> address(String name) {
-            return Optional.ofNullable(words.get(name)).map(text -> {
+            return Optional.ofNullable(attributes.get(name)).map(text -> {
                 try {
                     URI address = URI.create(text);
                     if (address.getHost() != null
                             && ("http".equals(address.getScheme()) || "https".equals(address.getScheme()))) {
                         return address;
                     }
-                } catch (IllegalArgumentException none) {
-                    throw new UserError(name + " is not a valid URL: " + none.getMessage(), none);
+                } catch (IllegalArgumentException e) {
+                    throw new UserError(name + " is not a valid URL: " + e.getMessage(), e);
                 }
                 throw new UserError(
                         name + " must be a URL such as https://state.example.org/shop.");

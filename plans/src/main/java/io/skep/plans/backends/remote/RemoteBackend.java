@@ -19,22 +19,22 @@ import java.util.SortedSet;
 public interface RemoteBackend {
 
     /** Returns the backend's location for messages. It contains no password. */
-    String place();
+    String location();
 
     /**
      * Durably creates an entry. Returns false if the entry already exists, regardless of who created it. Of concurrent
      * calls with the same name, at most one succeeds.
      */
-    boolean add(String name, byte[] content) throws IOException;
+    boolean create(String name, byte[] content) throws IOException;
 
     /** Returns the current content of an entry, or empty if it does not exist. */
     Optional<byte[]> read(String name) throws IOException;
 
     /** Returns all entries whose names start with the prefix. */
-    SortedMap<String, byte[]> readAll(String beginning) throws IOException;
+    SortedMap<String, byte[]> readAll(String prefix) throws IOException;
 
     /** Returns the names that start with the prefix. The result is never stale. */
-    SortedSet<String> names(String beginning) throws IOException;
+    SortedSet<String> list(String prefix) throws IOException;
 
     /** Writes an entry, replacing any existing content. */
     void put(String name, byte[] content) throws IOException;
@@ -42,14 +42,14 @@ public interface RemoteBackend {
     /** Removes entries, ignoring names that do not exist. */
     void remove(Collection<String> names) throws IOException;
 
-    /** See {@link Backend#pass}. */
-    default Optional<Backend.Gate> pass(String name) throws IOException {
+    /** See {@link Backend#tryProcessLock}. */
+    default Optional<Backend.ProcessLock> tryProcessLock(String name) throws IOException {
         return Optional.of(() -> {});
     }
 
     /** Removes all entries of this state. */
     default void clear() throws IOException {
-        remove(names(""));
+        remove(list(""));
     }
 
     /** See {@link Backend#serverLock}. */
@@ -59,14 +59,14 @@ public interface RemoteBackend {
 
     /** See {@link Backend#release}. */
     default void release(ServerLock lock) throws IOException {
-        throw new IllegalStateException(place() + " has no server lock");
+        throw new IllegalStateException(location() + " has no server lock");
     }
 
     /** Another process holds the server's lock. A later attempt may succeed. */
-    final class Busy extends IOException {
+    final class BusyException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        public Busy(String message) {
+        public BusyException(String message) {
             super(message);
         }
     }

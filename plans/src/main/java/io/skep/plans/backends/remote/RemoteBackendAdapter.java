@@ -29,91 +29,91 @@ import java.util.UUID;
  * retry the part's content shows who wrote it.
  */
 public final class RemoteBackendAdapter implements Backend {
-    private static final int DIGITS = 9;
-    private static final int LOOKS = 4;
+    private static final int PART_NUMBER_DIGITS = 9;
+    private static final int MAX_PART_READS = 4;
 
     /** About half a minute in total. */
-    private static final RetryPolicy RETRIES =
+    private static final RetryPolicy RETRY_POLICY =
             RetryPolicy.ofAttempts(6, Duration.ofSeconds(1)).exponential();
 
-    private final RemoteBackend depot;
+    private final RemoteBackend remote;
     private final Pace pace;
 
-    public RemoteBackendAdapter(RemoteBackend depot, Pace pace) {
-        this.depot = depot;
+    public RemoteBackendAdapter(RemoteBackend remote, Pace pace) {
+        this.remote = remote;
         this.pace = pace;
     }
 
     @Override
-    public String place() {
-        return depot.place();
+    public String location() {
+        return remote.location();
     }
 
     @Override
     public SortedSet<String> names() {
         SortedSet<String> names = new TreeSet<>();
-        withRetries(() -> depot.names("")).forEach(name -> names.add(name.replaceFirst("/.*", "")));
+        withRetries(() -> remote.list("")).forEach(name -> names.add(name.replaceFirst("/.*", "")));
         return names;
     }
 
     @Override
-    public boolean has(String name) {
-        return withRetries(() -> depot.names(name)).stream()
-                .anyMatch(each -> each.equals(name) || each.startsWith(name.endsWith("/") ? name : name + "/"));
+    public boolean exists(String name) {
+        return withRetries(() -> remote.list(name)).stream()
+                .anyMatch(entryName -> entryName.equals(name) || entryName.startsWith(name.endsWith("/") ? name : name + "/"));
     }
 
     /** Prefers a whole entry to its parts, because the whole entry was written to replace them. */
     @Override
     public Optional<byte[]> read(String name) {
         return withRetries(() -> {
-            Optional<byte[]> whole = depot.read(name);
-            return whole.isPresent() ? whole : together(parts(name), name);
+            Optional<byte[]> whole = remote.read(name);
+            return whole.isPresent() ? whole : concatenate(readParts(name), name);
         });
     }
 
     /** Reads the parts of an entry. Reads them again if there is a gap, which a concurrent append can cause. */
-    private SortedMap<String, byte[]> parts(String name) throws IOException {
-        SortedMap<String, byte[]> parts = depot.readAll(name + "/");
-        for (int looks = 1; looks < LOOKS && !parts.isEmpty(); looks++) {
-            if (parts.containsKey(part(name, parts.size() - 1))) {
+    private SortedMap<String, byte[]> readParts(String name) throws IOException {
+        SortedMap<String, byte[]> parts = remote.readAll(name + "/");
+        for (int reads = 1; reads < MAX_PART_READS && !parts.isEmpty(); reads++) {
+            if (parts.containsKey(partName(name, parts.size() - 1))) {
                 return parts;
             }
-            parts = depot.readAll(name + "/");
+            parts = remote.readAll(name + "/");
         }
         return parts;
     }
 
-    private Optional<byte[]> together(SortedMap<String, byte[]> parts, String name) {
+    private Optional<byte[]> concatenate(SortedMap<String, byte[]> parts, String name) {
         if (parts.isEmpty()) {
             return Optional.empty();
         }
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        ByteArrayOutputStream joined = new ByteArrayOutputStream();
         for (int number = 0; number < parts.size(); number++) {
-            byte[] content = parts.get(part(name, number));
+            byte[] content = parts.get(partName(name, number));
             if (content == null) {
-                throw new UserError("Part " + number + " of " + name + " in " + place() + " is missing, but later parts exist. Nothing was changed. Run `skep recover` to continue with" + " the data that is still readable.");
+                throw new UserError("Part " + number + " of " + name + " in " + location() + " is missing, but later parts exist. Nothing was changed. Run `skep recover` to continue with" + " the data that is still readable.");
             }
             if (number > 0) {
-                all.writeBytes(content);
+                joined.writeBytes(content);
             }
         }
-        return Optional.of(all.toByteArray());
+        return Optional.of(joined.toByteArray());
     }
 
     @Override
-    public boolean keep(String name, byte[] content) {
-        return !has(name + "/") && added(name, content);
+    public boolean create(String name, byte[] content) {
+        return !exists(name + "/") && createWithRetries(name, content);
     }
 
     @Override
-    public boolean claim(String name, byte[] content) {
-        return keep(name, content);
+    public boolean createNonDurable(String name, byte[] content) {
+        return create(name, content);
     }
 
     @Override
     public void put(String name, byte[] content) {
         withRetries(() -> {
-            depot.put(name, content);
+            remote.put(name, content);
             return true;
         });
     }
@@ -123,7 +123,7 @@ public final class RemoteBackendAdapter implements Backend {
         put(name, content);
         // Readers prefer the whole entry, but the parts still hold the old content.
         withRetries(() -> {
-            depot.remove(depot.names(name + "/").reversed());
+            remote.remove(remote.list(name + "/").reversed());
             return true;
         });
     }
@@ -131,11 +131,11 @@ public final class RemoteBackendAdapter implements Backend {
     @Override
     public void remove(String name) {
         withRetries(() -> {
-            SortedSet<String> all = new TreeSet<>(depot.names(name + "/"));
-            all.add(name);
+            SortedSet<String> entryNames = new TreeSet<>(remote.list(name + "/"));
+            entryNames.add(name);
             // The first part reserves the name, so it must be removed after the other parts.
-            for (String each : all.reversed()) {
-                depot.remove(List.of(each));
+            for (String entryName : entryNames.reversed()) {
+                remote.remove(List.of(entryName));
             }
             return true;
         });
@@ -144,121 +144,121 @@ public final class RemoteBackendAdapter implements Backend {
     @Override
     public void clear() {
         withRetries(() -> {
-            depot.clear();
+            remote.clear();
             return true;
         });
     }
 
     @Override
     public Optional<ServerLock> serverLock() {
-        return withRetries(depot::serverLock);
+        return withRetries(remote::serverLock);
     }
 
     @Override
     public void release(ServerLock lock) {
         withRetries(() -> {
-            depot.release(lock);
+            remote.release(lock);
             return true;
         });
     }
 
     @Override
-    public Optional<Appender> begin(String name) {
-        byte[] writer = (UUID.randomUUID() + "\n").getBytes(StandardCharsets.UTF_8);
-        return !has(name) && added(part(name, 0), writer) ? Optional.of(new Parts(name)) : Optional.empty();
+    public Optional<Appender> createAppendable(String name) {
+        byte[] writerId = (UUID.randomUUID() + "\n").getBytes(StandardCharsets.UTF_8);
+        return !exists(name) && createWithRetries(partName(name, 0), writerId) ? Optional.of(new PartAppender(name)) : Optional.empty();
     }
 
     @Override
-    public Optional<Gate> pass(String name) {
-        return withRetries(() -> depot.pass(name));
+    public Optional<ProcessLock> tryProcessLock(String name) {
+        return withRetries(() -> remote.tryProcessLock(name));
     }
 
-    private static String part(String name, int number) {
+    private static String partName(String name, int number) {
         String digits = Integer.toString(number);
-        return name + "/" + "0".repeat(DIGITS - digits.length()) + digits;
+        return name + "/" + "0".repeat(PART_NUMBER_DIGITS - digits.length()) + digits;
     }
 
     /**
      * Creates an entry and returns whether this call created it. If a response was lost and the entry exists on retry,
      * its content shows who created it.
      */
-    private boolean added(String name, byte[] content) {
-        boolean[] open = {false};
+    private boolean createWithRetries(String name, byte[] content) {
+        boolean[] responseLost = {false};
         return withRetries(() -> {
             try {
-                boolean added = depot.add(name, content);
-                return added
-                        || (open[0]
-                                && depot.read(name)
-                                        .filter(there -> Arrays.equals(there, content))
+                boolean created = remote.create(name, content);
+                return created
+                        || (responseLost[0]
+                                && remote.read(name)
+                                        .filter(existing -> Arrays.equals(existing, content))
                                         .isPresent());
-            } catch (IOException lost) {
-                open[0] = true;
-                throw lost;
+            } catch (IOException e) {
+                responseLost[0] = true;
+                throw e;
             }
         });
     }
 
     /** Appends to an entry by creating one part per call. */
-    private final class Parts implements Appender {
+    private final class PartAppender implements Appender {
         private final String name;
-        private int next = 1;
-        private boolean ended;
+        private int nextPart = 1;
+        private boolean closed;
 
-        Parts(String name) {
+        PartAppender(String name) {
             this.name = name;
         }
 
         @Override
         public synchronized void append(byte[] content) {
-            if (ended) {
+            if (closed) {
                 throw new IllegalStateException(name + " is closed");
             }
-            ended = true;
-            if (!added(part(name, next), content)) {
-                throw new StateLockedException("Another run is writing to " + name + " in " + place() + ". skep has stopped writing and will start no more steps. Check what that run is doing," + " then run `skep plan` again.");
+            closed = true;
+            if (!createWithRetries(partName(name, nextPart), content)) {
+                throw new StateLockedException("Another run is writing to " + name + " in " + location() + ". skep has stopped writing and will start no more steps. Check what that run is doing," + " then run `skep plan` again.");
             }
-            next++;
-            ended = false;
+            nextPart++;
+            closed = false;
         }
 
         @Override
         public synchronized void close() {
-            ended = true;
+            closed = true;
         }
     }
 
     /** Retries a request until the backend responds. Throws {@link UncheckedIOException} if the last attempt fails. */
-    <T> T withRetries(Uninterruptible.Work<T> request) {
+    <T> T withRetries(Uninterruptible.IoTask<T> request) {
         try {
-            return Uninterruptible.done(() -> retry(request));
-        } catch (RemoteBackend.Busy busy) {
+            return Uninterruptible.run(() -> retry(request));
+        } catch (RemoteBackend.BusyException busy) {
             throw new StateLockedException(reason(busy));
-        } catch (IOException failed) {
+        } catch (IOException e) {
             throw new UncheckedIOException(
-                    "Cannot reach the state in " + place() + ": " + reason(failed) + ". Tried " + RETRIES.maxAttempts() + " times.",
-                    failed);
+                    "Cannot reach the state in " + location() + ": " + reason(e) + ". Tried " + RETRY_POLICY.maxAttempts() + " times.",
+                    e);
         }
     }
 
-    private <T> T retry(Uninterruptible.Work<T> request) throws IOException {
-        Backoff backoff = RETRIES.start(pace::now, pace::pause);
+    private <T> T retry(Uninterruptible.IoTask<T> request) throws IOException {
+        Backoff backoff = RETRY_POLICY.start(pace::now, pace::pause);
         try {
             while (true) {
                 try {
-                    return request.done();
-                } catch (IOException failed) {
+                    return request.call();
+                } catch (IOException e) {
                     if (!backoff.awaitNext()) {
-                        throw failed;
+                        throw e;
                     }
                 }
             }
-        } catch (InterruptedException impossible) {
-            throw new IllegalStateException("no other code has a reference to this thread", impossible);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("no other code has a reference to this thread", e);
         }
     }
 
-    private static String reason(IOException failed) {
-        return Objects.requireNonNullElse(failed.getMessage(), failed.getClass().getSimpleName());
+    private static String reason(IOException e) {
+        return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
     }
 }

@@ -22,57 +22,57 @@ import java.util.stream.Stream;
 /** The state of one workspace in a remote backend. */
 public final class RemoteStateStore extends BackendStateStore {
 
-    private final Path ownFolder;
+    private final Path dataDirectory;
     private final String workspace;
     private final Supplier<WorkspaceRegistry> registry;
-    private final SortedSet<String> warnings = new TreeSet<>();
+    private final SortedSet<String> backendWarnings = new TreeSet<>();
 
     public RemoteStateStore(
-            Backend shelf,
-            StateCodec texts,
+            Backend backend,
+            StateCodec codec,
             Pace pace,
             int generations,
-            Path ownFolder,
+            Path dataDirectory,
             String workspace,
             Supplier<WorkspaceRegistry> registry) {
-        super(shelf, texts, pace, generations, LocalStateStore.LEASE);
-        this.ownFolder = ownFolder;
+        super(backend, codec, pace, generations, LocalStateStore.LEASE);
+        this.dataDirectory = dataDirectory;
         this.workspace = workspace;
         this.registry = registry;
     }
 
     /** Fails if a local state was left behind. Ignoring it would create every resource a second time. */
     @Override
-    protected Optional<State> earlier() {
-        if (LocalStateStore.exists(ownFolder)) {
-            throw new UserError("There is no state in " + place() + " yet, but a local state exists in " + ownFolder + ". Nothing was changed. Run `skep state migrate` to move it.");
+    protected Optional<State> loadLegacy() {
+        if (LocalStateStore.exists(dataDirectory)) {
+            throw new UserError("There is no state in " + location() + " yet, but a local state exists in " + dataDirectory + ". Nothing was changed. Run `skep state migrate` to move it.");
         }
         return Optional.empty();
     }
 
     /** Also registers the workspace, which an earlier release or {@code SKEP_WORKSPACE} may have created. */
     @Override
-    public StateLock lock(String operation, Duration patience) throws InterruptedException {
+    public StateLock lock(String operation, Duration timeout) throws InterruptedException {
         if (!workspace.equals(StateSettings.DEFAULT_WORKSPACE)) {
             try {
                 registry.get().add(workspace);
-            } catch (UserError | StateLockedException refused) {
+            } catch (UserError | StateLockedException e) {
                 // A pipeline's credentials may be limited to the state of its own workspace.
                 warn("The workspace \"" + workspace
                         + "\" cannot be registered in the backend, so other checkouts may not list it. "
-                        + refused.getMessage());
+                        + e.getMessage());
             }
         }
-        return super.lock(operation, patience);
+        return super.lock(operation, timeout);
     }
 
     @Override
-    public List<String> remarks() {
-        return Stream.concat(super.remarks().stream(), warnings.stream()).toList();
+    public List<String> warnings() {
+        return Stream.concat(super.warnings().stream(), backendWarnings.stream()).toList();
     }
 
-    /** Adds a warning to those that {@link #remarks} returns. */
+    /** Adds a warning to those that {@link #warnings} returns. */
     public void warn(String warning) {
-        warnings.add(warning);
+        backendWarnings.add(warning);
     }
 }

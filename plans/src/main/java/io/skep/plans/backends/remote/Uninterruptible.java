@@ -13,17 +13,17 @@ final class Uninterruptible {
     private Uninterruptible() {}
 
     @FunctionalInterface
-    interface Work<T> {
-        T done() throws IOException;
+    interface IoTask<T> {
+        T call() throws IOException;
     }
 
-    static <T> T done(Work<T> work) throws IOException {
+    static <T> T run(IoTask<T> task) throws IOException {
         CompletableFuture<T> result = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> {
             try {
-                result.complete(work.done());
-            } catch (IOException | RuntimeException | Error failed) {
-                result.completeExceptionally(failed);
+                result.complete(task.call());
+            } catch (IOException | RuntimeException | Error e) {
+                result.completeExceptionally(e);
             }
         });
         boolean interrupted = false;
@@ -31,12 +31,12 @@ final class Uninterruptible {
             while (true) {
                 try {
                     return result.get();
-                } catch (InterruptedException later) {
+                } catch (InterruptedException e) {
                     interrupted = true;
                 }
             }
-        } catch (ExecutionException failed) {
-            throw rethrown(failed);
+        } catch (ExecutionException e) {
+            throw unwrap(e);
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -44,12 +44,12 @@ final class Uninterruptible {
         }
     }
 
-    private static IOException rethrown(ExecutionException failed) {
-        return switch (failed.getCause()) {
-            case IOException unreachable -> unreachable;
-            case RuntimeException wrong -> throw wrong;
-            case Error broken -> throw broken;
-            case null, default -> throw new IllegalStateException(failed);
+    private static IOException unwrap(ExecutionException e) {
+        return switch (e.getCause()) {
+            case IOException ioException -> ioException;
+            case RuntimeException runtimeException -> throw runtimeException;
+            case Error error -> throw error;
+            case null, default -> throw new IllegalStateException(e);
         };
     }
 }

@@ -14,15 +14,15 @@ public final class WorkspaceRegistry {
 
     private static final String PREFIX = "workspace-";
 
-    private final Backend shelf;
+    private final Backend backend;
 
-    public WorkspaceRegistry(Backend shelf) {
-        this.shelf = shelf;
+    public WorkspaceRegistry(Backend backend) {
+        this.backend = backend;
     }
 
     /** Returns the registered workspaces, without the default one. */
     public SortedSet<String> names() {
-        return shelf.names().stream()
+        return backend.names().stream()
                 .filter(name -> name.startsWith(PREFIX))
                 .map(name -> name.substring(PREFIX.length()))
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -30,13 +30,13 @@ public final class WorkspaceRegistry {
 
     /** Registers a workspace unless it is registered already. */
     public void add(String workspace) {
-        if (!shelf.has(PREFIX + workspace)) {
-            shelf.keep(PREFIX + workspace, new byte[0]);
+        if (!backend.exists(PREFIX + workspace)) {
+            backend.create(PREFIX + workspace, new byte[0]);
         }
     }
 
     /** Removes a workspace's entry, but not its state. */
     public void remove(String workspace) {
-        shelf.remove(PREFIX + workspace);
+        backend.remove(PREFIX + workspace);
     }
 }

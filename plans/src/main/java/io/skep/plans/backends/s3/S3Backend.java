@@ -28,103 +28,103 @@ import java.util.concurrent.Future;
  * the lock.
  */
 public final class S3Backend implements RemoteBackend {
-    private static final int AT_ONCE = 8;
-    private static final String PROBE = "conditional-writes";
+    private static final int MAX_CONCURRENT_READS = 8;
+    private static final String PROBE_NAME = "conditional-writes";
 
     private final S3Settings settings;
-    private final SignatureV4 signature;
+    private final SignatureV4 signer;
     private final HttpTransport transport;
     private final Pace pace;
-    private boolean tried;
+    private boolean conditionalWritesChecked;
 
     S3Backend(S3Settings settings, S3Credentials credentials, HttpTransport transport, Pace pace) {
         this.settings = settings;
-        this.signature = new SignatureV4(credentials, settings.region());
+        this.signer = new SignatureV4(credentials, settings.region());
         this.transport = transport;
         this.pace = pace;
     }
 
     @Override
-    public String place() {
+    public String location() {
         return "s3://" + settings.bucket() + "/" + settings.prefix();
     }
 
     @Override
-    public boolean add(String name, byte[] content) throws IOException {
-        tryConditions();
-        return create(name, content);
+    public boolean create(String name, byte[] content) throws IOException {
+        checkConditionalWrites();
+        return putIfAbsent(name, content);
     }
 
     @Override
     public Optional<byte[]> read(String name) throws IOException {
-        HttpResponse<byte[]> answer = answer("GET", settings.key(name), new TreeMap<>(), Map.of(), new byte[0]);
-        return switch (answer.statusCode()) {
-            case 200 -> Optional.of(answer.body());
+        HttpResponse<byte[]> response = send("GET", settings.key(name), new TreeMap<>(), Map.of(), new byte[0]);
+        return switch (response.statusCode()) {
+            case 200 -> Optional.of(response.body());
             case 404 -> {
-                refuseMissingBucket(answer);
+                throwIfBucketMissing(response);
                 yield Optional.empty();
             }
-            default -> throw failure("GET", answer);
+            default -> throw failure("GET", response);
         };
     }
 
     @Override
-    public SortedMap<String, byte[]> readAll(String beginning) throws IOException {
-        SortedMap<String, Future<Optional<byte[]>>> asked = new TreeMap<>();
-        SortedMap<String, byte[]> all = new TreeMap<>();
-        try (ExecutorService several =
-                Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
-            for (String name : names(beginning)) {
-                Callable<Optional<byte[]>> reading = () -> read(name);
-                asked.put(name, several.submit(reading));
+    public SortedMap<String, byte[]> readAll(String prefix) throws IOException {
+        SortedMap<String, Future<Optional<byte[]>>> pendingReads = new TreeMap<>();
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        try (ExecutorService executor =
+                Executors.newFixedThreadPool(MAX_CONCURRENT_READS, Thread.ofVirtual().factory())) {
+            for (String name : list(prefix)) {
+                Callable<Optional<byte[]>> readTask = () -> read(name);
+                pendingReads.put(name, executor.submit(readTask));
             }
-            for (Map.Entry<String, Future<Optional<byte[]>>> each : asked.entrySet()) {
-                each.getValue().get().ifPresent(content -> all.put(each.getKey(), content));
+            for (Map.Entry<String, Future<Optional<byte[]>>> entry : pendingReads.entrySet()) {
+                entry.getValue().get().ifPresent(content -> entries.put(entry.getKey(), content));
             }
-        } catch (ExecutionException failed) {
-            throw failed.getCause() instanceof IOException unreachable ? unreachable : new IOException(failed);
-        } catch (InterruptedException never) {
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException ioException ? ioException : new IOException(e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", never);
+            throw new IOException("interrupted", e);
         }
-        return all;
+        return entries;
     }
 
     @Override
-    public SortedSet<String> names(String beginning) throws IOException {
+    public SortedSet<String> list(String prefix) throws IOException {
         TreeSet<String> names = new TreeSet<>();
-        Optional<String> further = Optional.empty();
+        Optional<String> continuationToken = Optional.empty();
         do {
-            TreeMap<String, String> query = new TreeMap<>(Map.of("list-type", "2", "prefix", settings.key(beginning)));
-            further.ifPresent(token -> query.put("continuation-token", token));
-            HttpResponse<byte[]> answer = answer("GET", "", query, Map.of(), new byte[0]);
-            if (answer.statusCode() != 200) {
-                refuseMissingBucket(answer);
-                throw failure("LIST", answer);
+            TreeMap<String, String> query = new TreeMap<>(Map.of("list-type", "2", "prefix", settings.key(prefix)));
+            continuationToken.ifPresent(token -> query.put("continuation-token", token));
+            HttpResponse<byte[]> response = send("GET", "", query, Map.of(), new byte[0]);
+            if (response.statusCode() != 200) {
+                throwIfBucketMissing(response);
+                throw failure("LIST", response);
             }
-            S3Listing listing = S3Listing.read(answer.body());
+            S3Listing listing = S3Listing.parse(response.body());
             listing.keys()
                     .forEach(key -> names.add(key.substring(settings.key("").length())));
-            further = listing.further();
-        } while (further.isPresent());
-        names.remove(PROBE);
+            continuationToken = listing.continuationToken();
+        } while (continuationToken.isPresent());
+        names.remove(PROBE_NAME);
         return names;
     }
 
     @Override
     public void put(String name, byte[] content) throws IOException {
-        HttpResponse<byte[]> answer = answer("PUT", settings.key(name), new TreeMap<>(), Map.of(), content);
-        if (answer.statusCode() != 200) {
-            throw failure("PUT", answer);
+        HttpResponse<byte[]> response = send("PUT", settings.key(name), new TreeMap<>(), Map.of(), content);
+        if (response.statusCode() != 200) {
+            throw failure("PUT", response);
         }
     }
 
     @Override
     public void remove(Collection<String> names) throws IOException {
         for (String name : names) {
-            HttpResponse<byte[]> answer = answer("DELETE", settings.key(name), new TreeMap<>(), Map.of(), new byte[0]);
-            if (answer.statusCode() != 204 && answer.statusCode() != 200 && answer.statusCode() != 404) {
-                throw failure("DELETE", answer);
+            HttpResponse<byte[]> response = send("DELETE", settings.key(name), new TreeMap<>(), Map.of(), new byte[0]);
+            if (response.statusCode() != 204 && response.statusCode() != 200 && response.statusCode() != 404) {
+                throw failure("DELETE", response);
             }
         }
     }
@@ -132,70 +132,70 @@ public final class S3Backend implements RemoteBackend {
     /** Leaves objects in subdirectories, because another state's key may be nested under this one's. */
     @Override
     public void clear() throws IOException {
-        remove(names("").stream()
+        remove(list("").stream()
                 .filter(name -> name.matches("[^/]+(/\\d{9})?"))
                 .toList());
-        remove(List.of(PROBE));
+        remove(List.of(PROBE_NAME));
     }
 
     /**
      * Creates an object unless it exists. S3 responds with 409 to one of two concurrent creations, which leaves the
      * winner unknown.
      */
-    private boolean create(String name, byte[] content) throws IOException {
-        HttpResponse<byte[]> answer =
-                answer("PUT", settings.key(name), new TreeMap<>(), Map.of("if-none-match", "*"), content);
-        return switch (answer.statusCode()) {
+    private boolean putIfAbsent(String name, byte[] content) throws IOException {
+        HttpResponse<byte[]> response =
+                send("PUT", settings.key(name), new TreeMap<>(), Map.of("if-none-match", "*"), content);
+        return switch (response.statusCode()) {
             case 200 -> true;
             case 412 -> false;
             case 409 -> throw new IOException("two requests tried to create the same object at the same time");
-            default -> throw failure("PUT", answer);
+            default -> throw failure("PUT", response);
         };
     }
 
-    private synchronized void tryConditions() throws IOException {
-        if (tried) {
+    private synchronized void checkConditionalWrites() throws IOException {
+        if (conditionalWritesChecked) {
             return;
         }
-        byte[] text =
+        byte[] content =
                 "Written by skep to see whether this place keeps to If-None-Match.\n".getBytes(StandardCharsets.UTF_8);
-        boolean first = create(PROBE, text);
-        boolean second = create(PROBE, text);
-        if (first && second) {
+        boolean firstCreated = putIfAbsent(PROBE_NAME, content);
+        boolean secondCreated = putIfAbsent(PROBE_NAME, content);
+        if (firstCreated && secondCreated) {
             throw new UserError(
-                    "The S3 server for " + place() + " ignores If-None-Match, so two processes could change the state" + " at the same time. Use a server that supports it, or store the state in PostgreSQL.");
+                    "The S3 server for " + location() + " ignores If-None-Match, so two processes could change the state" + " at the same time. Use a server that supports it, or store the state in PostgreSQL.");
         }
-        tried = true;
+        conditionalWritesChecked = true;
     }
 
-    private HttpResponse<byte[]> answer(
+    private HttpResponse<byte[]> send(
             String method, String key, SortedMap<String, String> query, Map<String, String> headers, byte[] body)
             throws IOException {
         URI address = settings.address();
-        String path = SignatureV4.path(settings.bucketPath() + "/" + key);
-        TreeMap<String, String> signed = new TreeMap<>(headers);
-        signed.put("host", address.getRawAuthority());
-        Map<String, String> sent = new TreeMap<>(headers);
-        sent.putAll(signature.headers(method, path, query, signed, body, pace.now()));
-        String text = address.getScheme() + "://" + address.getRawAuthority() + path
-                + (query.isEmpty() ? "" : "?" + SignatureV4.query(query));
-        return transport.send(method, URI.create(text), sent, body);
+        String path = SignatureV4.canonicalPath(settings.bucketPath() + "/" + key);
+        TreeMap<String, String> signedHeaders = new TreeMap<>(headers);
+        signedHeaders.put("host", address.getRawAuthority());
+        Map<String, String> requestHeaders = new TreeMap<>(headers);
+        requestHeaders.putAll(signer.sign(method, path, query, signedHeaders, body, pace.now()));
+        String url = address.getScheme() + "://" + address.getRawAuthority() + path
+                + (query.isEmpty() ? "" : "?" + SignatureV4.canonicalQuery(query));
+        return transport.send(method, URI.create(url), requestHeaders, body);
     }
 
-    private void refuseMissingBucket(HttpResponse<byte[]> answer) {
-        if (S3Listing.code(answer.body()).equals("NoSuchBucket")) {
+    private void throwIfBucketMissing(HttpResponse<byte[]> response) {
+        if (S3Listing.errorCode(response.body()).equals("NoSuchBucket")) {
             throw new UserError("The bucket " + settings.bucket() + " does not exist. Create it with versioning disabled, then run" + " the command again.");
         }
     }
 
-    private IOException failure(String method, HttpResponse<byte[]> answer) {
-        String code = S3Listing.code(answer.body());
-        String told = method + " returned HTTP " + answer.statusCode() + (code.isEmpty() ? "" : " " + code);
-        if (HttpTransport.isTransient(answer.statusCode())) {
-            return new IOException(told);
+    private IOException failure(String method, HttpResponse<byte[]> response) {
+        String code = S3Listing.errorCode(response.body());
+        String message = method + " returned HTTP " + response.statusCode() + (code.isEmpty() ? "" : " " + code);
+        if (HttpTransport.isTransient(response.statusCode())) {
+            return new IOException(message);
         }
-        refuseMissingBucket(answer);
+        throwIfBucketMissing(response);
         throw new UserError(
-                "The S3 server for " + place() + " rejected the request: " + told + ". Check the credentials, the region and the bucket policy. skep needs permission to list," + " read, write and delete objects.");
+                "The S3 server for " + location() + " rejected the request: " + message + ". Check the credentials, the region and the bucket policy. skep needs permission to list," + " read, write and delete objects.");
     }
 }

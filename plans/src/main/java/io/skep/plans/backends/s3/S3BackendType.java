@@ -10,7 +10,7 @@ import java.util.Set;
 
 /** The {@code s3} backend block, for example {@code s3 { bucket = "hives" }}. */
 public final class S3BackendType implements BackendType {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     @Override
     public String name() {
@@ -23,22 +23,22 @@ public final class S3BackendType implements BackendType {
     }
 
     @Override
-    public Set<String> required() {
+    public Set<String> requiredAttributes() {
         return Set.of("bucket");
     }
 
     @Override
-    public RemoteBackend depot(Asked asked) {
-        String region = Optional.ofNullable(asked.words().get("region"))
-                .or(() -> Optional.ofNullable(asked.environment().get("AWS_REGION")))
-                .or(() -> Optional.ofNullable(asked.environment().get("AWS_DEFAULT_REGION")))
+    public RemoteBackend createBackend(BackendConfig config) {
+        String region = Optional.ofNullable(config.attributes().get("region"))
+                .or(() -> Optional.ofNullable(config.environment().get("AWS_REGION")))
+                .or(() -> Optional.ofNullable(config.environment().get("AWS_DEFAULT_REGION")))
                 .orElseThrow(() -> new UserError("No region is set for the state bucket. Add one to the s3 block, such as" + " region = \"eu-west-1\", or set AWS_REGION."));
         S3Settings settings = new S3Settings(
-                asked.word("bucket"), asked.key().replaceAll("^/+|/+$", ""), region, asked.address("endpoint"));
+                config.attribute("bucket"), config.key().replaceAll("^/+|/+$", ""), region, config.address("endpoint"));
         return new S3Backend(
                 settings,
-                S3Credentials.find(asked.environment(), asked.home()),
-                JdkHttpTransport.forBackend(PATIENCE),
-                asked.pace());
+                S3Credentials.find(config.environment(), config.home()),
+                JdkHttpTransport.forBackend(REQUEST_TIMEOUT),
+                config.pace());
     }
 }

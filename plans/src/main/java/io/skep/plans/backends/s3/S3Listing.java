@@ -13,28 +13,28 @@ import javax.xml.stream.XMLStreamReader;
 /**
  * One page of a ListObjectsV2 response.
  *
- * @param further the token for requesting the next page; empty on the last page
+ * @param continuationToken the token for requesting the next page; empty on the last page
  */
-record S3Listing(List<String> keys, Optional<String> further) {
+record S3Listing(List<String> keys, Optional<String> continuationToken) {
     S3Listing {
         keys = List.copyOf(keys);
     }
 
-    static S3Listing read(byte[] xml) throws IOException {
-        List<String> further = texts(xml, "NextContinuationToken");
-        return new S3Listing(texts(xml, "Key"), further.stream().findFirst());
+    static S3Listing parse(byte[] xml) throws IOException {
+        List<String> tokens = elementTexts(xml, "NextContinuationToken");
+        return new S3Listing(elementTexts(xml, "Key"), tokens.stream().findFirst());
     }
 
     /** Returns the error code in a response, such as {@code NoSuchBucket}, or an empty string if there is none. */
-    static String code(byte[] answer) {
+    static String errorCode(byte[] body) {
         try {
-            return texts(answer, "Code").stream().findFirst().orElse("");
-        } catch (IOException noXml) {
+            return elementTexts(body, "Code").stream().findFirst().orElse("");
+        } catch (IOException e) {
             return "";
         }
     }
 
-    private static List<String> texts(byte[] xml, String element) throws IOException {
+    private static List<String> elementTexts(byte[] xml, String element) throws IOException {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -47,8 +47,8 @@ record S3Listing(List<String> keys, Optional<String> further) {
                     texts.add(reader.getElementText());
                 }
             }
-        } catch (XMLStreamException noXml) {
-            throw new IOException("the response is not valid XML", noXml);
+        } catch (XMLStreamException e) {
+            throw new IOException("the response is not valid XML", e);
         }
         return texts;
     }

@@ -20,9 +20,9 @@ import javax.crypto.spec.SecretKeySpec;
  * transferring payload in a single chunk". Variable names follow the specification.
  */
 final class SignatureV4 {
-    private static final DateTimeFormatter TIME =
+    private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-    private static final int DAY = 8;
+    private static final int DATE_LENGTH = 8;
 
     private final S3Credentials credentials;
     private final String region;
@@ -39,39 +39,39 @@ final class SignatureV4 {
      * @param query the query parameters, not encoded
      * @param headers the request's headers with lowercase names, including {@code host}
      */
-    SortedMap<String, String> headers(
+    SortedMap<String, String> sign(
             String method,
             String path,
             SortedMap<String, String> query,
             Map<String, String> headers,
             byte[] body,
             Instant now) {
-        String time = TIME.format(now);
-        String payload = Sha256.hex(body);
-        TreeMap<String, String> added = new TreeMap<>(Map.of("x-amz-date", time, "x-amz-content-sha256", payload));
-        credentials.session().ifPresent(token -> added.put("x-amz-security-token", token));
-        TreeMap<String, String> signed = new TreeMap<>(headers);
-        signed.putAll(added);
-        String names = String.join(";", signed.keySet());
-        String canonicalHeaders = signed.entrySet().stream()
+        String timestamp = TIMESTAMP_FORMAT.format(now);
+        String payloadHash = Sha256.hex(body);
+        TreeMap<String, String> addedHeaders = new TreeMap<>(Map.of("x-amz-date", timestamp, "x-amz-content-sha256", payloadHash));
+        credentials.sessionToken().ifPresent(token -> addedHeaders.put("x-amz-security-token", token));
+        TreeMap<String, String> headersToSign = new TreeMap<>(headers);
+        headersToSign.putAll(addedHeaders);
+        String signedHeaders = String.join(";", headersToSign.keySet());
+        String canonicalHeaders = headersToSign.entrySet().stream()
                 .map(header -> header.getKey() + ":" + header.getValue().strip() + "\n")
                 .collect(Collectors.joining());
-        String canonicalRequest = String.join("\n", method, path, query(query), canonicalHeaders, names, payload);
-        String scope = time.substring(0, DAY) + "/" + region + "/s3/aws4_request";
-        String toSign = String.join(
-                "\n", "AWS4-HMAC-SHA256", time, scope, Sha256.hex(canonicalRequest.getBytes(StandardCharsets.UTF_8)));
-        String signature = HexFormat.of().formatHex(hmac(signingKey(time.substring(0, DAY)), toSign));
-        added.put(
+        String canonicalRequest = String.join("\n", method, path, canonicalQuery(query), canonicalHeaders, signedHeaders, payloadHash);
+        String scope = timestamp.substring(0, DATE_LENGTH) + "/" + region + "/s3/aws4_request";
+        String stringToSign = String.join(
+                "\n", "AWS4-HMAC-SHA256", timestamp, scope, Sha256.hex(canonicalRequest.getBytes(StandardCharsets.UTF_8)));
+        String signature = HexFormat.of().formatHex(hmac(signingKey(timestamp.substring(0, DATE_LENGTH)), stringToSign));
+        addedHeaders.put(
                 "authorization",
-                "AWS4-HMAC-SHA256 Credential=" + credentials.id() + "/" + scope + ",SignedHeaders=" + names
+                "AWS4-HMAC-SHA256 Credential=" + credentials.accessKeyId() + "/" + scope + ",SignedHeaders=" + signedHeaders
                         + ",Signature=" + signature);
-        return added;
+        return addedHeaders;
     }
 
     /** Returns the canonical query string, which is both signed and sent. */
-    static String query(SortedMap<String, String> query) {
+    static String canonicalQuery(SortedMap<String, String> query) {
         return query.entrySet().stream()
-                .map(each -> encoded(each.getKey()) + "=" + encoded(each.getValue()))
+                .map(parameter -> uriEncode(parameter.getKey()) + "=" + uriEncode(parameter.getValue()))
                 .collect(Collectors.joining("&"));
     }
 
@@ -79,21 +79,21 @@ final class SignatureV4 {
      * Returns the canonical path, which is both signed and sent. Every character except letters, digits, {@code -._~}
      * and {@code /} is percent-encoded as UTF-8.
      */
-    static String path(String path) {
-        return encoded(path).replace("%2F", "/");
+    static String canonicalPath(String path) {
+        return uriEncode(path).replace("%2F", "/");
     }
 
-    private static String encoded(String text) {
+    private static String uriEncode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("*", "%2A")
                 .replace("%7E", "~");
     }
 
-    private byte[] signingKey(String day) {
-        byte[] key = ("AWS4" + credentials.secret()).getBytes(StandardCharsets.UTF_8);
-        for (String word : new String[] {day, region, "s3", "aws4_request"}) {
-            key = hmac(key, word);
+    private byte[] signingKey(String date) {
+        byte[] key = ("AWS4" + credentials.secretAccessKey()).getBytes(StandardCharsets.UTF_8);
+        for (String scopePart : new String[] {date, region, "s3", "aws4_request"}) {
+            key = hmac(key, scopePart);
         }
         return key;
     }
@@ -103,8 +103,8 @@ final class SignatureV4 {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
             return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java runtime must provide HmacSHA256", impossible);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java runtime must provide HmacSHA256", e);
         }
     }
 }

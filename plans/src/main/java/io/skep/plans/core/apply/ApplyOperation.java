@@ -9,7 +9,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.refresh.Refresher;
-import io.skep.plans.core.refresh.Refresher.Looked;
+import io.skep.plans.core.refresh.Refresher.Result;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.Redactor;
@@ -36,18 +36,18 @@ import java.util.stream.Collectors;
  * <p>If the process is killed at any point, the next plan and apply still reach the desired state.
  */
 public final class ApplyOperation {
-    private final OperationContext setting;
-    private final StopSignal stop;
+    private final OperationContext context;
+    private final StopSignal stopSignal;
     private final Preflight preflight;
 
     /** Creates an operation that skips the preflight checks. */
-    public ApplyOperation(OperationContext setting, StopSignal stop) {
-        this(setting, stop, Preflight.NONE);
+    public ApplyOperation(OperationContext context, StopSignal stopSignal) {
+        this(context, stopSignal, Preflight.NONE);
     }
 
-    public ApplyOperation(OperationContext setting, StopSignal stop, Preflight preflight) {
-        this.setting = setting;
-        this.stop = stop;
+    public ApplyOperation(OperationContext context, StopSignal stopSignal, Preflight preflight) {
+        this.context = context;
+        this.stopSignal = stopSignal;
         this.preflight = preflight;
     }
 
@@ -57,141 +57,141 @@ public final class ApplyOperation {
      * <p>Throws {@link StalePlanException}, {@code PreflightFailure} or {@code StateLockedException} before anything is
      * changed, and {@code UncheckedIOException} if the journal or the snapshot cannot be written.
      */
-    public ApplyResult tell(Plan plan) throws InterruptedException {
+    public ApplyResult run(Plan plan) throws InterruptedException {
         SecretDigest digests = new SecretDigest(plan.lineage());
-        StoredJson form = new StoredJson(digests, setting.types());
-        StalePlanCheck stale = new StalePlanCheck(plan, digests, setting.types(), new LocalPaths(setting.folder()));
-        try (StateLock _ = setting.store().lock("apply", setting.patience())) {
-            State stored = stateFor(plan);
-            stale.against(stored);
-            Looked looked = lookedAsPlanned(stored, plan, stale);
-            State state = noted(stored, plan.terms().notes());
-            stale.against(new DeferredValues(setting.resolving(), looked.facts()::of));
-            RefreshView refreshedView =
-                    new RefreshView(setting, state.ownership(plan.topology()), looked.facts(), looked.seen());
-            preflight.over(plan, new DefaultPreflightContext(refreshedView, new Redactor()));
-            JournalEntries bookkeeping = new JournalEntries(plan, looked.facts(), setting.resolving());
-            List<JournalEntry> refreshed = bookkeeping.refreshed(state, looked.seen(), form);
-            DeferredConditions promised = new DeferredConditions(plan.terms(), new DeferredValues(setting.resolving(), looked.facts()::of));
+        StoredJson json = new StoredJson(digests, context.types());
+        StalePlanCheck staleCheck = new StalePlanCheck(plan, digests, context.types(), new LocalPaths(context.directory()));
+        try (StateLock _ = context.store().lock("apply", context.lockTimeout())) {
+            State stored = loadState(plan);
+            staleCheck.check(stored);
+            Result refresh = refreshAsPlanned(stored, plan, staleCheck);
+            State state = withUpdates(stored, plan.metadata().stateUpdates());
+            staleCheck.check(new DeferredValues(context.resolver(), refresh.outputs()::get));
+            RefreshView view =
+                    new RefreshView(context, state.ownership(plan.topology()), refresh.outputs(), refresh.observed());
+            preflight.check(plan, new DefaultPreflightContext(view, new Redactor()));
+            JournalEntries journalEntries = new JournalEntries(plan, refresh.outputs(), context.resolver());
+            List<JournalEntry> refreshEntries = journalEntries.refreshEntries(state, refresh.observed(), json);
+            DeferredConditions conditions = new DeferredConditions(plan.metadata(), new DeferredValues(context.resolver(), refresh.outputs()::get));
             if (plan.steps().isEmpty()
-                    && refreshed.isEmpty()
-                    && plan.terms().notes().isEmpty()
-                    && bookkeeping.outputs(state).isEmpty()) {
-                List<ApplyResult.Failure> failures = promised.ofUntouched(Set.of());
-                return new ApplyResult(state, List.of(), failures, List.of(), false, promised.checks());
+                    && refreshEntries.isEmpty()
+                    && plan.metadata().stateUpdates().isEmpty()
+                    && journalEntries.outputEntries(state).isEmpty()) {
+                List<ApplyResult.Failure> failures = conditions.checkUntouched(Set.of());
+                return new ApplyResult(state, List.of(), failures, List.of(), false, conditions.evaluateChecks());
             }
-            return carryOut(plan, new Start(stored, state), looked, bookkeeping, refreshed, form, promised);
-        } catch (JournalWriter.Broken broken) {
-            throw broken.failure();
+            return applyWithJournal(plan, new InitialState(stored, state), refresh, journalEntries, refreshEntries, json, conditions);
+        } catch (JournalWriter.WriteException e) {
+            throw e.unwrap();
         }
     }
 
     /** Loads the state. If there is none, a plan created from a never-applied state (serial 0) initializes it. */
-    private State stateFor(Plan plan) {
-        return setting.store().load().orElseGet(() -> {
+    private State loadState(Plan plan) {
+        return context.store().load().orElseGet(() -> {
             if (plan.serial() > 0) {
                 throw new StalePlanException("The plan was created for a state that is not in this directory. Run `skep plan` again.");
             }
-            return setting.store().begin(plan.topology(), plan.lineage());
+            return context.store().create(plan.topology(), plan.lineage());
         });
     }
 
     /** The state as stored, and the state after the plan's state updates have been applied to it. */
-    private record Start(State stored, State noted) {}
+    private record InitialState(State stored, State afterUpdates) {}
 
     /**
      * Refreshes before any instance is deposed, as planning did. The order matters because a service's observed state
      * depends on which of its networks are deposed.
      */
-    private Looked lookedAsPlanned(State stored, Plan plan, StalePlanCheck stale) throws InterruptedException {
-        List<JournalEntry.Moved> aside = plan.setAside();
-        List<JournalEntry> others = new ArrayList<>(plan.terms().notes());
-        others.removeAll(new HashSet<>(aside));
-        State state = noted(stored, others);
-        Looked looked = new Refresher(setting).look(state, plan.wanted(), plan.topology());
-        stale.against(state, looked.seen());
-        aside.forEach(move -> looked.move(move.from(), move.to()));
-        return looked;
+    private Result refreshAsPlanned(State stored, Plan plan, StalePlanCheck staleCheck) throws InterruptedException {
+        List<JournalEntry.Moved> deposals = plan.deposals();
+        List<JournalEntry> otherUpdates = new ArrayList<>(plan.metadata().stateUpdates());
+        otherUpdates.removeAll(new HashSet<>(deposals));
+        State state = withUpdates(stored, otherUpdates);
+        Result refresh = new Refresher(context).refresh(state, plan.desired(), plan.topology());
+        staleCheck.check(state, refresh.observed());
+        deposals.forEach(move -> refresh.move(move.from(), move.to()));
+        return refresh;
     }
 
-    private static State noted(State stored, List<JournalEntry> notes) {
-        StateBuilder ledger = new StateBuilder(stored);
-        notes.forEach(note -> ledger.enter(stored.serial(), note));
-        return ledger.state();
+    private static State withUpdates(State stored, List<JournalEntry> updates) {
+        StateBuilder builder = new StateBuilder(stored);
+        updates.forEach(update -> builder.apply(stored.serial(), update));
+        return builder.build();
     }
 
-    private ApplyResult carryOut(
+    private ApplyResult applyWithJournal(
             Plan plan,
-            Start start,
-            Looked looked,
-            JournalEntries bookkeeping,
-            List<JournalEntry> refreshed,
-            StoredJson form,
-            DeferredConditions promised) {
-        Journal journal = setting.store().open(start.stored(), plan.topology(), PlanFile.checksum(plan, form));
-        JournalWriter book = new JournalWriter(journal, start.stored(), plan.topology());
-        List<JournalEntry> first = new ArrayList<>(plan.terms().notes());
-        first.addAll(refreshed);
-        if (!first.isEmpty()) {
-            book.enter(first);
+            InitialState initial,
+            Result refresh,
+            JournalEntries journalEntries,
+            List<JournalEntry> refreshEntries,
+            StoredJson json,
+            DeferredConditions conditions) {
+        Journal journal = context.store().openJournal(initial.stored(), plan.topology(), PlanFile.checksum(plan, json));
+        JournalWriter writer = new JournalWriter(journal, initial.stored(), plan.topology());
+        List<JournalEntry> initialEntries = new ArrayList<>(plan.metadata().stateUpdates());
+        initialEntries.addAll(refreshEntries);
+        if (!initialEntries.isEmpty()) {
+            writer.append(initialEntries);
         }
-        PlanExecutor.Result result = execute(plan, start.noted(), looked, bookkeeping, book, form, promised);
-        result.unrecorded().ifPresent(cause -> {
-            throw new JournalWriter.Broken(cause);
+        PlanExecutor.Result result = execute(plan, initial.afterUpdates(), refresh, journalEntries, writer, json, conditions);
+        result.fatalError().ifPresent(cause -> {
+            throw new JournalWriter.WriteException(cause);
         });
-        close(journal, book, result, bookkeeping);
+        closeJournal(journal, writer, result, journalEntries);
         List<ApplyResult.Failure> failures = new ArrayList<>(result.failed().stream()
-                .map(each -> new ApplyResult.Failure(
-                        each.step().id(),
-                        each.step().step().address(),
-                        each.step().step().title(),
-                        each.error(),
-                        each.goal(),
-                        each.shortage()))
+                .map(item -> new ApplyResult.Failure(
+                        item.step().id(),
+                        item.step().step().address(),
+                        item.step().step().title(),
+                        item.error(),
+                        item.convergenceOutcome(),
+                        item.shortage()))
                 .toList());
         List<Diagnostic> warnings = new ArrayList<>();
         if (failures.isEmpty() && result.skipped().isEmpty()) {
             Set<Address> touched =
-                    plan.steps().stream().map(each -> each.step().address()).collect(Collectors.toSet());
-            failures.addAll(promised.ofUntouched(touched));
-            warnings.addAll(promised.checks());
+                    plan.steps().stream().map(item -> item.step().address()).collect(Collectors.toSet());
+            failures.addAll(conditions.checkUntouched(touched));
+            warnings.addAll(conditions.evaluateChecks());
         }
-        return new ApplyResult(book.state(), result.done(), failures, result.skipped(), stopped(result), warnings);
+        return new ApplyResult(writer.state(), result.completed(), failures, result.skipped(), wasInterrupted(result), warnings);
     }
 
     private PlanExecutor.Result execute(
             Plan plan,
             State state,
-            Looked looked,
-            JournalEntries bookkeeping,
-            JournalWriter book,
-            StoredJson form,
-            DeferredConditions promised) {
+            Result refresh,
+            JournalEntries journalEntries,
+            JournalWriter writer,
+            StoredJson json,
+            DeferredConditions conditions) {
         Ownership ownership = state.ownership(plan.topology());
         Set<Address> deleted = plan.changes().stream()
                 .filter(Change.Delete.class::isInstance)
                 .map(Change::address)
                 .collect(Collectors.toSet());
-        RefreshView sight = new RefreshView(setting, ownership, looked.facts(), looked.seen(), new RefreshCache(), deleted::contains);
-        StepRunner attempt = new StepRunner(
-                sight, book, bookkeeping, promised, form, stop, plan.wanted().values());
+        RefreshView view = new RefreshView(context, ownership, refresh.outputs(), refresh.observed(), new RefreshCache(), deleted::contains);
+        StepRunner runner = new StepRunner(
+                view, writer, journalEntries, conditions, json, stopSignal, plan.desired().values());
         return new PlanExecutor(
-                        plan.steps(), plan.wanted().isEmpty(), attempt, setting.parallelism(), stop, setting.listener())
+                        plan.steps(), plan.desired().isEmpty(), runner, context.parallelism(), stopSignal, context.listener())
                 .run();
     }
 
-    private void close(Journal journal, JournalWriter book, PlanExecutor.Result result, JournalEntries bookkeeping) {
+    private void closeJournal(Journal journal, JournalWriter writer, PlanExecutor.Result result, JournalEntries journalEntries) {
         boolean complete = result.failed().isEmpty() && result.skipped().isEmpty();
-        List<JournalEntry> last = new ArrayList<>();
+        List<JournalEntry> finalEntries = new ArrayList<>();
         if (complete) {
-            last.addAll(bookkeeping.outputs(book.state()));
+            finalEntries.addAll(journalEntries.outputEntries(writer.state()));
         }
-        last.add(new JournalEntry.Closed(complete ? "complete" : stopped(result) ? "stopped" : "failed"));
-        book.enter(last);
-        journal.close(book.state());
+        finalEntries.add(new JournalEntry.Closed(complete ? "complete" : wasInterrupted(result) ? "stopped" : "failed"));
+        writer.append(finalEntries);
+        journal.close(writer.state());
     }
 
-    private boolean stopped(PlanExecutor.Result result) {
-        return stop.asked() > 0 && !result.skipped().isEmpty();
+    private boolean wasInterrupted(PlanExecutor.Result result) {
+        return stopSignal.requestCount() > 0 && !result.skipped().isEmpty();
     }
 }

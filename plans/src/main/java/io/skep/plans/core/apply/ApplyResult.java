@@ -11,7 +11,7 @@ import java.util.Optional;
  * The result of an apply.
  *
  * @param state the state after the apply
- * @param done IDs of the completed steps, in order of completion
+ * @param completed IDs of the completed steps, in order of completion
  * @param failed the failed steps, in order of failure
  * @param skipped IDs of the steps that did not complete because an earlier step failed or the user stopped the apply
  * @param interrupted whether the user stopped the apply
@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record ApplyResult(
         State state,
-        List<String> done,
+        List<String> completed,
         List<Failure> failed,
         List<String> skipped,
         boolean interrupted,
@@ -29,33 +29,33 @@ public record ApplyResult(
      * A step that failed.
      *
      * @param error a message for the user; contains no secrets
-     * @param goal the outcome, such as {@code rolled-back}, if every request was sent but the cluster did not converge
+     * @param convergenceOutcome the outcome, such as {@code rolled-back}, if every request was sent but the cluster did not converge
      * @param shortage the cloud capacity that ran out, if that caused the failure
      */
     public record Failure(
-            String step,
+            String stepId,
             Address address,
             String title,
             String error,
-            Optional<String> goal,
+            Optional<String> convergenceOutcome,
             Optional<CapacityShortage> shortage) {}
 
     public ApplyResult {
-        done = List.copyOf(done);
+        completed = List.copyOf(completed);
         failed = List.copyOf(failed);
         skipped = List.copyOf(skipped);
         warnings = List.copyOf(warnings);
     }
 
     /** Returns the convergence outcome that all failures share, if there is one. */
-    public Optional<String> missed() {
-        return failed.stream().map(Failure::goal).distinct().count() == 1
-                ? failed.getFirst().goal()
+    public Optional<String> commonConvergenceOutcome() {
+        return failed.stream().map(Failure::convergenceOutcome).distinct().count() == 1
+                ? failed.getFirst().convergenceOutcome()
                 : Optional.empty();
     }
 
     /** Returns whether every planned step completed. */
-    public boolean complete() {
+    public boolean isComplete() {
         return failed.isEmpty() && skipped.isEmpty() && !interrupted;
     }
 }

@@ -18,16 +18,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** The {@link PreflightContext} of one apply, backed by the refresh that precedes it. */
-record DefaultPreflightContext(RefreshView sight, Redactor redaction) implements PreflightContext {
+record DefaultPreflightContext(RefreshView view, Redactor redactor) implements PreflightContext {
 
     @Override
     public int parallelism() {
-        return sight.setting().parallelism();
+        return view.context().parallelism();
     }
 
     @Override
     public String redact(String text) {
-        return redaction.covered(text);
+        return redactor.redact(text);
     }
 
     /**
@@ -41,76 +41,76 @@ record DefaultPreflightContext(RefreshView sight, Redactor redaction) implements
 
     @Override
     public Connection connect(Address host) throws RemoteException, InterruptedException {
-        return sight.setting().hosts().connect(host, sight.route(host, redacting()));
+        return view.context().hosts().connect(host, view.connectionOutputs(host, redactingValues()));
     }
 
     @Override
     public Entries resolve(Entries entries) {
-        return redacting().clear(entries);
+        return redactingValues().reveal(entries);
     }
 
-    private DeferredValues redacting() {
-        return new DeferredValues(sight.setting().resolving(), sight::outputs, redaction::learn);
+    private DeferredValues redactingValues() {
+        return new DeferredValues(view.context().resolver(), view::outputs, redactor::register);
     }
 
     @Override
-    public Entries known(Entries entries) {
-        return sight.resolution().known(entries);
+    public Entries resolveDeferred(Entries entries) {
+        return view.deferredValues().resolveKnown(entries);
     }
 
     /**
      * Discards the line: progress belongs to a step, and no step is running yet. A check reports through its findings.
      */
     @Override
-    public void say(String line) {}
+    public void progress(String line) {}
 
     @Override
-    public void pause(Duration duration) throws InterruptedException {
-        sight.setting().pace().pause(duration);
+    public void sleep(Duration duration) throws InterruptedException {
+        view.context().pace().pause(duration);
     }
 
     @Override
     public Ownership ownership() {
-        return sight.ownership();
+        return view.ownership();
     }
 
     @Override
-    public Path folder() {
-        return sight.folder();
+    public Path directory() {
+        return view.directory();
     }
 
     @Override
-    public Path ownFolder() {
-        return sight.ownFolder();
+    public Path dataDirectory() {
+        return view.dataDirectory();
     }
 
     @Override
     public Instant now() {
-        return sight.now();
+        return view.now();
     }
 
     @Override
-    public Observed seen(Address address) {
-        return sight.seen(address);
+    public Observed observed(Address address) {
+        return view.observed(address);
     }
 
     @Override
     public SortedMap<Address, Entries> outputs(String kind) {
-        return sight.outputs(kind);
+        return view.outputs(kind);
     }
 
     @Override
     public Entries outputs(Address address) {
-        return sight.outputs(address);
+        return view.outputs(address);
     }
 
     @Override
-    public Optional<RegistryCredentials> login(String server) throws RemoteException, InterruptedException {
-        return sight.login(server);
+    public Optional<RegistryCredentials> registryCredentials(String server) throws RemoteException, InterruptedException {
+        return view.registryCredentials(server);
     }
 
     @Override
-    public ReadOnlyConnection look(Address host) throws RemoteException, InterruptedException {
-        return sight.look(host);
+    public ReadOnlyConnection connectReadOnly(Address host) throws RemoteException, InterruptedException {
+        return view.connectReadOnly(host);
     }
 }

@@ -16,27 +16,27 @@ import java.util.stream.Stream;
 
 /** Evaluates, during an apply, the conditions and checks whose values were unknown at plan time. Thread-safe. */
 final class DeferredConditions {
-    private final PlanMetadata terms;
-    private final DeferredValues resolution;
+    private final PlanMetadata metadata;
+    private final DeferredValues deferredValues;
 
-    DeferredConditions(PlanMetadata terms, DeferredValues resolution) {
-        this.terms = terms;
-        this.resolution = resolution;
+    DeferredConditions(PlanMetadata metadata, DeferredValues deferredValues) {
+        this.metadata = metadata;
+        this.deferredValues = deferredValues;
     }
 
     /** Throws {@link UserError} if a precondition of the resource fails. */
-    void before(Address address) {
-        require("Precondition", terms.conditions(address).before());
+    void checkPreconditions(Address address) {
+        require("Precondition", metadata.conditions(address).preconditions());
     }
 
     /** Throws {@link UserError} if a postcondition of the resource fails. */
-    void after(Address address) {
-        require("Postcondition", terms.conditions(address).after());
+    void checkPostconditions(Address address) {
+        require("Postcondition", metadata.conditions(address).postconditions());
     }
 
-    private void require(String what, List<Condition> conditions) {
-        broken(conditions).findFirst().ifPresent(each -> {
-            throw new UserError(what + " failed (" + each.place() + "): " + each.text());
+    private void require(String conditionKind, List<Condition> conditions) {
+        failedConditions(conditions).findFirst().ifPresent(condition -> {
+            throw new UserError(conditionKind + " failed (" + condition.location() + "): " + condition.messageText());
         });
     }
 
@@ -44,19 +44,19 @@ final class DeferredConditions {
      * Returns the failed conditions of the resources that the plan did not touch. Called after all steps have
      * completed.
      */
-    List<ApplyResult.Failure> ofUntouched(Set<Address> touched) {
+    List<ApplyResult.Failure> checkUntouched(Set<Address> touched) {
         List<ApplyResult.Failure> failures = new ArrayList<>();
-        terms.conditions().forEach((address, conditions) -> {
+        metadata.conditions().forEach((address, conditions) -> {
             if (!touched.contains(address)) {
-                Optional<Condition> failed = broken(
-                                Stream.concat(conditions.before().stream(), conditions.after().stream())
+                Optional<Condition> failed = failedConditions(
+                                Stream.concat(conditions.preconditions().stream(), conditions.postconditions().stream())
                                         .toList())
                         .findFirst();
-                failed.ifPresent(each -> failures.add(new ApplyResult.Failure(
+                failed.ifPresent(condition -> failures.add(new ApplyResult.Failure(
                         address + "/conditions",
                         address,
                         "Conditions of " + address,
-                        "a condition failed (" + each.place() + "): " + each.text(),
+                        "a condition failed (" + condition.location() + "): " + condition.messageText(),
                         Optional.empty(),
                         Optional.empty())));
             }
@@ -65,23 +65,23 @@ final class DeferredConditions {
     }
 
     /** Evaluates the {@code check} blocks and returns a warning for each failed assertion. */
-    List<Diagnostic> checks() {
-        return terms.checks().stream()
+    List<Diagnostic> evaluateChecks() {
+        return metadata.checks().stream()
                 .map(check -> new Check(
-                        check.name(), check.asserts().stream().map(this::known).toList()))
+                        check.name(), check.asserts().stream().map(this::resolveKnown).toList()))
                 .flatMap(check -> CheckResults.failures(check).stream())
                 .toList();
     }
 
-    private Stream<Condition> broken(List<Condition> conditions) {
+    private Stream<Condition> failedConditions(List<Condition> conditions) {
         return conditions.stream()
-                .filter(each -> each.verdict() == Condition.Verdict.UNKNOWN)
-                .map(this::known)
-                .filter(each -> each.verdict() == Condition.Verdict.FAILS);
+                .filter(condition -> condition.verdict() == Condition.Verdict.UNKNOWN)
+                .map(this::resolveKnown)
+                .filter(condition -> condition.verdict() == Condition.Verdict.FAILS);
     }
 
-    private Condition known(Condition condition) {
+    private Condition resolveKnown(Condition condition) {
         return new Condition(
-                resolution.known(condition.holds()), resolution.known(condition.message()), condition.place());
+                deferredValues.resolveKnown(condition.value()), deferredValues.resolveKnown(condition.message()), condition.location());
     }
 }

@@ -12,20 +12,20 @@ import io.skep.plans.resource.Address;
  * Uploads a file that a plan will need but must not contain. The caller must ensure that the file has no effect until
  * the plan uses it.
  *
- * @param window the context in which the host was refreshed
+ * @param readContext the context in which the host was refreshed
  */
-public record FileUploader(OperationContext setting, ReadContext window) {
+public record FileUploader(OperationContext context, ReadContext readContext) {
 
     /**
      * Writes the file as {@link io.skep.plans.remote.Connection#upload(byte[], String, String)} does, readable by root
      * only.
      */
-    public void bring(Address host, byte[] content, String path) throws RemoteException, InterruptedException {
-        DeferredValues resolution = new DeferredValues(setting.resolving(), window::outputs);
-        setting.hosts()
+    public void upload(Address host, byte[] content, String path) throws RemoteException, InterruptedException {
+        DeferredValues deferredValues = new DeferredValues(context.resolver(), readContext::outputs);
+        context.hosts()
                 .connect(
                         host,
-                        new LocalPaths(setting.folder()).resolve(resolution.clear(new JumpResolver(window::outputs).to(host))))
+                        new LocalPaths(context.directory()).resolve(deferredValues.reveal(new JumpResolver(readContext::outputs).resolve(host))))
                 .upload(content, path, "0600");
     }
 }

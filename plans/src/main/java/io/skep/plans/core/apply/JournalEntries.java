@@ -33,24 +33,24 @@ import java.util.TreeSet;
  */
 final class JournalEntries {
     private final Plan plan;
-    private final ResourceOutputs facts;
-    private final DeferredValues resolution;
+    private final ResourceOutputs resourceOutputs;
+    private final DeferredValues deferredValues;
     private final SecretDigest digests;
     private final Map<Address, Change> changes = new HashMap<>();
-    private final Set<String> opening = new HashSet<>();
+    private final Set<String> firstStepIds = new HashSet<>();
 
-    JournalEntries(Plan plan, ResourceOutputs facts, ValueResolver resolving) {
+    JournalEntries(Plan plan, ResourceOutputs resourceOutputs, ValueResolver resolver) {
         this.plan = plan;
-        this.facts = facts;
-        this.resolution = new DeferredValues(resolving, facts::of);
+        this.resourceOutputs = resourceOutputs;
+        this.deferredValues = new DeferredValues(resolver, resourceOutputs::get);
         this.digests = new SecretDigest(plan.lineage());
         plan.changes().forEach(change -> changes.put(change.address(), change));
-        Map<Address, ResourceStatus> undergoing = new HashMap<>();
+        Map<Address, ResourceStatus> statusByAddress = new HashMap<>();
         for (PlannedStep step : plan.steps()) {
-            boolean first = undergoing.put(step.step().address(), step.doing()) != step.doing();
+            boolean first = statusByAddress.put(step.step().address(), step.status()) != step.status();
             // The steps of an operation leave the resource's stored spec unchanged.
-            if (first && step.doing() != ResourceStatus.SETTLED) {
-                opening.add(step.id());
+            if (first && step.status() != ResourceStatus.SETTLED) {
+                firstStepIds.add(step.id());
             }
         }
     }
@@ -62,30 +62,30 @@ final class JournalEntries {
     }
 
     /** Returns whether a step is the first of a create, of an update, or of the destroy half of a replacement. */
-    boolean opens(PlannedStep step) {
-        boolean removed = step.doing() == ResourceStatus.REMOVING && !(change(step) instanceof Change.Replace);
-        return opening.contains(step.id()) && !removed;
+    boolean startsChange(PlannedStep step) {
+        boolean removed = step.status() == ResourceStatus.REMOVING && !(change(step) instanceof Change.Replace);
+        return firstStepIds.contains(step.id()) && !removed;
     }
 
     /** Returns the intent to journal if the step is the first of a create, update or destroy. */
     Optional<Intent> intent(PlannedStep step) {
-        if (!opening.contains(step.id())) {
+        if (!firstStepIds.contains(step.id())) {
             return Optional.empty();
         }
-        Resource wanted = plan.wanted().get(step.step().address());
-        if (wanted == null || step.doing() == ResourceStatus.REMOVING) {
-            Entries spec = wanted == null ? Entries.NONE : wanted.spec();
+        Resource desired = plan.desired().get(step.step().address());
+        if (desired == null || step.status() == ResourceStatus.REMOVING) {
+            Entries spec = desired == null ? Entries.NONE : desired.spec();
             return Optional.of(new Intent(ResourceStatus.REMOVING, false, spec, new TreeSet<>()));
         }
         boolean resumed = change(step) instanceof Change.Create create && create.resumed();
-        boolean afresh = step.doing() == ResourceStatus.MAKING && !resumed;
-        return Optional.of(new Intent(step.doing(), afresh, resolution.known(wanted.spec()), wanted.needs()));
+        boolean fromScratch = step.status() == ResourceStatus.MAKING && !resumed;
+        return Optional.of(new Intent(step.status(), fromScratch, deferredValues.resolveKnown(desired.spec()), desired.dependencies()));
     }
 
     /** Returns the entry to write once the last step of a resource has completed. */
-    JournalEntry settled(Address address) {
-        Resource wanted = plan.wanted().get(address);
-        return wanted == null ? new JournalEntry.Gone(address) : new JournalEntry.Settled(reached(wanted));
+    JournalEntry completionEntry(Address address) {
+        Resource desired = plan.desired().get(address);
+        return desired == null ? new JournalEntry.Gone(address) : new JournalEntry.Settled(finalState(desired));
     }
 
     /**
@@ -93,21 +93,21 @@ final class JournalEntries {
      * whose stored state is outdated, and the outputs of resources that an earlier run created but did not get to
      * record.
      */
-    List<JournalEntry> refreshed(State state, Map<Address, Observed> seen, StoredJson form) {
+    List<JournalEntry> refreshEntries(State state, Map<Address, Observed> observed, StoredJson json) {
         List<JournalEntry> entries = new ArrayList<>();
-        for (ResourceState old : state.resources().values()) {
-            if (old.progress() == ResourceStatus.MAKING && seen.get(old.address()) instanceof Observed.Present) {
-                untold(old).ifPresent(entries::add);
+        for (ResourceState stored : state.resources().values()) {
+            if (stored.status() == ResourceStatus.MAKING && observed.get(stored.address()) instanceof Observed.Present) {
+                unrecordedOutputs(stored).ifPresent(entries::add);
             }
         }
-        for (Resource wanted : plan.wanted().values()) {
-            ResourceState old = state.resources().get(wanted.address());
-            if (old != null
-                    && seen.get(wanted.address()) instanceof Observed.Present
-                    && changes.get(wanted.address()) instanceof Change.NoOp) {
-                ResourceState now = reached(wanted);
-                if (!now.equals(old) && !form.text(now).equals(form.text(old))) {
-                    entries.add(new JournalEntry.Settled(now));
+        for (Resource desired : plan.desired().values()) {
+            ResourceState stored = state.resources().get(desired.address());
+            if (stored != null
+                    && observed.get(desired.address()) instanceof Observed.Present
+                    && changes.get(desired.address()) instanceof Change.NoOp) {
+                ResourceState current = finalState(desired);
+                if (!current.equals(stored) && !json.toJson(current).equals(json.toJson(stored))) {
+                    entries.add(new JournalEntry.Settled(current));
                 }
             }
         }
@@ -115,16 +115,16 @@ final class JournalEntries {
     }
 
     /** Returns an entry with the topology's currently known outputs, or nothing if they equal the stored ones. */
-    List<JournalEntry> outputs(State state) {
+    List<JournalEntry> outputEntries(State state) {
         TreeMap<String, Value> outputs = new TreeMap<>();
         plan.outputs().forEach((name, value) -> {
-            Value known = resolution.known(value);
+            Value known = deferredValues.resolveKnown(value);
             if (!(known instanceof Value.Later)) {
                 outputs.put(name, known);
             }
         });
-        boolean same = digests.same(new Entries(state.outputs()), new Entries(outputs));
-        return same ? List.of() : List.of(new JournalEntry.Outputs(outputs));
+        boolean unchanged = digests.isSameWhenStored(new Entries(state.outputs()), new Entries(outputs));
+        return unchanged ? List.of() : List.of(new JournalEntry.Outputs(outputs));
     }
 
     /**
@@ -132,16 +132,16 @@ final class JournalEntries {
      * may remove the only way to find them again: a manager whose join was never recorded may end up as the last
      * manager.
      */
-    private Optional<JournalEntry> untold(ResourceState begun) {
-        TreeMap<String, Value> found = new TreeMap<>(facts.of(begun.address()).entries());
-        found.keySet().removeAll(begun.outputs().entries().keySet());
-        return found.isEmpty()
+    private Optional<JournalEntry> unrecordedOutputs(ResourceState pending) {
+        TreeMap<String, Value> newOutputs = new TreeMap<>(resourceOutputs.get(pending.address()).entries());
+        newOutputs.keySet().removeAll(pending.outputs().entries().keySet());
+        return newOutputs.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new JournalEntry.Done(begun.address() + "/look", begun.address(), new Entries(found)));
+                : Optional.of(new JournalEntry.Done(pending.address() + "/look", pending.address(), new Entries(newOutputs)));
     }
 
-    private ResourceState reached(Resource wanted) {
-        Address address = wanted.address();
-        return ResourceState.settled(address, resolution.known(wanted.spec()), facts.of(address), wanted.needs());
+    private ResourceState finalState(Resource desired) {
+        Address address = desired.address();
+        return ResourceState.settled(address, deferredValues.resolveKnown(desired.spec()), resourceOutputs.get(address), desired.dependencies());
     }
 }

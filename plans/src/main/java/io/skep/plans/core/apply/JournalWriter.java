@@ -20,14 +20,14 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class JournalWriter {
     private final Journal journal;
-    private final StateBuilder ledger;
+    private final StateBuilder stateBuilder;
     /**
      * The thread that holds this lock writes all pending entries. Acquired before the monitor, never while holding it.
      */
-    private final ReentrantLock turn = new ReentrantLock();
+    private final ReentrantLock writeLock = new ReentrantLock();
 
-    private Batch waiting = new Batch();
-    private Optional<Throwable> broken = Optional.empty();
+    private Batch pending = new Batch();
+    private Optional<Throwable> writeFailure = Optional.empty();
 
     /** Entries that are written together. */
     private static final class Batch {
@@ -36,10 +36,10 @@ final class JournalWriter {
     }
 
     /** Thrown when the journal cannot be written; the cause gives the reason. */
-    static final class Broken extends RuntimeException {
+    static final class WriteException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Broken(Throwable cause) {
+        WriteException(Throwable cause) {
             super(cause);
             this.cause = cause;
         }
@@ -50,7 +50,7 @@ final class JournalWriter {
          * Returns the cause for the operation's caller to throw, or throws it if it is an {@link Error}. The next
          * plan's refresh finds whatever is missing from the journal.
          */
-        RuntimeException failure() {
+        RuntimeException unwrap() {
             if (cause instanceof Error error) {
                 throw error;
             }
@@ -60,89 +60,89 @@ final class JournalWriter {
 
     JournalWriter(Journal journal, State state, String topology) {
         this.journal = journal;
-        this.ledger =
+        this.stateBuilder =
                 new StateBuilder(new State(state.lineage(), journal.serial(), topology, state.resources(), state.outputs()));
     }
 
     /** Appends the entries in order and blocks until they are durable and reflected in the state. */
-    void enter(List<JournalEntry> entries) {
-        Batch batch = join(entries);
-        turn.lock();
+    void append(List<JournalEntry> entries) {
+        Batch batch = addToBatch(entries);
+        writeLock.lock();
         try {
             if (!batch.durable) {
                 write(batch);
             }
         } finally {
-            turn.unlock();
+            writeLock.unlock();
         }
     }
 
     /**
-     * Queues the entries for the next append or {@link #settle}. This lets the end of one step share a write with the
+     * Queues the entries for the next append or {@link #flush}. This lets the end of one step share a write with the
      * start of the next.
      */
-    void enterLater(List<JournalEntry> entries) {
-        join(entries);
+    void enqueue(List<JournalEntry> entries) {
+        addToBatch(entries);
     }
 
     /** Blocks until all queued entries are durable and reflected in the state. */
-    void settle() {
-        if (isWaiting()) {
-            enter(List.of());
+    void flush() {
+        if (hasPending()) {
+            append(List.of());
         }
     }
 
-    private synchronized boolean isWaiting() {
-        refuseBroken();
-        return !waiting.entries.isEmpty();
+    private synchronized boolean hasPending() {
+        throwIfFailed();
+        return !pending.entries.isEmpty();
     }
 
-    private synchronized Batch join(List<JournalEntry> entries) {
-        refuseBroken();
-        waiting.entries.addAll(entries);
-        return waiting;
+    private synchronized Batch addToBatch(List<JournalEntry> entries) {
+        throwIfFailed();
+        pending.entries.addAll(entries);
+        return pending;
     }
 
     /** Closes the batch to new entries, writes it and applies it to the state. */
     private void write(Batch batch) {
-        close(batch);
+        closeBatch(batch);
         try {
             journal.append(batch.entries);
-        } catch (RuntimeException | Error failed) {
-            fail(failed);
+        } catch (RuntimeException | Error e) {
+            fail(e);
         }
-        count(batch);
+        commit(batch);
     }
 
-    private synchronized void close(Batch batch) {
-        refuseBroken();
-        if (batch == waiting) {
-            waiting = new Batch();
+    private synchronized void closeBatch(Batch batch) {
+        throwIfFailed();
+        if (batch == pending) {
+            pending = new Batch();
         }
     }
 
     /** Throws if an earlier write failed. Must be called while holding the monitor. */
-    private void refuseBroken() {
-        broken.ifPresent(cause -> {
-            throw new Broken(cause);
+    private void throwIfFailed() {
+        writeFailure.ifPresent(cause -> {
+            throw new WriteException(cause);
         });
     }
 
-    private synchronized void fail(Throwable failed) {
-        broken = Optional.of(failed);
-        throw new Broken(failed);
+    private synchronized void fail(Throwable e) {
+        writeFailure = Optional.of(e);
+        throw new WriteException(e);
     }
 
-    private synchronized void count(Batch batch) {
-        batch.entries.forEach(entry -> ledger.enter(journal.serial(), entry));
+    private synchronized void commit(Batch batch) {
+        batch.entries.forEach(entry -> stateBuilder.apply(journal.serial(), entry));
         batch.durable = true;
     }
 
-    synchronized Optional<ResourceState> recorded(Address address) {
-        return ledger.recorded(address);
+    synchronized Optional<ResourceState> resourceState(Address address) {
+        return stateBuilder.resource(address);
     }
 
     synchronized State state() {
-        return ledger.state();
+        return stateBuilder.build();
     }
 }

@@ -1,6 +1,6 @@
 package io.skep.plans.core.apply;
 
-import io.skep.plans.core.apply.StepRunner.Ending;
+import io.skep.plans.core.apply.StepRunner.Outcome;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /**
  * Executes the steps of a plan concurrently, up to a limit. A step starts once all its predecessors have completed, and
  * two steps with the same target never overlap. A failure skips the steps that depend on it and, except in a teardown,
- * every {@linkplain io.skep.plans.core.model.Step#disruptive disruptive} step.
+ * every {@linkplain io.skep.plans.core.model.Step#isDisruptive disruptive} step.
  *
  * <p>Steps run on virtual threads. A thread that finishes a step takes the next one, and new threads start only for
  * additional ready steps, so a chain of steps wakes no other thread. The cost is linear in the number of steps and
@@ -26,13 +26,13 @@ import java.util.function.Supplier;
 final class PlanExecutor {
     private final List<PlannedStep> steps;
     private final boolean teardown;
-    private final StepRunner attempt;
-    private final int limit;
-    private final StopSignal stop;
+    private final StepRunner runner;
+    private final int parallelism;
+    private final StopSignal stopSignal;
     private final EventListener listener;
 
     /** Receives a permit for each worker that exits and for each stop request. */
-    private final Semaphore news = new Semaphore(0);
+    private final Semaphore wakeups = new Semaphore(0);
 
     /**
      * Deliberately not a monitor: the C2 compiler of Java 25.0.3 wrongly concludes that this object is thread-local and
@@ -43,114 +43,114 @@ final class PlanExecutor {
     // Guarded by the lock.
     private final StepQueue ready;
     private final Set<Thread> running = new HashSet<>();
-    private final List<String> done = new ArrayList<>();
-    private final List<Ending.Failed> failed = new ArrayList<>();
-    private Optional<Throwable> unrecorded = Optional.empty();
-    private int stopsHeeded;
+    private final List<String> completed = new ArrayList<>();
+    private final List<Outcome.Failed> failed = new ArrayList<>();
+    private Optional<Throwable> fatalError = Optional.empty();
+    private int handledStopRequests;
 
     /** The outcome of all steps. {@code fatalError} is a journal failure or a bug that aborted the run. */
     record Result(
-            List<String> done, List<Ending.Failed> failed, List<String> skipped, Optional<Throwable> unrecorded) {}
+            List<String> completed, List<Outcome.Failed> failed, List<String> skipped, Optional<Throwable> fatalError) {}
 
-    PlanExecutor(List<PlannedStep> steps, boolean teardown, StepRunner attempt, int limit, StopSignal stop, EventListener listener) {
+    PlanExecutor(List<PlannedStep> steps, boolean teardown, StepRunner runner, int parallelism, StopSignal stopSignal, EventListener listener) {
         this.steps = steps;
         this.teardown = teardown;
-        this.attempt = attempt;
-        this.limit = limit;
-        this.stop = stop;
+        this.runner = runner;
+        this.parallelism = parallelism;
+        this.stopSignal = stopSignal;
         this.listener = listener;
         this.ready = new StepQueue(steps);
     }
 
     /** Executes steps until none is running and none can start. */
     Result run() {
-        stop.wakes(news::release);
-        boolean going = askLocked(this::begin);
-        while (going) {
-            awaitNews();
-            going = askLocked(this::goesOn);
+        stopSignal.onRequest(wakeups::release);
+        boolean active = callLocked(this::start);
+        while (active) {
+            awaitWakeup();
+            active = callLocked(this::isStillRunning);
             // Flush here rather than on a worker thread, which may have been interrupted.
-            attempt.settle().ifPresent(cause -> doLocked(() -> unrecorded(cause)));
+            runner.flush().ifPresent(cause -> runLocked(() -> abort(cause)));
         }
         return result();
     }
 
-    private boolean begin() {
-        heedStop();
-        beginWhatMay();
+    private boolean start() {
+        handleStopRequests();
+        startReadySteps();
         return !running.isEmpty();
     }
 
-    private boolean goesOn() {
-        heedStop();
+    private boolean isStillRunning() {
+        handleStopRequests();
         return !running.isEmpty();
     }
 
     private Result result() {
-        Set<String> ended = new HashSet<>(done);
-        failed.forEach(each -> ended.add(each.step().id()));
+        Set<String> finishedIds = new HashSet<>(completed);
+        failed.forEach(failure -> finishedIds.add(failure.step().id()));
         List<String> skipped = steps.stream()
                 .map(PlannedStep::id)
-                .filter(id -> !ended.contains(id))
+                .filter(id -> !finishedIds.contains(id))
                 .toList();
-        return new Result(done, failed, skipped, unrecorded);
+        return new Result(completed, failed, skipped, fatalError);
     }
 
     /**
      * Waits for a worker to exit or for a stop request. An interrupt counts as two stop requests, which abort the
      * running steps.
      */
-    private void awaitNews() {
+    private void awaitWakeup() {
         try {
-            news.acquire();
-            news.drainPermits();
-        } catch (InterruptedException impatient) {
-            stop.ask();
-            stop.ask();
+            wakeups.acquire();
+            wakeups.drainPermits();
+        } catch (InterruptedException e) {
+            stopSignal.request();
+            stopSignal.request();
         }
     }
 
-    private void beginWhatMay() {
-        while (running.size() < limit) {
-            Optional<PlannedStep> next = take();
+    private void startReadySteps() {
+        while (running.size() < parallelism) {
+            Optional<PlannedStep> next = takeNext();
             if (next.isEmpty()) {
                 return;
             }
-            Thread thread = Thread.ofVirtual().unstarted(() -> work(next.get()));
+            Thread thread = Thread.ofVirtual().unstarted(() -> runWorker(next.get()));
             thread.start();
             running.add(thread);
         }
     }
 
-    private Optional<PlannedStep> take() {
-        Optional<PlannedStep> next = stop.asked() == 0 && unrecorded.isEmpty() ? ready.take() : Optional.empty();
-        while (next.isPresent() && next.get().step().disruptive() && !failed.isEmpty() && !teardown) {
+    private Optional<PlannedStep> takeNext() {
+        Optional<PlannedStep> next = stopSignal.requestCount() == 0 && fatalError.isEmpty() ? ready.take() : Optional.empty();
+        while (next.isPresent() && next.get().step().isDisruptive() && !failed.isEmpty() && !teardown) {
             ready.release(next.get());
             next = ready.take();
         }
         return next;
     }
 
-    private void work(PlannedStep first) {
+    private void runWorker(PlannedStep first) {
         try {
             Optional<PlannedStep> next = Optional.of(first);
             while (next.isPresent()) {
-                Ending ending = carryOut(next.get());
-                next = askLocked(() -> after(ending));
+                Outcome outcome = runStep(next.get());
+                next = callLocked(() -> finishAndTakeNext(outcome));
             }
-        } catch (RuntimeException | Error bug) {
-            doLocked(() -> unrecorded(bug));
+        } catch (RuntimeException | Error e) {
+            runLocked(() -> abort(e));
         } finally {
-            doLocked(this::leave);
+            runLocked(this::exitWorker);
         }
     }
 
-    private Ending carryOut(PlannedStep step) {
+    private Outcome runStep(PlannedStep step) {
         Thread.currentThread().setName(step.id());
         try {
-            return attempt.carryOut(step);
-        } catch (RuntimeException | Error bug) {
-            return new Ending.Unrecorded(step, bug);
+            return runner.run(step);
+        } catch (RuntimeException | Error e) {
+            return new Outcome.JournalFailed(step, e);
         }
     }
 
@@ -158,70 +158,70 @@ final class PlanExecutor {
      * Records a step's outcome and returns this thread's next step. If there is none, the thread no longer counts as
      * running.
      */
-    private Optional<PlannedStep> after(Ending ending) {
-        heedStop();
-        ended(ending);
-        Optional<PlannedStep> next = take();
+    private Optional<PlannedStep> finishAndTakeNext(Outcome outcome) {
+        handleStopRequests();
+        recordOutcome(outcome);
+        Optional<PlannedStep> next = takeNext();
         if (next.isEmpty()) {
             running.remove(Thread.currentThread());
         } else {
             // Clear any interrupt that the previous step left set. If the executor itself had interrupted it, there
             // would be no next step.
             Thread.interrupted();
-            beginWhatMay();
+            startReadySteps();
         }
         return next;
     }
 
-    private void leave() {
+    private void exitWorker() {
         running.remove(Thread.currentThread());
-        news.release();
+        wakeups.release();
     }
 
-    private <T> T askLocked(Supplier<T> question) {
+    private <T> T callLocked(Supplier<T> action) {
         lock.lock();
         try {
-            return question.get();
+            return action.get();
         } finally {
             lock.unlock();
         }
     }
 
-    private void doLocked(Runnable act) {
+    private void runLocked(Runnable action) {
         lock.lock();
         try {
-            act.run();
+            action.run();
         } finally {
             lock.unlock();
         }
     }
 
-    private void ended(Ending ending) {
-        switch (ending) {
-            case Ending.Done finished -> {
-                done.add(finished.step().id());
-                ready.done(finished.step());
+    private void recordOutcome(Outcome outcome) {
+        switch (outcome) {
+            case Outcome.Done finished -> {
+                completed.add(finished.step().id());
+                ready.markCompleted(finished.step());
             }
-            case Ending.Failed failure -> failed.add(failure);
-            case Ending.BrokenOff _ -> {}
-            case Ending.Unrecorded(PlannedStep _, Throwable cause) -> unrecorded(cause);
+            case Outcome.Failed failure -> failed.add(failure);
+            case Outcome.Interrupted _ -> {}
+            case Outcome.JournalFailed(PlannedStep _, Throwable cause) -> abort(cause);
         }
-        ready.release(ending.step());
+        ready.release(outcome.step());
     }
 
-    private void unrecorded(Throwable cause) {
-        unrecorded = unrecorded.or(() -> Optional.of(cause));
+    private void abort(Throwable cause) {
+        fatalError = fatalError.or(() -> Optional.of(cause));
         running.forEach(Thread::interrupt);
     }
 
-    private void heedStop() {
-        int asked = stop.asked();
-        if (asked > 0 && stopsHeeded == 0) {
-            listener.on(new Event.Stopping(running.size()));
+    private void handleStopRequests() {
+        int requests = stopSignal.requestCount();
+        if (requests > 0 && handledStopRequests == 0) {
+            listener.onEvent(new Event.Stopping(running.size()));
         }
-        if (asked > 1 && stopsHeeded < 2) {
+        if (requests > 1 && handledStopRequests < 2) {
             running.forEach(Thread::interrupt);
         }
-        stopsHeeded = asked;
+        handledStopRequests = requests;
     }
 }

@@ -20,5 +20,5 @@ public interface Preflight {
      *
      * @param context provides the results of the refresh that has just finished
      */
-    void over(Plan plan, PreflightContext context) throws InterruptedException;
+    void check(Plan plan, PreflightContext context) throws InterruptedException;
 }

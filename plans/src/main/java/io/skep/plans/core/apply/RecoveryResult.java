@@ -10,11 +10,11 @@ import java.util.List;
  * @param state the state to store
  * @param adopted the existing resources that were missing from the state and have been added; the next apply reconciles
  *     them with the topology
- * @param explained sentences for the user about what could not be determined or does not match the state
+ * @param findings sentences for the user about what could not be determined or does not match the state
  */
-public record RecoveryResult(State state, List<Address> adopted, List<String> explained) {
+public record RecoveryResult(State state, List<Address> adopted, List<String> findings) {
     public RecoveryResult {
         adopted = List.copyOf(adopted);
-        explained = List.copyOf(explained);
+        findings = List.copyOf(findings);
     }
 }

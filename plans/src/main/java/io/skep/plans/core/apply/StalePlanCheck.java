@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 
 /** Rejects a plan if the state, the infrastructure or a secret has changed since the plan was created. */
 final class StalePlanCheck {
-    private static final int NAMED = 5;
+    private static final int MAX_LISTED = 5;
 
     private final Plan plan;
     private final SecretDigest digests;
@@ -43,7 +43,7 @@ final class StalePlanCheck {
     }
 
     /** Checks the state's lineage and serial. Needs no refresh. */
-    void against(State state) {
+    void check(State state) {
         if (!state.lineage().equals(plan.lineage())) {
             throw new StalePlanException("The plan was created for a different state than the one in this directory." + " Run `skep plan` in the directory that you want to apply to.");
         } else if (state.serial() != plan.serial()) {
@@ -56,72 +56,72 @@ final class StalePlanCheck {
      * progressed since then, because hosts boot and the detached commands of a killed run keep running. Its steps check
      * for that themselves, so only a foreign resource in its place makes the plan stale.
      */
-    void against(State state, SortedMap<Address, Observed> seen) {
-        Set<Address> made = plan.changes().stream()
+    void check(State state, SortedMap<Address, Observed> observed) {
+        Set<Address> created = plan.changes().stream()
                 .filter(Change.Create.class::isInstance)
                 .map(Change::address)
                 .collect(Collectors.toSet());
         List<String> changed = new ArrayList<>();
-        plan.fingerprints().forEach((address, print) -> {
-            if (made.contains(address) && !(seen.get(address) instanceof Observed.Foreign)) {
+        plan.fingerprints().forEach((address, fingerprint) -> {
+            if (created.contains(address) && !(observed.get(address) instanceof Observed.Foreign)) {
                 return;
             }
-            ResourceState believed = plan.terms().believed() ? state.resources().get(address) : null;
-            boolean same = believed == null
-                    ? matches(address, print, covered(address, state, seen))
-                    : asRecorded(believed, covered(address, state, seen));
-            if (!same) {
+            ResourceState assumed = plan.metadata().refreshSkipped() ? state.resources().get(address) : null;
+            boolean unchanged = assumed == null
+                    ? matches(address, fingerprint, maskedObservation(address, state, observed))
+                    : matchesStored(assumed, maskedObservation(address, state, observed));
+            if (!unchanged) {
                 changed.add(address.toString());
             }
         });
         if (!changed.isEmpty()) {
-            String more = changed.size() > NAMED ? " and " + (changed.size() - NAMED) + " more" : "";
-            throw new StalePlanException("The plan is stale: " + String.join(", ", changed.subList(0, Math.min(NAMED, changed.size()))) + more + " changed after it was created. Nothing was applied. Run `skep plan` again.");
+            String suffix = changed.size() > MAX_LISTED ? " and " + (changed.size() - MAX_LISTED) + " more" : "";
+            throw new StalePlanException("The plan is stale: " + String.join(", ", changed.subList(0, Math.min(MAX_LISTED, changed.size()))) + suffix + " changed after it was created. Nothing was applied. Run `skep plan` again.");
         }
     }
 
     /** Compares fingerprints. Plans saved by earlier releases have fingerprints of absolute paths, which also match. */
-    private boolean matches(Address address, String fingerprint, Observed seen) {
-        return fingerprint.equals(ObservedFingerprint.of(seen, digests))
+    private boolean matches(Address address, String fingerprint, Observed observed) {
+        return fingerprint.equals(ObservedFingerprint.of(observed, digests))
                 || (address.kind().equals("host")
-                        && seen instanceof Observed.Present(Entries values, Entries outputs)
+                        && observed instanceof Observed.Present(Entries values, Entries outputs)
                         && fingerprint.equals(
                                 ObservedFingerprint.of(new Observed.Present(values, paths.resolve(outputs)), digests)));
     }
 
     /** Returns whether a resource matches its stored state, as a plan created without a refresh assumed. */
-    private boolean asRecorded(ResourceState recorded, Observed seen) {
-        if (recorded.pending()) {
-            return seen instanceof Observed.Present || seen instanceof Observed.Absent;
+    private boolean matchesStored(ResourceState stored, Observed observed) {
+        if (stored.isPending()) {
+            return observed instanceof Observed.Present || observed instanceof Observed.Absent;
         }
-        if (!(seen instanceof Observed.Present(Entries values, Entries outputs))) {
+        if (!(observed instanceof Observed.Present(Entries values, Entries outputs))) {
             return false;
         }
-        Entries known = recorded.outputs();
+        Entries storedOutputs = stored.outputs();
         boolean sameOutputs = outputs.entries().keySet().stream()
-                .filter(name -> known.entries().containsKey(name))
-                .allMatch(name -> outputs.get(name).equals(known.get(name)));
+                .filter(name -> storedOutputs.entries().containsKey(name))
+                .allMatch(name -> outputs.get(name).equals(storedOutputs.get(name)));
         return sameOutputs
                 && new Differ(digests)
-                        .differences(types.of(recorded.address()).schema(), recorded.spec(), recorded.spec(), values)
+                        .differences(types.of(stored.address()).schema(), stored.spec(), stored.spec(), values)
                         .isEmpty();
     }
 
     /** Checks that every sensitive variable has the value that it had at plan time. */
-    void against(DeferredValues resolution) {
-        for (Resource resource : plan.wanted().values()) {
-            if (!sameSecrets(resource.spec(), resolution)) {
+    void check(DeferredValues deferredValues) {
+        for (Resource resource : plan.desired().values()) {
+            if (!hasSameSecrets(resource.spec(), deferredValues)) {
                 throw new StalePlanException("The plan is stale: a sensitive value of " + resource.address() + " changed after the plan was created. Run `skep plan` again.");
             }
         }
     }
 
-    private boolean sameSecrets(Value value, DeferredValues resolution) {
+    private boolean hasSameSecrets(Value value, DeferredValues deferredValues) {
         return switch (value) {
             case Masked(String digest, var _) ->
-                digests.of(resolution.clear(value)).equals(digest);
-            case Entries(var entries) -> entries.values().stream().allMatch(each -> sameSecrets(each, resolution));
-            case Items(var items) -> items.stream().allMatch(each -> sameSecrets(each, resolution));
+                digests.of(deferredValues.reveal(value)).equals(digest);
+            case Entries(var entries) -> entries.values().stream().allMatch(element -> hasSameSecrets(element, deferredValues));
+            case Items(var items) -> items.stream().allMatch(element -> hasSameSecrets(element, deferredValues));
             case Value.Text _,
                     Value.Numeric _,
                     Value.Bool _,
@@ -132,16 +132,16 @@ final class StalePlanCheck {
         };
     }
 
-    private Observed covered(Address address, State state, SortedMap<Address, Observed> seen) {
-        Entries wanted = Optional.ofNullable(plan.wanted().get(address))
+    private Observed maskedObservation(Address address, State state, SortedMap<Address, Observed> observed) {
+        Entries desired = Optional.ofNullable(plan.desired().get(address))
                 .map(Resource::spec)
                 .orElse(Entries.NONE);
-        Entries recorded = Optional.ofNullable(state.resources().get(address))
+        Entries stored = Optional.ofNullable(state.resources().get(address))
                 .map(ResourceState::spec)
                 .orElse(Entries.NONE);
-        Observed found = seen.getOrDefault(address, new Observed.Absent());
+        Observed found = observed.getOrDefault(address, new Observed.Absent());
         return found instanceof Observed.Present(Entries values, Entries outputs)
-                ? new Observed.Present(SecretMasking.over(values, wanted, recorded), outputs)
+                ? new Observed.Present(SecretMasking.mask(values, desired, stored), outputs)
                 : found;
     }
 }

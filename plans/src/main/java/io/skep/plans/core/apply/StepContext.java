@@ -24,109 +24,109 @@ import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /** The {@link ApplyContext} of one running step. It registers every secret that it reveals with the redactor. */
-record StepContext(RefreshView sight, Redactor redaction, String planId, Step step, Supplier<String> detached)
+record StepContext(RefreshView view, Redactor redactor, String plannedStepId, Step step, Supplier<String> detachedId)
         implements ApplyContext {
 
     /** Computes the ID on demand, because few steps run detached commands. */
     @Override
     public String stepId() {
-        return detached.get();
+        return detachedId.get();
     }
 
     @Override
     public Connection connect(Address host) throws RemoteException, InterruptedException {
-        return sight.setting().hosts().connect(host, sight.route(host, resolution()), this::say);
+        return view.context().hosts().connect(host, view.connectionOutputs(host, deferredValues()), this::progress);
     }
 
     @Override
     public Entries resolve(Entries entries) {
-        return resolution().clear(entries);
+        return deferredValues().reveal(entries);
     }
 
     @Override
-    public Entries known(Entries entries) {
-        return resolution().known(entries);
+    public Entries resolveDeferred(Entries entries) {
+        return deferredValues().resolveKnown(entries);
     }
 
     @Override
-    public void say(String line) {
-        sight.setting().listener().on(new Event.StepLine(planId, step, redaction.covered(line)));
+    public void progress(String line) {
+        view.context().listener().onEvent(new Event.StepProgress(plannedStepId, step, redactor.redact(line)));
     }
 
     @Override
     public Instant now() {
-        return sight.setting().pace().now();
+        return view.context().pace().now();
     }
 
     @Override
-    public void pause(Duration duration) throws InterruptedException {
-        sight.setting().pace().pause(duration);
+    public void sleep(Duration duration) throws InterruptedException {
+        view.context().pace().pause(duration);
     }
 
     @Override
     public Ownership ownership() {
-        return sight.ownership();
+        return view.ownership();
     }
 
     @Override
-    public Path folder() {
-        return sight.folder();
+    public Path directory() {
+        return view.directory();
     }
 
     @Override
-    public Path ownFolder() {
-        return sight.ownFolder();
+    public Path dataDirectory() {
+        return view.dataDirectory();
     }
 
     @Override
-    public Observed seen(Address address) {
-        return sight.seen(address);
+    public Observed observed(Address address) {
+        return view.observed(address);
     }
 
     @Override
     public SortedMap<Address, Entries> outputs(String kind) {
-        return sight.outputs(kind);
+        return view.outputs(kind);
     }
 
     @Override
-    public SortedSet<Address> having(String kind, String output, String text) {
-        return sight.having(kind, output, text);
+    public SortedSet<Address> findByOutput(String kind, String output, String text) {
+        return view.findByOutput(kind, output, text);
     }
 
     @Override
     public Entries outputs(Address address) {
-        return sight.outputs(address);
+        return view.outputs(address);
     }
 
     @Override
-    public Optional<RegistryCredentials> login(String server) throws RemoteException, InterruptedException {
-        Optional<RegistryCredentials> login = sight.login(server);
-        login.ifPresent(known -> {
-            redaction.learn(Values.text(known.revealPassword()));
-            known.revealToken().map(Values::text).ifPresent(redaction::learn);
+    public Optional<RegistryCredentials> registryCredentials(String server) throws RemoteException, InterruptedException {
+        Optional<RegistryCredentials> credentials = view.registryCredentials(server);
+        credentials.ifPresent(found -> {
+            redactor.register(Values.text(found.revealPassword()));
+            found.revealToken().map(Values::text).ifPresent(redactor::register);
         });
-        return login;
+        return credentials;
     }
 
     @Override
-    public Optional<String> secret(String variable) {
+    public Optional<String> secretFromEnvironment(String variable) {
         Optional<String> secret =
-                sight.setting().environment().apply(variable).map(String::strip).filter(text -> !text.isEmpty());
-        secret.map(Values::text).ifPresent(redaction::learn);
+                view.context().environment().apply(variable).map(String::strip).filter(text -> !text.isEmpty());
+        secret.map(Values::text).ifPresent(redactor::register);
         return secret;
     }
 
     @Override
-    public ReadOnlyConnection look(Address host) throws RemoteException, InterruptedException {
-        return sight.setting().hosts().look(host, sight.route(host, resolution()));
+    public ReadOnlyConnection connectReadOnly(Address host) throws RemoteException, InterruptedException {
+        return view.context().hosts().look(host, view.connectionOutputs(host, deferredValues()));
     }
 
-    private DeferredValues resolution() {
-        return new DeferredValues(sight.setting().resolving(), sight.facts()::of, redaction::learn);
+    private DeferredValues deferredValues() {
+        return new DeferredValues(view.context().resolver(), view.resourceOutputs()::get, redactor::register);
     }
 
     @Override
-    public boolean unwanted(Address address) {
-        return sight.unwanted(address);
+    public boolean isBeingRemoved(Address address) {
+        return view.isBeingRemoved(address);
     }
 }

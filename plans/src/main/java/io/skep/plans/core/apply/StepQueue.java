@@ -17,23 +17,23 @@ import java.util.Set;
  */
 final class StepQueue {
     private final List<PlannedStep> steps;
-    private final Map<String, Integer> waitsFor = new HashMap<>();
-    private final Map<String, List<Integer>> laterOnes = new HashMap<>();
+    private final Map<String, Integer> remainingPredecessors = new HashMap<>();
+    private final Map<String, List<Integer>> successors = new HashMap<>();
     /** Indexes of steps that may be next for their target. Outdated entries are discarded when they are taken. */
     private final PriorityQueue<Integer> candidates = new PriorityQueue<>();
 
-    private final Map<Address, PriorityQueue<Integer>> queues = new HashMap<>();
-    private final Set<Address> occupied = new HashSet<>();
+    private final Map<Address, PriorityQueue<Integer>> readyByTarget = new HashMap<>();
+    private final Set<Address> busyTargets = new HashSet<>();
 
     StepQueue(List<PlannedStep> steps) {
         this.steps = steps;
         for (int index = 0; index < steps.size(); index++) {
             PlannedStep step = steps.get(index);
-            waitsFor.put(step.id(), step.after().size());
-            for (String before : step.after()) {
-                laterOnes.computeIfAbsent(before, _ -> new ArrayList<>()).add(index);
+            remainingPredecessors.put(step.id(), step.predecessors().size());
+            for (String predecessor : step.predecessors()) {
+                successors.computeIfAbsent(predecessor, _ -> new ArrayList<>()).add(index);
             }
-            if (step.after().isEmpty()) {
+            if (step.predecessors().isEmpty()) {
                 offer(index);
             }
         }
@@ -45,9 +45,9 @@ final class StepQueue {
             int index = candidates.remove();
             Address target = target(index);
             PriorityQueue<Integer> queue = queue(target);
-            if (!occupied.contains(target) && !queue.isEmpty() && queue.peek() == index) {
+            if (!busyTargets.contains(target) && !queue.isEmpty() && queue.peek() == index) {
                 queue.remove();
-                occupied.add(target);
+                busyTargets.add(target);
                 return Optional.of(steps.get(index));
             }
         }
@@ -57,7 +57,7 @@ final class StepQueue {
     /** Frees the target of a step that has ended, whether or not it succeeded. */
     void release(PlannedStep step) {
         Address target = step.step().target();
-        occupied.remove(target);
+        busyTargets.remove(target);
         PriorityQueue<Integer> queue = queue(target);
         if (!queue.isEmpty()) {
             candidates.add(queue.peek());
@@ -65,10 +65,10 @@ final class StepQueue {
     }
 
     /** Marks a step as completed, which makes ready the steps that were waiting only for it. */
-    void done(PlannedStep step) {
-        for (int index : laterOnes.getOrDefault(step.id(), List.of())) {
-            PlannedStep later = steps.get(index);
-            if (waitsFor.merge(later.id(), -1, Integer::sum) == 0) {
+    void markCompleted(PlannedStep step) {
+        for (int index : successors.getOrDefault(step.id(), List.of())) {
+            PlannedStep successor = steps.get(index);
+            if (remainingPredecessors.merge(successor.id(), -1, Integer::sum) == 0) {
                 offer(index);
             }
         }
@@ -84,6 +84,6 @@ final class StepQueue {
     }
 
     private PriorityQueue<Integer> queue(Address target) {
-        return queues.computeIfAbsent(target, _ -> new PriorityQueue<>());
+        return readyByTarget.computeIfAbsent(target, _ -> new PriorityQueue<>());
     }
 }

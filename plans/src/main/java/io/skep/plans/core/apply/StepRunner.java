@@ -35,83 +35,83 @@ import java.util.Optional;
 
 /** Runs a step on an executor thread: journals its start, runs it with retries, and journals its outcome. */
 final class StepRunner {
-    private static final RetryPolicy RETRIES =
+    private static final RetryPolicy RETRY_POLICY =
             RetryPolicy.ofAttempts(5, Duration.ofSeconds(1)).exponential();
     private static final int ID_LENGTH = 12;
 
-    private final RefreshView sight;
-    private final JournalWriter book;
-    private final JournalEntries bookkeeping;
-    private final DeferredConditions promised;
-    private final Redactor redaction = new Redactor();
-    private final StoredJson form;
-    private final StopSignal stop;
-    private final Collection<Resource> wanted;
+    private final RefreshView view;
+    private final JournalWriter journal;
+    private final JournalEntries journalEntries;
+    private final DeferredConditions conditions;
+    private final Redactor redactor = new Redactor();
+    private final StoredJson json;
+    private final StopSignal stopSignal;
+    private final Collection<Resource> desiredResources;
 
     /** The outcome of a step. */
-    sealed interface Ending {
+    sealed interface Outcome {
         PlannedStep step();
 
-        record Done(PlannedStep step) implements Ending {}
+        record Done(PlannedStep step) implements Outcome {}
 
         /**
          * The step failed.
          *
-         * @param goal the outcome identifier, if every request was sent but the cluster did not reach the desired state
+         * @param convergenceOutcome the outcome identifier, if every request was sent but the cluster did not reach the desired state
          * @param shortage the capacity that the cloud provider ran out of, if that caused the failure
          */
-        record Failed(PlannedStep step, String error, Optional<String> goal, Optional<CapacityShortage> shortage)
-                implements Ending {}
+        record Failed(PlannedStep step, String error, Optional<String> convergenceOutcome, Optional<CapacityShortage> shortage)
+                implements Outcome {}
 
         /** The step was interrupted and may or may not have taken effect. */
-        record BrokenOff(PlannedStep step) implements Ending {}
+        record Interrupted(PlannedStep step) implements Outcome {}
 
         /** Writing the journal failed, so no further step may run. */
-        record Unrecorded(PlannedStep step, Throwable cause) implements Ending {}
+        record JournalFailed(PlannedStep step, Throwable causeOf) implements Outcome {}
     }
 
     StepRunner(
-            RefreshView sight,
-            JournalWriter book,
-            JournalEntries bookkeeping,
-            DeferredConditions promised,
-            StoredJson form,
-            StopSignal stop,
-            Collection<Resource> wanted) {
-        this.sight = sight;
-        this.promised = promised;
-        this.book = book;
-        this.bookkeeping = bookkeeping;
-        this.stop = stop;
-        this.wanted = wanted;
-        this.form = form;
+            RefreshView view,
+            JournalWriter journal,
+            JournalEntries journalEntries,
+            DeferredConditions conditions,
+            StoredJson json,
+            StopSignal stopSignal,
+            Collection<Resource> desiredResources) {
+        this.view = view;
+        this.conditions = conditions;
+        this.journal = journal;
+        this.journalEntries = journalEntries;
+        this.stopSignal = stopSignal;
+        this.desiredResources = desiredResources;
+        this.json = json;
     }
 
-    Ending carryOut(PlannedStep planned) {
-        Instant start = sight.setting().pace().now();
+    Outcome run(PlannedStep planned) {
+        Instant start = view.context().pace().now();
         try {
-            if (bookkeeping.opens(planned)) {
-                promised.before(planned.step().address());
+            if (journalEntries.startsChange(planned)) {
+                conditions.checkPreconditions(planned.step().address());
             }
             begin(planned);
-            Entries learned = redaction.covered(tried(planned));
-            finish(planned, learned, start);
-            if (planned.settles() && planned.doing() != ResourceStatus.REMOVING) {
-                promised.after(planned.step().address());
+            Entries outputs = redactor.redact(runWithRetries(planned));
+            finish(planned, outputs, start);
+            if (planned.completesChange() && planned.status() != ResourceStatus.REMOVING) {
+                conditions.checkPostconditions(planned.step().address());
             }
-            return new Ending.Done(planned);
-        } catch (InterruptedException stopped) {
-            return new Ending.BrokenOff(planned);
-        } catch (JournalWriter.Broken broken) {
-            return new Ending.Unrecorded(planned, cause(broken));
-        } catch (RemoteException failed) {
-            return failed.open() ? leftOpen(planned, start, failed) : failed(planned, FailureMessage.of(failed), start, failed);
-        } catch (UserError failed) {
-            return failed(planned, FailureMessage.of(failed), start, failed);
+            return new Outcome.Done(planned);
+        } catch (InterruptedException e) {
+            return new Outcome.Interrupted(planned);
+        } catch (JournalWriter.WriteException journalFailure) {
+            return new Outcome.JournalFailed(planned, causeOf(journalFailure));
+        } catch (RemoteException e) {
+            return e.open() ? failWithoutJournaling(planned, start, e) : recordFailure(planned, FailureMessage.of(e), start, e);
+        } catch (UserError e) {
+            return recordFailure(planned, FailureMessage.of(e), start, e);
         } catch (RuntimeException bug) {
-            String where = BugLocation.place(bug);
-            String told = "a bug in skep: " + bug.getClass().getName() + ": " + FailureMessage.of(bug) + where;
-            return failed(planned, told, start, bug);
+            String location = BugLocation.describe(bug);
+            String message = "a bug in skep: " + bug.getClass().getName() + ": " + FailureMessage.of(bug) + location;
+            return recordFailure(planned, message, start, bug);
         }
     }
 
@@ -119,45 +119,45 @@ final class StepRunner {
      * Waits until the outcomes of all steps so far are durable, and returns the cause if the journal fails. The
      * executor calls this when a thread finds no next step, because starting one would have flushed the journal.
      */
-    Optional<Throwable> settle() {
+    Optional<Throwable> flush() {
         try {
-            book.settle();
+            journal.flush();
             return Optional.empty();
-        } catch (JournalWriter.Broken broken) {
-            return Optional.of(cause(broken));
+        } catch (JournalWriter.WriteException journalFailure) {
+            return Optional.of(causeOf(journalFailure));
         }
     }
 
     private void begin(PlannedStep planned) {
         Step step = planned.step();
-        Optional<Intent> intent = bookkeeping.intent(planned);
-        book.enter(
-                List.of(new JournalEntry.Begun(planned.id(), step.address(), redaction.covered(step.title()), intent)));
-        if (intent.isPresent() && intent.get().afresh()) {
-            sight.facts().forget(step.address());
+        Optional<Intent> intent = journalEntries.intent(planned);
+        journal.append(
+                List.of(new JournalEntry.Begun(planned.id(), step.address(), redactor.redact(step.title()), intent)));
+        if (intent.isPresent() && intent.get().newInstance()) {
+            view.resourceOutputs().remove(step.address());
         }
-        tell(new Event.StepStarted(planned.id(), step));
+        emit(new Event.StepStarted(planned.id(), step));
     }
 
-    private Entries tried(PlannedStep planned) throws RemoteException, InterruptedException {
-        StepContext world = new StepContext(sight, redaction, planned.id(), planned.step(), () -> detachedId(planned));
-        Pace pace = sight.setting().pace();
-        Backoff backoff = RETRIES.start(pace::now, pace::pause);
+    private Entries runWithRetries(PlannedStep planned) throws RemoteException, InterruptedException {
+        StepContext context = new StepContext(view, redactor, planned.id(), planned.step(), () -> detachedId(planned));
+        Pace pace = view.context().pace();
+        Backoff backoff = RETRY_POLICY.start(pace::now, pace::pause);
         while (true) {
             try {
-                return planned.step().interruptible()
-                        ? stop.interrupting(() -> planned.step().run(world))
-                        : planned.step().run(world);
-            } catch (ConvergenceException missed) {
-                show(missed.output(), world);
-                throw missed;
-            } catch (RemoteException failed) {
-                if (!failed.retryable() || backoff.exhausted()) {
-                    throw failed;
+                return planned.step().isInterruptible()
+                        ? stopSignal.runInterruptibly(() -> planned.step().run(context))
+                        : planned.step().run(context);
+            } catch (ConvergenceException notConverged) {
+                printOutput(notConverged.output(), context);
+                throw notConverged;
+            } catch (RemoteException e) {
+                if (!e.retryable() || backoff.isExhausted()) {
+                    throw e;
                 }
-                world.say("attempt " + backoff.attempt() + " of " + RETRIES.maxAttempts() + " failed: " + FailureMessage.of(failed));
+                context.progress("attempt " + backoff.attempt() + " of " + RETRY_POLICY.maxAttempts() + " failed: " + FailureMessage.of(e));
             }
-            stop.interrupting(backoff::awaitNext);
+            stopSignal.runInterruptibly(backoff::awaitNext);
         }
     }
 
@@ -165,57 +165,57 @@ final class StepRunner {
      * Prints the output of a user's program. It may contain any secret of the topology, so all of them are redacted,
      * not only those that this apply has resolved.
      */
-    private void show(List<String> output, StepContext world) {
+    private void printOutput(List<String> output, StepContext context) {
         if (!output.isEmpty()) {
-            wanted.forEach(resource -> redaction.learnSecretsIn(resource.spec(), sight.resolution()));
-            output.forEach(world::say);
+            desiredResources.forEach(resource -> redactor.registerSecretsIn(resource.spec(), view.deferredValues()));
+            output.forEach(context::progress);
         }
     }
 
-    private void finish(PlannedStep planned, Entries learned, Instant start) {
+    private void finish(PlannedStep planned, Entries outputs, Instant start) {
         Address address = planned.step().address();
-        sight.facts().learn(address, learned);
+        view.resourceOutputs().merge(address, outputs);
         List<JournalEntry> entries = new ArrayList<>();
-        entries.add(new JournalEntry.Done(planned.id(), address, learned));
-        if (planned.settles()) {
-            entries.add(bookkeeping.settled(address));
+        entries.add(new JournalEntry.Done(planned.id(), address, outputs));
+        if (planned.completesChange()) {
+            entries.add(journalEntries.completionEntry(address));
         }
-        book.enterLater(entries);
+        journal.enqueue(entries);
         if (entries.getLast() instanceof JournalEntry.Gone) {
-            sight.facts().forget(address);
+            view.resourceOutputs().remove(address);
         }
-        tell(new Event.StepDone(planned.id(), planned.step(), since(start)));
-        if (planned.settles()) {
-            tell(new Event.Settled(address, bookkeeping.change(planned).sign()));
+        emit(new Event.StepCompleted(planned.id(), planned.step(), elapsedSince(start)));
+        if (planned.completesChange()) {
+            emit(new Event.ChangeCompleted(address, journalEntries.change(planned).symbol()));
         }
     }
 
-    private Ending failed(PlannedStep planned, String why, Instant start, Exception cause) {
-        String error = redaction.covered(why);
+    private Outcome recordFailure(PlannedStep planned, String reason, Instant start, Exception cause) {
+        String error = redactor.redact(reason);
         try {
-            book.enter(
+            journal.append(
                     List.of(new JournalEntry.Failed(planned.id(), planned.step().address(), error)));
-        } catch (JournalWriter.Broken broken) {
-            return new Ending.Unrecorded(planned, cause(broken));
+        } catch (JournalWriter.WriteException journalFailure) {
+            return new Outcome.JournalFailed(planned, causeOf(journalFailure));
         }
-        return ended(planned, error, start, cause);
+        return reportFailure(planned, error, start, cause);
     }
 
     /**
      * Reports a failure without journaling it. As after a crash, the journal then shows the step as started, and the
      * next apply resumes it.
      */
-    private Ending leftOpen(PlannedStep planned, Instant start, RemoteException cause) {
-        return ended(planned, redaction.covered(FailureMessage.of(cause)), start, cause);
+    private Outcome failWithoutJournaling(PlannedStep planned, Instant start, RemoteException cause) {
+        return reportFailure(planned, redactor.redact(FailureMessage.of(cause)), start, cause);
     }
 
-    private Ending ended(PlannedStep planned, String error, Instant start, Exception cause) {
-        tell(new Event.StepFailed(planned.id(), planned.step(), error, since(start)));
-        return new Ending.Failed(
+    private Outcome reportFailure(PlannedStep planned, String error, Instant start, Exception cause) {
+        emit(new Event.StepFailed(planned.id(), planned.step(), error, elapsedSince(start)));
+        return new Outcome.Failed(
                 planned,
                 error,
-                cause instanceof ConvergenceException missed ? Optional.of(missed.ending()) : Optional.empty(),
-                cause instanceof CapacityException full ? Optional.of(full.shortage()) : Optional.empty());
+                cause instanceof ConvergenceException notConverged ? Optional.of(notConverged.outcome()) : Optional.empty(),
+                cause instanceof CapacityException outOfCapacity ? Optional.of(outOfCapacity.shortage()) : Optional.empty());
     }
 
     /**
@@ -224,23 +224,23 @@ final class StepRunner {
      */
     private String detachedId(PlannedStep planned) {
         long since =
-                book.recorded(planned.step().address()).map(ResourceState::since).orElse(0L);
-        String act = sight.setting().types().nameOf(planned.step()).orElse("note");
-        String identity = since + "\n" + sight.ownership().lineage() + "\n" + form.text(planned.step());
+                journal.resourceState(planned.step().address()).map(ResourceState::pendingSerial).orElse(0L);
+        String stepType = view.context().types().nameOf(planned.step()).orElse("note");
+        String identity = since + "\n" + view.ownership().lineage() + "\n" + json.toJson(planned.step());
         String digest = Sha256.hex(identity.getBytes(StandardCharsets.UTF_8)).substring(0, ID_LENGTH);
-        return act + "-" + digest;
+        return stepType + "-" + digest;
     }
 
-    private Duration since(Instant start) {
-        return Duration.between(start, sight.setting().pace().now());
+    private Duration elapsedSince(Instant start) {
+        return Duration.between(start, view.context().pace().now());
     }
 
-    private void tell(Event event) {
-        sight.setting().listener().on(event);
+    private void emit(Event event) {
+        view.context().listener().onEvent(event);
     }
 
-    private static Throwable cause(JournalWriter.Broken broken) {
-        Throwable cause = broken.getCause();
-        return cause == null ? broken : cause;
+    private static Throwable causeOf(JournalWriter.WriteException journalFailure) {
+        Throwable cause = journalFailure.getCause();
+        return cause == null ? journalFailure : cause;
     }
 }

@@ -15,7 +15,7 @@ public interface BlockType {
     String name();
 
     /** Returns whether a block of this type takes a label, which is its name. */
-    boolean named();
+    boolean hasLabel();
 
     /** Returns the attributes and nested blocks that a block of this type may contain. */
     Schema schema();
@@ -38,10 +38,10 @@ public interface BlockType {
      * Maps an attribute path of the block to the corresponding paths in the specs of its resources of the given kind.
      * An empty path means the whole spec.
      *
-     * @param written the attribute path, with each step as {@code .name} or {@code ["key"]}
+     * @param attributePath the attribute path, with each step as {@code .name} or {@code ["key"]}
      */
-    default List<List<String>> within(String kind, List<String> written) {
-        return kind.equals(kind()) ? List.of(written) : List.of();
+    default List<List<String>> specPaths(String kind, List<String> attributePath) {
+        return kind.equals(kind()) ? List.of(attributePath) : List.of();
     }
 
     /**
@@ -54,5 +54,5 @@ public interface BlockType {
      * Returns the resources that an evaluated block, or one of its {@code for_each} instances, declares.
      * Implementations must be pure.
      */
-    List<Resource> resources(EvaluatedBlock item);
+    List<Resource> resources(EvaluatedBlock block);
 }

@@ -41,19 +41,19 @@ public record Directives(
     /**
      * A {@code moved} block: the resource or module at one address in the state is tracked under another from now on.
      */
-    public record Move(Address from, Address to, String place) {}
+    public record Move(Address from, Address to, String location) {}
 
     /**
      * A {@code removed} block: a resource or module is no longer in the configuration. {@code destroy} determines
      * whether it is destroyed or left in place.
      */
-    public record Removal(Address from, boolean destroy, String place) {}
+    public record Removal(Address from, boolean destroy, String location) {}
 
     /**
      * An {@code import} block: brings an existing resource under management. {@code id} identifies it in the format of
      * its resource type.
      */
-    public record Import(String id, String place) {}
+    public record Import(String id, String location) {}
 
     /** A {@code check} block. A failed assertion is reported but does not stop the operation. */
     public record Check(String name, List<Condition> asserts) {
@@ -68,7 +68,7 @@ public record Directives(
     }
 
     /** Returns a copy in which the given import is the only one. */
-    public Directives importing(Address address, Import only) {
-        return new Directives(lifecycles, moves, removals, new TreeMap<>(Map.of(address, only)), checks, outputs);
+    public Directives withOnlyImport(Address address, Import onlyImport) {
+        return new Directives(lifecycles, moves, removals, new TreeMap<>(Map.of(address, onlyImport)), checks, outputs);
     }
 }

@@ -14,17 +14,17 @@ import java.util.SortedSet;
  *
  * @param address the resource address, made of the block type's kind, the label and the instance key
  * @param body the attributes, and the nested blocks as objects under their names
- * @param written the source range of each attribute and block path that the user set, such as {@code engine.labels}
- * @param needs the resources that its expressions reference or that {@code depends_on} lists
- * @param place the source range of the block's header
- * @param problems collects the errors that the block type finds in addition to schema violations
- * @param beside gives access to other files that the block may reference
+ * @param sourceRanges the source range of each attribute and block path that the user set, such as {@code engine.labels}
+ * @param dependencies the resources that its expressions reference or that {@code depends_on} lists
+ * @param range the source range of the block's header
+ * @param diagnostics collects the errors that the block type finds in addition to schema violations
+ * @param files gives access to other files that the block may reference
  */
 public record EvaluatedBlock(
         Address address,
         Entries body,
-        SortedMap<String, SourceRange> written,
-        SortedSet<Address> needs,
-        SourceRange place,
-        Diagnostics problems,
-        Beside beside) {}
+        SortedMap<String, SourceRange> sourceRanges,
+        SortedSet<Address> dependencies,
+        SourceRange range,
+        Diagnostics diagnostics,
+        Beside files) {}

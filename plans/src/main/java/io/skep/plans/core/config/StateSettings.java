@@ -16,17 +16,17 @@ import java.util.regex.Pattern;
  *
  * @param topology the topology's name, including the suffix of a workspace other than the default one
  * @param workspace the workspace's name
- * @param place the backend that stores the state, or empty for a local directory
+ * @param backend the backend that stores the state, or empty for a local directory
  * @param name the topology's name without the workspace suffix
  */
 public record StateSettings(
-        String topology, String workspace, Optional<Place> place, Encryption encryption, Name name) {
+        String topology, String workspace, Optional<BackendConfig> backend, Encryption encryption, Name name) {
     public static final String DEFAULT_WORKSPACE = "default";
 
 
     /** Creates the settings of a topology that declares its name. */
-    public StateSettings(String topology, String workspace, Optional<Place> place, Encryption encryption) {
-        this(topology, workspace, place, encryption, new Name(withoutSuffix(topology, workspace), true));
+    public StateSettings(String topology, String workspace, Optional<BackendConfig> backend, Encryption encryption) {
+        this(topology, workspace, backend, encryption, new Name(withoutSuffix(topology, workspace), true));
     }
 
     /**
@@ -37,19 +37,19 @@ public record StateSettings(
     public record Name(String text, boolean declared) {}
 
     /** Returns these settings for a topology with the given name. */
-    public StateSettings named(Name other) {
+    public StateSettings withName(Name newName) {
         return new StateSettings(
-                nameInWorkspace(other.text(), workspace), workspace, place, encryption, other);
+                nameInWorkspace(newName.text(), workspace), workspace, backend, encryption, newName);
     }
 
     /** Returns these settings for a topology whose full name, with the workspace's suffix, is known from a saved plan. */
-    public StateSettings named(String fullName) {
-        return new StateSettings(fullName, workspace, place, encryption);
+    public StateSettings withName(String fullName) {
+        return new StateSettings(fullName, workspace, backend, encryption);
     }
 
     /** Returns the settings of the same topology in another workspace. */
-    public StateSettings inWorkspace(String other) {
-        return new StateSettings(nameInWorkspace(name.text(), other), other, place, encryption, name);
+    public StateSettings inWorkspace(String otherWorkspace) {
+        return new StateSettings(nameInWorkspace(name.text(), otherWorkspace), otherWorkspace, backend, encryption, name);
     }
 
     private static String withoutSuffix(String topology, String workspace) {
@@ -60,7 +60,7 @@ public record StateSettings(
     }
 
     /** Returns the settings of a topology that has no {@code state} block. */
-    public static StateSettings usual(String topology, String workspace) {
+    public static StateSettings defaults(String topology, String workspace) {
         return new StateSettings(topology, workspace, Optional.empty(), Encryption.NONE);
     }
 
@@ -68,11 +68,11 @@ public record StateSettings(
      * The configuration of a state backend.
      *
      * @param type the backend type, such as {@code postgres}
-     * @param words the attributes of the backend block
+     * @param attributes the attributes of the backend block
      */
-    public record Place(String type, SortedMap<String, String> words) {
-        public Place {
-            words = Collections.unmodifiableSortedMap(new TreeMap<>(words));
+    public record BackendConfig(String type, SortedMap<String, String> attributes) {
+        public BackendConfig {
+            attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         }
     }
 
@@ -108,19 +108,19 @@ public record StateSettings(
         record PassphraseFile(String file) implements Key {}
 
         /** A program that supplies the key, with its arguments. It runs in the topology's directory. */
-        record Program(List<String> words) implements Key {
+        record Program(List<String> command) implements Key {
             public Program {
-                words = List.copyOf(words);
+                command = List.copyOf(command);
             }
         }
     }
 
     /** Appends the suffix of a workspace other than the default one. */
     public static String nameInWorkspace(String name, String workspace) {
-        return workspace.equals(DEFAULT_WORKSPACE) ? name : shortened(name, 62 - workspace.length()) + "-" + workspace;
+        return workspace.equals(DEFAULT_WORKSPACE) ? name : truncate(name, 62 - workspace.length()) + "-" + workspace;
     }
 
-    public static String shortened(String name, int most) {
-        return name.substring(0, Math.min(name.length(), most));
+    public static String truncate(String name, int maxLength) {
+        return name.substring(0, Math.min(name.length(), maxLength));
     }
 }

@@ -14,7 +14,7 @@ import java.util.SortedMap;
  * @param sources the source text by file name; together with {@code variables}, which holds the non-sensitive
  *     variables, it reproduces this topology
  * @param digest the hex-encoded SHA-256 digest of the sources and variables
- * @param directions the lifecycles, moves, removals, imports and checks
+ * @param directives the lifecycles, moves, removals, imports and checks
  */
 public record Topology(
         String name,
@@ -23,7 +23,7 @@ public record Topology(
         SortedMap<String, String> sources,
         SortedMap<String, Value> variables,
         String digest,
-        Directives directions) {
+        Directives directives) {
 
     /** Creates a topology without directives. */
     public Topology(
@@ -37,17 +37,17 @@ public record Topology(
     }
 
     /** Returns a copy with the given resources. */
-    public Topology with(SortedMap<Address, Resource> others) {
-        return new Topology(name, others, outputs, sources, variables, digest, directions);
+    public Topology with(SortedMap<Address, Resource> replacement) {
+        return new Topology(name, replacement, outputs, sources, variables, digest, directives);
     }
 
     /** Returns a copy with the given directives. */
-    public Topology with(Directives others) {
-        return new Topology(name, resources, outputs, sources, variables, digest, others);
+    public Topology with(Directives replacement) {
+        return new Topology(name, resources, outputs, sources, variables, digest, replacement);
     }
 
     /** Returns a copy with the given name. */
-    public Topology named(String other) {
-        return new Topology(other, resources, outputs, sources, variables, digest, directions);
+    public Topology withName(String newName) {
+        return new Topology(newName, resources, outputs, sources, variables, digest, directives);
     }
 }

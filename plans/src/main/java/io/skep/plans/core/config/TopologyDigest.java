@@ -17,20 +17,20 @@ public final class TopologyDigest {
     private TopologyDigest() {}
 
     public static String of(SortedMap<String, String> sources, SortedMap<String, Value> variables) {
-        StringBuilder all = new StringBuilder();
-        sources.forEach((name, text) -> append(all, "source", name, text));
-        variables.forEach((name, value) -> append(all, "variable", name, ValuePrinter.line(value)));
+        StringBuilder input = new StringBuilder();
+        sources.forEach((name, text) -> append(input, "source", name, text));
+        variables.forEach((name, value) -> append(input, "variable", name, ValuePrinter.print(value)));
         try {
             byte[] digest =
-                    MessageDigest.getInstance("SHA-256").digest(all.toString().getBytes(StandardCharsets.UTF_8));
+                    MessageDigest.getInstance("SHA-256").digest(input.toString().getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java runtime does not support SHA-256", missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java runtime does not support SHA-256", e);
         }
     }
 
-    private static void append(StringBuilder all, String what, String name, String text) {
-        all.append(what)
+    private static void append(StringBuilder input, String category, String name, String text) {
+        input.append(category)
                 .append(' ')
                 .append(name)
                 .append(' ')

@@ -18,9 +18,9 @@ public record UnsetVariable(String name, SourceRange declaration) {
      * Returns the declared variables that have neither a value nor a default. Sensitive variables are excluded, because
      * a sensitive value cannot be represented as unknown.
      */
-    public static List<UnsetVariable> among(Map<String, Block> declared, Set<String> given) {
+    public static List<UnsetVariable> findAll(Map<String, Block> declared, Set<String> providedNames) {
         return declared.entrySet().stream()
-                .filter(variable -> !given.contains(variable.getKey()))
+                .filter(variable -> !providedNames.contains(variable.getKey()))
                 .filter(variable ->
                         variable.getValue().body().attribute("default").isEmpty())
                 .filter(variable ->
@@ -31,11 +31,11 @@ public record UnsetVariable(String name, SourceRange declaration) {
     }
 
     /** Returns an input that sets this variable to an unknown value. */
-    public VariableInput unknown() {
-        return new VariableInput.Valued(name, new Later(new Source("var." + name, Entries.NONE), new TreeSet<>()), declaration);
+    public VariableInput toUnknownInput() {
+        return new VariableInput.Computed(name, new Later(new Source("var." + name, Entries.NONE), new TreeSet<>()), declaration);
     }
 
-    public Diagnostic warning() {
+    public Diagnostic toWarning() {
         return Diagnostic.error(
                         "No value for variable",
                         "Settings that use the variable \"" + name

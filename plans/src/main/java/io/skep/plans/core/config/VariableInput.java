@@ -11,11 +11,11 @@ public sealed interface VariableInput {
      * A {@code -var name=text} flag. The text is parsed as an expression if the variable has a collection or structural
      * type.
      */
-    record Typed(String name, String text) implements VariableInput {}
+    record Flag(String name, String text) implements VariableInput {}
 
     /** A {@code -var-file file} flag. */
-    record InFile(Path file) implements VariableInput {}
+    record VarFile(Path file) implements VariableInput {}
 
     /** A value that a test computed from the expression at {@code range}. */
-    record Valued(String name, Value value, SourceRange place) implements VariableInput {}
+    record Computed(String name, Value value, SourceRange range) implements VariableInput {}
 }

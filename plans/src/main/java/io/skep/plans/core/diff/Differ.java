@@ -29,120 +29,120 @@ import java.util.TreeSet;
  * </ul>
  */
 public final class Differ {
-    private final ValueEquality same;
+    private final ValueEquality equality;
 
     public Differ(SecretDigest digests) {
-        this.same = new ValueEquality(digests);
+        this.equality = new ValueEquality(digests);
     }
 
     /**
      * Returns the differences of one resource. {@code stored} is the previously applied spec, or {@link Entries#NONE}
      * if there is none.
      */
-    public List<Difference> differences(Schema schema, Entries wanted, Entries recorded, Entries seen) {
-        List<Difference> found = new ArrayList<>();
-        attributes("", schema, new Sides(wanted, recorded, seen), false, found);
-        return found;
+    public List<Difference> differences(Schema schema, Entries desired, Entries stored, Entries observed) {
+        List<Difference> differences = new ArrayList<>();
+        diffAttributes("", schema, new Sides(desired, stored, observed), false, differences);
+        return differences;
     }
 
     /** The desired, stored and observed values at one path. */
-    private record Sides(Value wanted, Value recorded, Value seen) {
+    private record Sides(Value desired, Value stored, Value observed) {
         Sides at(String key) {
             return new Sides(
-                    entries(wanted).get(key),
-                    entries(recorded).get(key),
-                    entries(seen).get(key));
+                    asEntries(desired).get(key),
+                    asEntries(stored).get(key),
+                    asEntries(observed).get(key));
         }
 
         Sides at(int index) {
-            return new Sides(item(wanted, index), item(recorded, index), item(seen, index));
+            return new Sides(item(desired, index), item(stored, index), item(observed, index));
         }
 
         /** Returns the keys that skep manages now or managed before. */
-        TreeSet<String> ourKeys() {
-            TreeSet<String> keys = new TreeSet<>(entries(wanted).entries().keySet());
-            keys.addAll(entries(recorded).entries().keySet());
+        TreeSet<String> managedKeys() {
+            TreeSet<String> keys = new TreeSet<>(asEntries(desired).entries().keySet());
+            keys.addAll(asEntries(stored).entries().keySet());
             return keys;
         }
 
         TreeSet<String> allKeys() {
-            TreeSet<String> keys = ourKeys();
-            keys.addAll(entries(seen).entries().keySet());
+            TreeSet<String> keys = managedKeys();
+            keys.addAll(asEntries(observed).entries().keySet());
             return keys;
         }
     }
 
-    private void attributes(String path, Schema schema, Sides sides, boolean replaces, List<Difference> found) {
-        for (String key : sides.ourKeys()) {
-            String inner = path.isEmpty() ? key : path + "." + key;
+    private void diffAttributes(String path, Schema schema, Sides sides, boolean forcesReplacement, List<Difference> differences) {
+        for (String key : sides.managedKeys()) {
+            String childPath = path.isEmpty() ? key : path + "." + key;
             schema.block(key)
                     .ifPresentOrElse(
-                            block -> block(inner, block, sides.at(key), replaces, found),
-                            () -> attribute(inner, schema, key, sides.at(key), replaces, found));
+                            block -> diffBlock(childPath, block, sides.at(key), forcesReplacement, differences),
+                            () -> diffAttribute(childPath, schema, key, sides.at(key), forcesReplacement, differences));
         }
     }
 
-    private void attribute(
-            String path, Schema schema, String key, Sides sides, boolean replaces, List<Difference> found) {
+    private void diffAttribute(
+            String path, Schema schema, String key, Sides sides, boolean forcesReplacement, List<Difference> differences) {
         schema.attribute(key)
                 .ifPresentOrElse(
-                        known -> value(path, known.type(), sides, replaces || known.replaces(), found),
-                        () -> value(path, new Type.Anything(), sides, replaces, found));
+                        attribute -> diffValue(path, attribute.type(), sides, forcesReplacement || attribute.replaces(), differences),
+                        () -> diffValue(path, new Type.Anything(), sides, forcesReplacement, differences));
     }
 
-    private void block(String path, Nested block, Sides sides, boolean replaces, List<Difference> found) {
+    private void diffBlock(String path, Nested block, Sides sides, boolean forcesReplacement, List<Difference> differences) {
         if (!block.labelled().isEmpty()) {
-            for (String label : sides.ourKeys()) {
+            for (String label : sides.managedKeys()) {
                 Schema inner = block.labelled().schema(label).orElse(Schema.EMPTY);
-                attributes(path + "." + label, inner, sides.at(label), replaces, found);
+                diffAttributes(path + "." + label, inner, sides.at(label), forcesReplacement, differences);
             }
         } else if (!block.repeated()) {
-            attributes(path, block.schema(), sides, replaces, found);
-        } else if (size(sides.wanted) == size(sides.seen)) {
-            for (int index = 0; index < size(sides.wanted); index++) {
-                attributes(path + "[" + index + "]", block.schema(), sides.at(index), replaces, found);
+            diffAttributes(path, block.schema(), sides, forcesReplacement, differences);
+        } else if (size(sides.desired) == size(sides.observed)) {
+            for (int index = 0; index < size(sides.desired); index++) {
+                diffAttributes(path + "[" + index + "]", block.schema(), sides.at(index), forcesReplacement, differences);
             }
-        } else if (!(sides.wanted instanceof Nothing) || !absent(sides.recorded)) {
+        } else if (!(sides.desired instanceof Nothing) || !isAbsent(sides.stored)) {
             List<Attribute> inner = block.schema().attributes();
-            boolean all = !inner.isEmpty() && inner.stream().allMatch(Attribute::replaces);
-            found.add(difference(path, sides, replaces || all));
+            boolean allForceReplacement = !inner.isEmpty() && inner.stream().allMatch(Attribute::replaces);
+            differences.add(difference(path, sides, forcesReplacement || allForceReplacement));
         }
     }
 
-    private void value(String path, Type type, Sides sides, boolean replaces, List<Difference> found) {
-        if (sides.wanted instanceof Nothing && absent(sides.recorded)) {
+    private void diffValue(String path, Type type, Sides sides, boolean forcesReplacement, List<Difference> differences) {
+        if (sides.desired instanceof Nothing && isAbsent(sides.stored)) {
             return;
         }
-        boolean mapAsked =
-                sides.wanted instanceof Entries || (absent(sides.wanted) && sides.recorded instanceof Entries);
-        if (mapAsked && (sides.seen instanceof Entries || absent(sides.seen))) {
-            map(path, type, sides, replaces, found);
-        } else if (!same.in(type, sides.wanted, sides.seen)) {
-            found.add(difference(path, sides, replaces));
+        boolean expectsMap =
+                sides.desired instanceof Entries || (isAbsent(sides.desired) && sides.stored instanceof Entries);
+        if (expectsMap && (sides.observed instanceof Entries || isAbsent(sides.observed))) {
+            diffMap(path, type, sides, forcesReplacement, differences);
+        } else if (!equality.areEqual(type, sides.desired, sides.observed)) {
+            differences.add(difference(path, sides, forcesReplacement));
         }
     }
 
-    private void map(String path, Type type, Sides sides, boolean replaces, List<Difference> found) {
-        boolean shared = type instanceof Type.MapOf(var _, boolean others) && others;
-        Type element = type instanceof Type.MapOf(Type inner, var _) ? inner : new Type.Anything();
-        for (String key : shared ? sides.ourKeys() : sides.allKeys()) {
-            String inner = path + "[\"" + key + "\"]";
-            Sides one = sides.at(key);
-            if (absent(one.wanted) && !absent(one.seen)) {
-                found.add(difference(inner, one, replaces));
+    private void diffMap(String path, Type type, Sides sides, boolean forcesReplacement, List<Difference> differences) {
+        boolean shared = type instanceof Type.MapOf(var _, boolean allowsOtherKeys) && allowsOtherKeys;
+        Type element = type instanceof Type.MapOf(Type child, var _) ? child : new Type.Anything();
+        for (String key : shared ? sides.managedKeys() : sides.allKeys()) {
+            String child = path + "[\"" + key + "\"]";
+            Sides entry = sides.at(key);
+            if (isAbsent(entry.desired) && !isAbsent(entry.observed)) {
+                differences.add(difference(child, entry, forcesReplacement));
             } else {
-                value(inner, element, one, replaces, found);
+                diffValue(child, element, entry, forcesReplacement, differences);
             }
         }
     }
 
-    private static Difference difference(String path, Sides sides, boolean replaces) {
-        Value before = SecretMasking.over(sides.seen, sides.wanted, sides.recorded);
-        return new Difference(path, before, sides.wanted, replaces);
+    private static Difference difference(String path, Sides sides, boolean forcesReplacement) {
+        Value before = SecretMasking.mask(sides.observed, sides.desired, sides.stored);
+        return new Difference(path, before, sides.desired, forcesReplacement);
     }
 
     /** Returns whether a value is null or an empty collection. */
-    static boolean absent(Value value) {
+    static boolean isAbsent(Value value) {
         return switch (value) {
             case Nothing _ -> true;
             case Items(var items) -> items.isEmpty();
@@ -152,7 +152,7 @@ public final class Differ {
         };
     }
 
-    static Entries entries(Value value) {
+    static Entries asEntries(Value value) {
         return value instanceof Entries entries ? entries : Entries.NONE;
     }
 

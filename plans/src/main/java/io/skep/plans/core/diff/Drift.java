@@ -22,34 +22,34 @@ public final class Drift {
      * Returns a change for each selected resource that has drifted: an update from the stored to the observed values,
      * or a delete.
      */
-    public static List<Change> of(PlanInputs situation, SortedSet<Address> selected) {
+    public static List<Change> detect(PlanInputs inputs, SortedSet<Address> selected) {
         List<Change> drift = new ArrayList<>();
-        for (ResourceState recorded : situation.state().resources().values()) {
-            if (!recorded.pending() && selected.contains(recorded.address())) {
-                drift.addAll(of(situation, recorded));
+        for (ResourceState stored : inputs.state().resources().values()) {
+            if (!stored.isPending() && selected.contains(stored.address())) {
+                drift.addAll(detect(inputs, stored));
             }
         }
         return drift;
     }
 
     /** Reverses a difference, so that it leads from the stored value to the observed one. */
-    private static Difference drifted(Difference putBack) {
-        Value recorded = putBack.after();
-        Value seen = putBack.before();
-        return new Difference(putBack.path(), recorded, seen, false);
+    private static Difference reverse(Difference correction) {
+        Value stored = correction.after();
+        Value observed = correction.before();
+        return new Difference(correction.path(), stored, observed, false);
     }
 
-    private static List<Change> of(PlanInputs situation, ResourceState recorded) {
-        Address address = recorded.address();
-        Entries spec = recorded.spec();
-        return switch (situation.seen(address)) {
+    private static List<Change> detect(PlanInputs inputs, ResourceState stored) {
+        Address address = stored.address();
+        Entries spec = stored.spec();
+        return switch (inputs.observed(address)) {
             case Observed.Present(Entries values, var _) -> {
                 List<Difference> differences =
-                        situation
+                        inputs
                                 .differ()
-                                .differences(situation.types().of(address).schema(), spec, spec, values)
+                                .differences(inputs.types().of(address).schema(), spec, spec, values)
                                 .stream()
-                                .map(each -> drifted(each))
+                                .map(difference -> reverse(difference))
                                 .toList();
                 yield differences.isEmpty()
                         ? List.of()

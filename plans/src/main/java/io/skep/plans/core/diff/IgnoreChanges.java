@@ -15,24 +15,24 @@ public final class IgnoreChanges {
     /**
      * Returns the desired spec with every ignored part set to its current value.
      *
-     * @param recorded the previously applied spec; used for secrets, which a refresh does not return
+     * @param stored the previously applied spec; used for secrets, which a refresh does not return
      */
-    public static Entries kept(Lifecycle lifecycle, Entries wanted, Entries recorded, Entries seen) {
-        Entries kept = wanted;
-        for (List<String> path : paths(lifecycle, wanted, recorded)) {
-            kept = kept(kept, recorded, seen, path);
+    public static Entries apply(Lifecycle lifecycle, Entries desired, Entries stored, Entries observed) {
+        Entries result = desired;
+        for (List<String> path : ignoredPaths(lifecycle, desired, stored)) {
+            result = apply(result, stored, observed, path);
         }
-        return kept;
+        return result;
     }
 
     /** Returns whether a difference is ignored. */
-    public static boolean covers(Lifecycle lifecycle, Difference difference) {
+    public static boolean isIgnored(Lifecycle lifecycle, Difference difference) {
         return lifecycle.ignoresAll()
-                || lifecycle.ignored().stream().anyMatch(path -> under(difference.path(), written(path)));
+                || lifecycle.ignoredPaths().stream().anyMatch(path -> isWithin(difference.path(), format(path)));
     }
 
     /** Returns whether {@code path} equals {@code outer} or is nested inside it. */
-    public static boolean under(String path, String outer) {
+    public static boolean isWithin(String path, String outer) {
         return path.equals(outer) || path.startsWith(outer + ".") || path.startsWith(outer + "[");
     }
 
@@ -40,38 +40,38 @@ public final class IgnoreChanges {
      * Formats a path as in a {@link Difference}. Its segments keep their {@code .name} or {@code ["key"]} spelling,
      * although both select the same entry of a spec.
      */
-    private static String written(List<String> path) {
+    private static String format(List<String> path) {
         return String.join("", path).substring(1);
     }
 
-    private static List<List<String>> paths(Lifecycle lifecycle, Entries wanted, Entries recorded) {
+    private static List<List<String>> ignoredPaths(Lifecycle lifecycle, Entries desired, Entries stored) {
         if (!lifecycle.ignoresAll()) {
-            return lifecycle.ignored();
+            return lifecycle.ignoredPaths();
         }
-        TreeSet<String> keys = new TreeSet<>(wanted.entries().keySet());
-        keys.addAll(recorded.entries().keySet());
+        TreeSet<String> keys = new TreeSet<>(desired.entries().keySet());
+        keys.addAll(stored.entries().keySet());
         return keys.stream().map(key -> List.of("." + key)).toList();
     }
 
-    private static Entries kept(Entries wanted, Entries recorded, Entries seen, List<String> path) {
-        String key = name(path.getFirst());
+    private static Entries apply(Entries desired, Entries stored, Entries observed, List<String> path) {
+        String key = keyOf(path.getFirst());
         if (path.size() == 1) {
-            Value old = recorded.get(key);
-            boolean secret = SecretMasking.holdsSecret(old) || SecretMasking.holdsSecret(wanted.get(key));
-            Value kept = secret ? old : seen.get(key);
-            return wanted.with(key, kept);
+            Value storedValue = stored.get(key);
+            boolean secret = SecretMasking.containsSecret(storedValue) || SecretMasking.containsSecret(desired.get(key));
+            Value result = secret ? storedValue : observed.get(key);
+            return desired.with(key, result);
         }
-        Entries inner = kept(
-                Differ.entries(wanted.get(key)),
-                Differ.entries(recorded.get(key)),
-                Differ.entries(seen.get(key)),
+        Entries inner = apply(
+                Differ.asEntries(desired.get(key)),
+                Differ.asEntries(stored.get(key)),
+                Differ.asEntries(observed.get(key)),
                 path.subList(1, path.size()));
-        boolean nothing = inner.entries().isEmpty() && wanted.get(key) instanceof Value.Nothing;
-        return nothing ? wanted : wanted.with(key, inner);
+        boolean absent = inner.entries().isEmpty() && desired.get(key) instanceof Value.Nothing;
+        return absent ? desired : desired.with(key, inner);
     }
 
     /** Returns the key of a path segment: {@code labels} for {@code .labels}, {@code size} for {@code ["size"]}. */
-    private static String name(String step) {
-        return step.startsWith(".") ? step.substring(1) : step.substring(2, step.length() - 2);
+    private static String keyOf(String segment) {
+        return segment.startsWith(".") ? segment.substring(1) : segment.substring(2, segment.length() - 2);
     }
 }

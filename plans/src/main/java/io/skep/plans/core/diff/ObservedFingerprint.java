@@ -18,12 +18,12 @@ public final class ObservedFingerprint {
      * must mask secrets first, or the fingerprint could reveal a guessable value. The reason why a resource is
      * unreachable or foreign does not affect the result.
      */
-    public static String of(Observed seen, SecretDigest digests) {
-        return switch (seen) {
+    public static String of(Observed observed, SecretDigest digests) {
+        return switch (observed) {
             case Observed.Present(var values, var outputs) ->
-                hash("present\n" + CanonicalText.masking(values, digests) + "\n"
-                        + CanonicalText.masking(outputs, digests));
-            case Observed.Absent(String left) -> left.isEmpty() ? ABSENT : hash("absent\n" + left);
+                hash("present\n" + CanonicalText.withMaskedSecrets(values, digests) + "\n"
+                        + CanonicalText.withMaskedSecrets(outputs, digests));
+            case Observed.Absent(String leftovers) -> leftovers.isEmpty() ? ABSENT : hash("absent\n" + leftovers);
             case Observed.Unreachable _ -> hash("unreachable");
             case Observed.Foreign _ -> hash("foreign");
         };

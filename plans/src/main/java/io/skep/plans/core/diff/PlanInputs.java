@@ -1,11 +1,11 @@
 package io.skep.plans.core.diff;
 
 import io.skep.plans.core.config.Directives;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.ValueResolver;
-import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -19,35 +19,35 @@ import java.util.TreeSet;
 
 /** The inputs of planning: the desired resources, the stored state, the observed state and the user's options. */
 public record PlanInputs(
-        SortedMap<Address, Resource> wanted,
+        SortedMap<Address, Resource> desired,
         State state,
-        Map<Address, Observed> seen,
+        Map<Address, Observed> observed,
         ResourceTypes types,
         Differ differ,
-        ValueResolver resolving,
+        ValueResolver resolver,
         PlanOptions options,
-        Directives directions) {
+        Directives directives) {
 
     public SortedSet<Address> addresses() {
-        TreeSet<Address> all = new TreeSet<>(wanted.keySet());
+        TreeSet<Address> all = new TreeSet<>(desired.keySet());
         all.addAll(state.resources().keySet());
         return all;
     }
 
-    public Optional<Resource> wanted(Address address) {
-        return Optional.ofNullable(wanted.get(address));
+    public Optional<Resource> desired(Address address) {
+        return Optional.ofNullable(desired.get(address));
     }
 
-    public Optional<ResourceState> recorded(Address address) {
+    public Optional<ResourceState> stored(Address address) {
         return Optional.ofNullable(state.resources().get(address));
     }
 
-    public Entries recordedSpec(Address address) {
-        return recorded(address).map(ResourceState::spec).orElse(Entries.NONE);
+    public Entries storedSpec(Address address) {
+        return stored(address).map(ResourceState::spec).orElse(Entries.NONE);
     }
 
     /** Returns a free address under which to store the deposed instance during a create-before-destroy replacement. */
-    public Address former(Address address) {
+    public Address nextDeposedAddress(Address address) {
         int number = 1;
         while (state.resources().containsKey(address.former(number))) {
             number++;
@@ -56,10 +56,10 @@ public record PlanInputs(
     }
 
     /** Returns the observed state of a resource, with secrets masked. */
-    public Observed seen(Address address) {
-        Observed found = seen.getOrDefault(address, new Observed.Absent());
+    public Observed observed(Address address) {
+        Observed found = observed.getOrDefault(address, new Observed.Absent());
         return found instanceof Observed.Present
-                ? covered(found, address, wanted(address).map(Resource::spec).orElse(Entries.NONE))
+                ? mask(found, address, desired(address).map(Resource::spec).orElse(Entries.NONE))
                 : found;
     }
 
@@ -67,52 +67,52 @@ public record PlanInputs(
      * Returns the observed state with secrets masked according to {@code spec}, a more fully resolved version of the
      * desired spec.
      */
-    public Observed seen(Address address, Entries spec) {
-        return covered(seen.getOrDefault(address, new Observed.Absent()), address, spec);
+    public Observed observed(Address address, Entries spec) {
+        return mask(observed.getOrDefault(address, new Observed.Absent()), address, spec);
     }
 
     /** Returns a copy in which the given, more fully resolved specs replace the desired ones. */
-    public PlanInputs wanting(Map<Address, Entries> specs) {
-        TreeMap<Address, Resource> resolved = new TreeMap<>(wanted);
-        resolved.replaceAll((address, resource) -> resource.with(specs.getOrDefault(address, resource.spec())));
-        return new PlanInputs(resolved, state, seen, types, differ, resolving, options, directions);
+    public PlanInputs withDesiredSpecs(Map<Address, Entries> specs) {
+        TreeMap<Address, Resource> resolved = new TreeMap<>(desired);
+        resolved.replaceAll((address, resource) -> resource.withSpec(specs.getOrDefault(address, resource.spec())));
+        return new PlanInputs(resolved, state, observed, types, differ, resolver, options, directives);
     }
 
-    private Observed covered(Observed found, Address address, Entries spec) {
+    private Observed mask(Observed found, Address address, Entries spec) {
         return found instanceof Observed.Present(Entries values, Entries outputs)
-                ? new Observed.Present(SecretMasking.over(values, spec, recordedSpec(address)), outputs)
+                ? new Observed.Present(SecretMasking.mask(values, spec, storedSpec(address)), outputs)
                 : found;
     }
 
     /** Returns the latest outputs of an existing resource. */
     public Entries outputs(Address address) {
-        Entries recorded = recorded(address).map(ResourceState::outputs).orElse(Entries.NONE);
-        return seen.get(address) instanceof Observed.Present(var _, Entries outputs)
-                ? recorded.overlaidWith(outputs)
-                : recorded;
+        Entries stored = stored(address).map(ResourceState::outputs).orElse(Entries.NONE);
+        return observed.get(address) instanceof Observed.Present(var _, Entries outputs)
+                ? stored.overlaidWith(outputs)
+                : stored;
     }
 
-    public SortedMap<Address, SortedSet<Address>> wantedNeeds() {
-        TreeMap<Address, SortedSet<Address>> needs = new TreeMap<>();
-        wanted.forEach((address, resource) -> needs.put(address, resource.needs()));
-        directions.lifecycles().forEach((address, lifecycle) -> {
-            if (needs.containsKey(address) && !lifecycle.triggers().isEmpty()) {
-                TreeSet<Address> more =
-                        new TreeSet<>(wanted(address).map(Resource::needs).orElseGet(TreeSet::new));
-                lifecycle.triggers().forEach(trigger -> more.add(trigger.address()));
-                needs.put(address, more);
+    public SortedMap<Address, SortedSet<Address>> desiredDependencies() {
+        TreeMap<Address, SortedSet<Address>> dependencies = new TreeMap<>();
+        desired.forEach((address, resource) -> dependencies.put(address, resource.dependencies()));
+        directives.lifecycles().forEach((address, lifecycle) -> {
+            if (dependencies.containsKey(address) && !lifecycle.triggers().isEmpty()) {
+                TreeSet<Address> withTriggers =
+                        new TreeSet<>(desired(address).map(Resource::dependencies).orElseGet(TreeSet::new));
+                lifecycle.triggers().forEach(trigger -> withTriggers.add(trigger.address()));
+                dependencies.put(address, withTriggers);
             }
         });
-        return needs;
+        return dependencies;
     }
 
     /**
      * Returns the ID under which a resource is to be imported. Empty if it is already in the state or no import is
      * requested.
      */
-    public Optional<String> imported(Address address) {
-        return options.destroy() || recorded(address).isPresent()
+    public Optional<String> importId(Address address) {
+        return options.isDestroy() || stored(address).isPresent()
                 ? Optional.empty()
-                : Optional.ofNullable(directions.imports().get(address)).map(Directives.Import::id);
+                : Optional.ofNullable(directives.imports().get(address)).map(Directives.Import::id);
     }
 }

@@ -14,47 +14,47 @@ import java.util.TreeMap;
  */
 public final class SecretMasking {
     /** The source of a secret that was observed rather than computed. It has no expression to evaluate. */
-    private static final Value.Source SEEN = new Value.Source("", Entries.NONE);
+    private static final Value.Source OBSERVED_SOURCE = new Value.Source("", Entries.NONE);
 
     private SecretMasking() {}
 
     /**
      * Returns the observed values with every part that is secret in {@code desired} or {@code stored} marked as secret.
      */
-    public static Entries over(Entries seen, Entries wanted, Entries recorded) {
-        if (!holdsSecret(wanted) && !holdsSecret(recorded)) {
-            return seen;
+    public static Entries mask(Entries observed, Entries desired, Entries stored) {
+        if (!containsSecret(desired) && !containsSecret(stored)) {
+            return observed;
         }
-        TreeMap<String, Value> covered = new TreeMap<>();
-        seen.entries().forEach((key, value) -> covered.put(key, over(value, wanted.get(key), recorded.get(key))));
-        return new Entries(covered);
+        TreeMap<String, Value> masked = new TreeMap<>();
+        observed.entries().forEach((key, value) -> masked.put(key, mask(value, desired.get(key), stored.get(key))));
+        return new Entries(masked);
     }
 
     /**
      * Masks a single value. A list that contains a secret is masked as a whole, because its elements may have moved.
      */
-    static Value over(Value seen, Value wanted, Value recorded) {
-        if (Differ.absent(seen)) {
-            return seen;
-        } else if (seen instanceof Entries entries && !isSecret(wanted) && !isSecret(recorded)) {
-            return over(entries, Differ.entries(wanted), Differ.entries(recorded));
+    static Value mask(Value observed, Value desired, Value stored) {
+        if (Differ.isAbsent(observed)) {
+            return observed;
+        } else if (observed instanceof Entries entries && !isSecret(desired) && !isSecret(stored)) {
+            return mask(entries, Differ.asEntries(desired), Differ.asEntries(stored));
         }
-        return holdsSecret(wanted) || holdsSecret(recorded) ? covered(seen) : seen;
+        return containsSecret(desired) || containsSecret(stored) ? asSecret(observed) : observed;
     }
 
     /** Returns whether a value is or contains a secret. */
-    static boolean holdsSecret(Value value) {
+    static boolean containsSecret(Value value) {
         return switch (value) {
             case Secret _, Masked _ -> true;
-            case Items(var items) -> anyHoldsSecret(items);
-            case Entries(var entries) -> anyHoldsSecret(entries.values());
+            case Items(var items) -> anyContainsSecret(items);
+            case Entries(var entries) -> anyContainsSecret(entries.values());
             case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _, Value.Later _ -> false;
         };
     }
 
-    private static boolean anyHoldsSecret(Collection<Value> values) {
+    private static boolean anyContainsSecret(Collection<Value> values) {
         for (Value value : values) {
-            if (holdsSecret(value)) {
+            if (containsSecret(value)) {
                 return true;
             }
         }
@@ -65,7 +65,7 @@ public final class SecretMasking {
         return value instanceof Secret || value instanceof Masked;
     }
 
-    private static Value covered(Value seen) {
-        return isSecret(seen) ? seen : new Secret(seen, SEEN);
+    private static Value asSecret(Value observed) {
+        return isSecret(observed) ? observed : new Secret(observed, OBSERVED_SOURCE);
     }
 }

@@ -26,52 +26,52 @@ final class ValueEquality {
         this.digests = digests;
     }
 
-    boolean in(Type type, Value wanted, Value seen) {
-        if (Differ.absent(wanted) || Differ.absent(seen)) {
-            return Differ.absent(wanted) && Differ.absent(seen);
-        } else if (wanted instanceof Masked || seen instanceof Masked) {
-            return digests.of(Values.revealed(wanted)).equals(digests.of(Values.revealed(seen)));
+    boolean areEqual(Type type, Value desired, Value observed) {
+        if (Differ.isAbsent(desired) || Differ.isAbsent(observed)) {
+            return Differ.isAbsent(desired) && Differ.isAbsent(observed);
+        } else if (desired instanceof Masked || observed instanceof Masked) {
+            return digests.of(Values.revealed(desired)).equals(digests.of(Values.revealed(observed)));
         }
-        Value bare = Values.revealed(seen);
-        return switch (wanted) {
-            case Secret(Value inner, var _) -> in(type, inner, bare);
-            case Entries entries -> bare instanceof Entries other && entriesIn(type, entries, other);
-            case Items(var items) -> itemsIn(type, items, bare);
-            case Unique _ -> itemsIn(SET, list(wanted), bare);
+        Value revealed = Values.revealed(observed);
+        return switch (desired) {
+            case Secret(Value inner, var _) -> areEqual(type, inner, revealed);
+            case Entries entries -> revealed instanceof Entries other && entriesEqual(type, entries, other);
+            case Items(var items) -> itemsEqual(type, items, revealed);
+            case Unique _ -> itemsEqual(SET, asList(desired), revealed);
             case Value.Later _ -> false;
-            case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Masked _ -> wanted.equals(bare);
+            case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Masked _ -> desired.equals(revealed);
         };
     }
 
-    private boolean entriesIn(Type type, Entries wanted, Entries seen) {
+    private boolean entriesEqual(Type type, Entries desired, Entries observed) {
         Type element = type instanceof Type.MapOf(Type inner, var _) ? inner : new Type.Anything();
-        TreeSet<String> keys = new TreeSet<>(wanted.entries().keySet());
-        keys.addAll(seen.entries().keySet());
-        return keys.stream().allMatch(key -> in(element, wanted.get(key), seen.get(key)));
+        TreeSet<String> keys = new TreeSet<>(desired.entries().keySet());
+        keys.addAll(observed.entries().keySet());
+        return keys.stream().allMatch(key -> areEqual(element, desired.get(key), observed.get(key)));
     }
 
-    private boolean itemsIn(Type type, List<Value> wanted, Value seen) {
-        if (!(seen instanceof Items || seen instanceof Unique) || list(seen).size() != wanted.size()) {
+    private boolean itemsEqual(Type type, List<Value> desired, Value observed) {
+        if (!(observed instanceof Items || observed instanceof Unique) || asList(observed).size() != desired.size()) {
             return false;
         }
-        boolean ordered = seen instanceof Items && !(type instanceof Type.ListOf(var _, boolean matters) && !matters);
+        boolean ordered = observed instanceof Items && !(type instanceof Type.ListOf(var _, boolean orderMatters) && !orderMatters);
         Type element = type instanceof Type.ListOf(Type inner, var _) ? inner : new Type.Anything();
-        List<Value> left = new ArrayList<>(list(seen));
-        for (Value each : wanted) {
-            int found = 0;
-            int end = ordered ? 1 : left.size();
-            while (found < end && !in(element, each, left.get(found))) {
-                found++;
+        List<Value> unmatched = new ArrayList<>(asList(observed));
+        for (Value item : desired) {
+            int index = 0;
+            int end = ordered ? 1 : unmatched.size();
+            while (index < end && !areEqual(element, item, unmatched.get(index))) {
+                index++;
             }
-            if (found == end) {
+            if (index == end) {
                 return false;
             }
-            left.remove(found);
+            unmatched.remove(index);
         }
         return true;
     }
 
-    private static List<Value> list(Value value) {
+    private static List<Value> asList(Value value) {
         return switch (value) {
             case Items(var items) -> items;
             case Unique(var members) ->

@@ -24,7 +24,7 @@ final class AesGcm {
 
     private AesGcm() {}
 
-    static byte[] random(int bytes) {
+    static byte[] randomBytes(int bytes) {
         byte[] random = new byte[bytes];
         RANDOM.nextBytes(random);
         return random;
@@ -37,38 +37,38 @@ final class AesGcm {
         return new SecretKeySpec(bytes, "AES");
     }
 
-    static byte[] seal(SecretKey key, byte[] clear, String belongsTo) {
-        byte[] nonce = random(NONCE_BYTES);
+    static byte[] encrypt(SecretKey key, byte[] plaintext, String associatedData) {
+        byte[] nonce = randomBytes(NONCE_BYTES);
         try {
-            byte[] sealed = cipher(Cipher.ENCRYPT_MODE, key, nonce, belongsTo).doFinal(clear);
-            byte[] whole = Arrays.copyOf(nonce, NONCE_BYTES + sealed.length);
-            System.arraycopy(sealed, 0, whole, NONCE_BYTES, sealed.length);
-            return whole;
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java platform supports AES-256-GCM", impossible);
+            byte[] ciphertext = newCipher(Cipher.ENCRYPT_MODE, key, nonce, associatedData).doFinal(plaintext);
+            byte[] message = Arrays.copyOf(nonce, NONCE_BYTES + ciphertext.length);
+            System.arraycopy(ciphertext, 0, message, NONCE_BYTES, ciphertext.length);
+            return message;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform supports AES-256-GCM", e);
         }
     }
 
     /** Returns the plaintext, or empty if the key is wrong or the message or its associated data was modified. */
-    static Optional<byte[]> open(SecretKey key, byte[] whole, String belongsTo) {
-        if (whole.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
+    static Optional<byte[]> decrypt(SecretKey key, byte[] message, String associatedData) {
+        if (message.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
             return Optional.empty();
         }
         try {
-            return Optional.of(cipher(Cipher.DECRYPT_MODE, key, Arrays.copyOf(whole, NONCE_BYTES), belongsTo)
-                    .doFinal(whole, NONCE_BYTES, whole.length - NONCE_BYTES));
-        } catch (AEADBadTagException other) {
+            return Optional.of(newCipher(Cipher.DECRYPT_MODE, key, Arrays.copyOf(message, NONCE_BYTES), associatedData)
+                    .doFinal(message, NONCE_BYTES, message.length - NONCE_BYTES));
+        } catch (AEADBadTagException authenticationFailed) {
             return Optional.empty();
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java platform supports AES-256-GCM", impossible);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform supports AES-256-GCM", e);
         }
     }
 
-    private static Cipher cipher(int mode, SecretKey key, byte[] nonce, String belongsTo)
+    private static Cipher newCipher(int mode, SecretKey key, byte[] nonce, String associatedData)
             throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
-        cipher.updateAAD(belongsTo.getBytes(StandardCharsets.UTF_8));
+        cipher.updateAAD(associatedData.getBytes(StandardCharsets.UTF_8));
         return cipher;
     }
 }

@@ -15,10 +15,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record Argon2(int memoryKib, int passes, int lanes, String salt) {
     private static final String NAME = "argon2id";
-    private static final int LEAST_MEMORY = 8 * 1024;
-    private static final int MOST_MEMORY = 1024 * 1024;
-    private static final int MOST_PASSES = 16;
-    private static final int MOST_LANES = 16;
+    private static final int MIN_MEMORY_KIB = 8 * 1024;
+    private static final int MAX_MEMORY_KIB = 1024 * 1024;
+    private static final int MAX_PASSES = 16;
+    private static final int MAX_LANES = 16;
     private static final int SALT_BYTES = 16;
 
     /**
@@ -26,10 +26,10 @@ record Argon2(int memoryKib, int passes, int lanes, String salt) {
      * derivation takes about half a second.
      */
     static Argon2 recommended() {
-        return new Argon2(64 * 1024, 3, 4, Base64.getEncoder().encodeToString(AesGcm.random(SALT_BYTES)));
+        return new Argon2(64 * 1024, 3, 4, Base64.getEncoder().encodeToString(AesGcm.randomBytes(SALT_BYTES)));
     }
 
-    JsonNode description() {
+    JsonNode toJson() {
         ObjectNode description = JsonNodeFactory.instance.objectNode();
         description.put("kdf", NAME);
         description.put("memory_kib", memoryKib);
@@ -44,24 +44,24 @@ record Argon2(int memoryKib, int passes, int lanes, String salt) {
      *
      * @throws UserError if skep could not have written them
      */
-    static Argon2 read(JsonNode description) {
-        Argon2 asked = new Argon2(
+    static Argon2 fromJson(JsonNode description) {
+        Argon2 parameters = new Argon2(
                 description.path("memory_kib").asInt(0),
                 description.path("passes").asInt(0),
                 description.path("lanes").asInt(0),
                 description.path("salt").asString(""));
-        boolean usual = description.path("kdf").asString("").equals(NAME)
-                && within(asked.memoryKib, LEAST_MEMORY, MOST_MEMORY)
-                && within(asked.passes, 1, MOST_PASSES)
-                && within(asked.lanes, 1, MOST_LANES);
-        if (!usual) {
+        boolean supported = description.path("kdf").asString("").equals(NAME)
+                && isInRange(parameters.memoryKib, MIN_MEMORY_KIB, MAX_MEMORY_KIB)
+                && isInRange(parameters.passes, 1, MAX_PASSES)
+                && isInRange(parameters.lanes, 1, MAX_LANES);
+        if (!supported) {
             throw new UserError("It uses unsupported key derivation parameters: " + description + ". Either a newer version of skep wrote it, or it was modified.");
         }
-        asked.saltBytes();
-        return asked;
+        parameters.saltBytes();
+        return parameters;
     }
 
-    SecretKey key(byte[] passphrase) {
+    SecretKey deriveKey(byte[] passphrase) {
         Argon2BytesGenerator generator = new Argon2BytesGenerator();
         generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
                 .withVersion(Argon2Parameters.ARGON2_VERSION_13)
@@ -76,14 +76,14 @@ record Argon2(int memoryKib, int passes, int lanes, String salt) {
     }
 
     private byte[] saltBytes() {
-        byte[] bytes = Base64Decoder.bytes(salt).orElse(new byte[0]);
-        if (!within(bytes.length, SALT_BYTES, 4 * SALT_BYTES)) {
+        byte[] bytes = Base64Decoder.decode(salt).orElse(new byte[0]);
+        if (!isInRange(bytes.length, SALT_BYTES, 4 * SALT_BYTES)) {
             throw new UserError("Its salt is invalid. The file was modified outside skep.");
         }
         return bytes;
     }
 
-    private static boolean within(int number, int least, int most) {
-        return number >= least && number <= most;
+    private static boolean isInRange(int number, int min, int max) {
+        return number >= min && number <= max;
     }
 }

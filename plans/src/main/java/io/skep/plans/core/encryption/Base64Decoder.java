@@ -9,10 +9,10 @@ final class Base64Decoder {
     private Base64Decoder() {}
 
     /** Returns the decoded bytes, or empty if the text is not valid Base64. */
-    static Optional<byte[]> bytes(String text) {
+    static Optional<byte[]> decode(String text) {
         try {
             return Optional.of(Base64.getDecoder().decode(text));
-        } catch (IllegalArgumentException none) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

@@ -13,29 +13,29 @@ public final class EncryptedLines {
     /** The placeholder for a line that cannot be decrypted. It is never a valid journal line. */
     private static final String UNREADABLE = "?";
 
-    private final StateEncryption sealing;
-    private final EncryptionContext place;
+    private final StateEncryption encryption;
+    private final EncryptionContext context;
     private Optional<EncryptionEnvelope> envelope = Optional.empty();
-    private long sealed;
+    private long recordCount;
 
     /** Creates an encryptor for one file, starting at its first line. */
-    public EncryptedLines(StateEncryption sealing, EncryptionContext place) {
-        this.sealing = sealing;
-        this.place = place;
+    public EncryptedLines(StateEncryption encryption, EncryptionContext context) {
+        this.encryption = encryption;
+        this.context = context;
     }
 
     /** Returns the stored form of the next lines, each newline-terminated. Returns the input if encryption is off. */
-    public synchronized String sealed(String lines) {
-        if (!sealing.seals()) {
+    public synchronized String encrypt(String lines) {
+        if (!encryption.isEnabled()) {
             return lines;
         }
         StringBuilder text = new StringBuilder();
         if (envelope.isEmpty()) {
-            envelope = Optional.of(sealing.envelope(place));
+            envelope = Optional.of(encryption.envelope(context));
             text.append(envelope.get().header()).append('\n');
         }
-        EncryptionEnvelope own = envelope.get();
-        lines.lines().forEach(line -> text.append(own.seal(++sealed, line)).append('\n'));
+        EncryptionEnvelope currentEnvelope = envelope.get();
+        lines.lines().forEach(line -> text.append(currentEnvelope.encrypt(++recordCount, line)).append('\n'));
         return text.toString();
     }
 
@@ -44,19 +44,19 @@ public final class EncryptedLines {
      *
      * @param strict whether a line that cannot be decrypted is an error; otherwise it is returned as a damaged line
      */
-    public static byte[] opened(StateEncryption sealing, byte[] kept, String name, boolean strict) {
-        String text = new String(kept, StandardCharsets.UTF_8);
-        if (kept.length == 0 || (!StateEncryption.isSealed(text) && sealing.plain())) {
-            return kept;
+    public static byte[] decrypt(StateEncryption encryption, byte[] stored, String name, boolean strict) {
+        String text = new String(stored, StandardCharsets.UTF_8);
+        if (stored.length == 0 || (!StateEncryption.isEncrypted(text) && encryption.allowsPlaintext())) {
+            return stored;
         }
         int end = text.indexOf('\n');
         if (end < 0) {
             return UNREADABLE.getBytes(StandardCharsets.UTF_8); // killed while writing the header
         }
-        if (!StateEncryption.isSealed(text)) {
-            sealing.refusePlain("journal", name);
+        if (!StateEncryption.isEncrypted(text)) {
+            encryption.requirePlaintextAllowed("journal", name);
         }
-        EncryptionEnvelope envelope = sealing.envelope(text.substring(0, end), name);
+        EncryptionEnvelope envelope = encryption.envelope(text.substring(0, end), name);
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         long number = 0;
         for (int start = end + 1; start < text.length(); start = end + 1) {
@@ -65,18 +65,18 @@ public final class EncryptedLines {
                 lines.writeBytes(UNREADABLE.getBytes(StandardCharsets.UTF_8));
                 break;
             }
-            String line = opened(envelope, ++number, text.substring(start, end), name, strict);
+            String line = decrypt(envelope, ++number, text.substring(start, end), name, strict);
             lines.writeBytes((line + "\n").getBytes(StandardCharsets.UTF_8));
         }
         return lines.toByteArray();
     }
 
-    private static String opened(EncryptionEnvelope envelope, long number, String line, String name, boolean strict) {
+    private static String decrypt(EncryptionEnvelope envelope, long number, String line, String name, boolean strict) {
         try {
-            return envelope.open(number, line, name);
-        } catch (UserError changed) {
+            return envelope.decrypt(number, line, name);
+        } catch (UserError e) {
             if (strict) {
-                throw changed;
+                throw e;
             }
             return UNREADABLE;
         }

@@ -14,12 +14,12 @@ import javax.crypto.SecretKey;
  */
 public final class EncryptionEnvelope {
     private final String header;
-    private final EncryptionContext place;
+    private final EncryptionContext context;
     private final SecretKey dataKey;
 
-    EncryptionEnvelope(String header, EncryptionContext place, SecretKey dataKey) {
+    EncryptionEnvelope(String header, EncryptionContext context, SecretKey dataKey) {
         this.header = header;
-        this.place = place;
+        this.context = context;
         this.dataKey = dataKey;
     }
 
@@ -29,14 +29,14 @@ public final class EncryptionEnvelope {
     }
 
     /** Returns the context that the header declares. It can be trusted once a record has been decrypted. */
-    public EncryptionContext place() {
-        return place;
+    public EncryptionContext context() {
+        return context;
     }
 
     /** Encrypts a record as one line without a line terminator. Record numbers must be unique within a file. */
-    public String seal(long number, String text) {
-        byte[] sealed = AesGcm.seal(dataKey, text.getBytes(StandardCharsets.UTF_8), belongsTo(number));
-        return Base64.getEncoder().encodeToString(sealed);
+    public String encrypt(long number, String text) {
+        byte[] ciphertext = AesGcm.encrypt(dataKey, text.getBytes(StandardCharsets.UTF_8), associatedData(number));
+        return Base64.getEncoder().encodeToString(ciphertext);
     }
 
     /**
@@ -44,15 +44,15 @@ public final class EncryptionEnvelope {
      *
      * @throws UserError naming the file, if the record was modified or moved
      */
-    public String open(long number, String line, String file) {
-        Optional<byte[]> clear = Base64Decoder.bytes(line).flatMap(bytes -> AesGcm.open(dataKey, bytes, belongsTo(number)));
+    public String decrypt(long number, String line, String file) {
+        Optional<byte[]> plaintext = Base64Decoder.decode(line).flatMap(bytes -> AesGcm.decrypt(dataKey, bytes, associatedData(number)));
         return new String(
-                clear.orElseThrow(() ->
+                plaintext.orElseThrow(() ->
                         new UserError(file + " was modified without the encryption key: record " + number + " was changed or moved. Nothing was changed. Restore the file from a backup.")),
                 StandardCharsets.UTF_8);
     }
 
-    private String belongsTo(long number) {
+    private String associatedData(long number) {
         return header + "\n" + number;
     }
 }

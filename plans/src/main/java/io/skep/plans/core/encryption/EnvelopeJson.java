@@ -19,7 +19,7 @@ final class EnvelopeJson {
      *
      * @throws tools.jackson.core.JacksonException if it is invalid
      */
-    static JsonNode read(String text) {
+    static JsonNode parse(String text) {
         return MAPPER.readTree(text);
     }
 }

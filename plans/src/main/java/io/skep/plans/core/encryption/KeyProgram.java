@@ -35,115 +35,115 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class KeyProgram implements KeySource {
     private static final String KIND = "program";
-    private static final int LONGEST_ANSWER = 64 * 1024;
-    private static final int LONGEST_COMPLAINT = 200;
-    private static final int LARGEST_HANDLE = 16 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024;
+    private static final int MAX_STDERR_LENGTH = 200;
+    private static final int MAX_HANDLE_LENGTH = 16 * 1024;
 
-    private final List<String> words;
-    private final Path folder;
-    private final int seconds;
-    private final Map<JsonNode, SecretKey> opened = new HashMap<>();
-    private Optional<Wrapping> current = Optional.empty();
+    private final List<String> command;
+    private final Path directory;
+    private final int timeoutSeconds;
+    private final Map<JsonNode, SecretKey> keysByHandle = new HashMap<>();
+    private Optional<WrappingKey> current = Optional.empty();
 
     /**
      * Creates a key source.
      *
-     * @param words the program and its arguments; must not be empty
-     * @param folder the program's working directory
-     * @param seconds the timeout for each response
+     * @param command the program and its arguments; must not be empty
+     * @param directory the program's working directory
+     * @param timeoutSeconds the timeout for each response
      */
-    public KeyProgram(List<String> words, Path folder, int seconds) {
-        this.words = List.copyOf(words);
-        this.folder = folder;
-        this.seconds = seconds;
+    public KeyProgram(List<String> command, Path directory, int timeoutSeconds) {
+        this.command = List.copyOf(command);
+        this.directory = directory;
+        this.timeoutSeconds = timeoutSeconds;
     }
 
     @Override
-    public synchronized Wrapping forWriting() {
-        Wrapping wrapping = current.orElseGet(this::asked);
+    public synchronized WrappingKey keyForWriting() {
+        WrappingKey wrapping = current.orElseGet(this::requestNewKey);
         current = Optional.of(wrapping);
         return wrapping;
     }
 
     @Override
-    public synchronized Optional<SecretKey> forReading(JsonNode description) {
+    public synchronized Optional<SecretKey> keyForReading(JsonNode description) {
         JsonNode handle = description.path(KIND);
         if (handle.isMissingNode()) {
             return Optional.empty();
         }
-        SecretKey known = opened.get(handle);
-        if (known == null) {
-            ObjectNode request = request("open");
+        SecretKey key = keysByHandle.get(handle);
+        if (key == null) {
+            ObjectNode request = newRequest("open");
             request.set("handle", handle);
-            known = key(answer(request));
-            opened.put(handle, known);
+            key = parseKey(exchange(request));
+            keysByHandle.put(handle, key);
         }
-        return Optional.of(known);
+        return Optional.of(key);
     }
 
-    private Wrapping asked() {
-        JsonNode answer = answer(request("new"));
-        JsonNode handle = answer.path("handle");
-        if (handle.isMissingNode() || handle.toString().length() > LARGEST_HANDLE) {
-            throw wrong("its response has no \"handle\", or the handle is longer than " + LARGEST_HANDLE + " characters");
+    private WrappingKey requestNewKey() {
+        JsonNode response = exchange(newRequest("new"));
+        JsonNode handle = response.path("handle");
+        if (handle.isMissingNode() || handle.toString().length() > MAX_HANDLE_LENGTH) {
+            throw failure("its response has no \"handle\", or the handle is longer than " + MAX_HANDLE_LENGTH + " characters");
         }
         ObjectNode description = JsonNodeFactory.instance.objectNode();
         description.set(KIND, handle);
-        SecretKey key = key(answer);
-        opened.put(handle, key);
-        return new Wrapping(description, key);
+        SecretKey key = parseKey(response);
+        keysByHandle.put(handle, key);
+        return new WrappingKey(description, key);
     }
 
-    private static ObjectNode request(String act) {
-        return JsonNodeFactory.instance.objectNode().put("skep_key", 1).put("act", act);
+    private static ObjectNode newRequest(String action) {
+        return JsonNodeFactory.instance.objectNode().put("skep_key", 1).put("act", action);
     }
 
-    private SecretKey key(JsonNode answer) {
-        return Base64Decoder.bytes(answer.path("key").asString(""))
+    private SecretKey parseKey(JsonNode response) {
+        return Base64Decoder.decode(response.path("key").asString(""))
                 .filter(bytes -> bytes.length == AesGcm.KEY_BYTES)
                 .map(AesGcm::key)
-                .orElseThrow(() -> wrong("its response has no \"key\" of " + AesGcm.KEY_BYTES + " bytes in Base64"));
+                .orElseThrow(() -> failure("its response has no \"key\" of " + AesGcm.KEY_BYTES + " bytes in Base64"));
     }
 
-    private JsonNode answer(ObjectNode request) {
-        Process process = started();
+    private JsonNode exchange(ObjectNode request) {
+        Process process = start();
         try {
-            CompletableFuture<byte[]> output = read(process.getInputStream());
-            CompletableFuture<byte[]> complaints = read(process.getErrorStream());
-            tell(process, request);
-            byte[] text = output.get(seconds, TimeUnit.SECONDS);
-            if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
-                throw wrong("it did not exit within " + seconds + " s");
+            CompletableFuture<byte[]> output = readAsync(process.getInputStream());
+            CompletableFuture<byte[]> stderr = readAsync(process.getErrorStream());
+            sendRequest(process, request);
+            byte[] text = output.get(timeoutSeconds, TimeUnit.SECONDS);
+            if (!process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
+                throw failure("it did not exit within " + timeoutSeconds + " s");
             }
             if (process.exitValue() != 0) {
-                throw wrong("it exited with code " + process.exitValue() + complaint(complaints.get()));
+                throw failure("it exited with code " + process.exitValue() + formatStderr(stderr.get()));
             }
-            return EnvelopeJson.read(new String(text, StandardCharsets.UTF_8));
-        } catch (TimeoutException late) {
-            throw wrong("it did not respond within " + seconds + " s");
-        } catch (ExecutionException unreadable) {
-            throw wrong("its response cannot be read");
-        } catch (JacksonException noJson) {
-            throw wrong("its response is not a single JSON object");
-        } catch (InterruptedException stopped) {
+            return EnvelopeJson.parse(new String(text, StandardCharsets.UTF_8));
+        } catch (TimeoutException e) {
+            throw failure("it did not respond within " + timeoutSeconds + " s");
+        } catch (ExecutionException e) {
+            throw failure("its response cannot be read");
+        } catch (JacksonException e) {
+            throw failure("its response is not a single JSON object");
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw wrong("it was interrupted");
+            throw failure("it was interrupted");
         } finally {
             process.destroyForcibly();
         }
     }
 
-    private Process started() {
+    private Process start() {
         try {
-            return new ProcessBuilder(words).directory(folder.toFile()).start();
-        } catch (IOException failed) {
+            return new ProcessBuilder(command).directory(directory.toFile()).start();
+        } catch (IOException e) {
             throw new UserError(
-                    "Cannot start the key program " + words.getFirst() + ": " + failed.getMessage(), failed);
+                    "Cannot start the key program " + command.getFirst() + ": " + e.getMessage(), e);
         }
     }
 
     /** Writes the request. A program that responds without reading it is accepted. */
-    private static void tell(Process process, ObjectNode request) {
+    private static void sendRequest(Process process, ObjectNode request) {
         try (OutputStream input = process.getOutputStream()) {
             input.write((request + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException notRead) {
@@ -151,30 +151,30 @@ public final class KeyProgram implements KeySource {
         }
     }
 
-    private static CompletableFuture<byte[]> read(InputStream stream) {
-        CompletableFuture<byte[]> read = new CompletableFuture<>();
+    private static CompletableFuture<byte[]> readAsync(InputStream stream) {
+        CompletableFuture<byte[]> future = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> {
             try (stream) {
-                read.complete(stream.readNBytes(LONGEST_ANSWER));
-            } catch (IOException | UncheckedIOException failed) {
-                read.completeExceptionally(failed);
+                future.complete(stream.readNBytes(MAX_RESPONSE_BYTES));
+            } catch (IOException | UncheckedIOException e) {
+                future.completeExceptionally(e);
             }
         });
-        return read;
+        return future;
     }
 
-    private static String complaint(byte[] said) {
-        String text = new String(said, StandardCharsets.UTF_8).strip().replaceAll("\\p{Cntrl}+", " ");
-        return text.isEmpty() ? "" : ": " + text.substring(0, Math.min(text.length(), LONGEST_COMPLAINT));
+    private static String formatStderr(byte[] stderr) {
+        String text = new String(stderr, StandardCharsets.UTF_8).strip().replaceAll("\\p{Cntrl}+", " ");
+        return text.isEmpty() ? "" : ": " + text.substring(0, Math.min(text.length(), MAX_STDERR_LENGTH));
     }
 
-    private UserError wrong(String why) {
-        return new UserError("The key program " + words.getFirst() + " did not return a key: " + why + ".");
+    private UserError failure(String reason) {
+        return new UserError("The key program " + command.getFirst() + " did not return a key: " + reason + ".");
     }
 
     /** Names the program but omits its arguments. */
     @Override
     public String toString() {
-        return "the key program " + words.getFirst();
+        return "the key program " + command.getFirst();
     }
 }

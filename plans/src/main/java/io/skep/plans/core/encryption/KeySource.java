@@ -17,14 +17,14 @@ public sealed interface KeySource permits Passphrase, KeyProgram {
      *
      * @param description stored unencrypted beside the wrapped data key; never contains a secret
      */
-    record Wrapping(JsonNode description, SecretKey key) {}
+    record WrappingKey(JsonNode description, SecretKey key) {}
 
     /** Returns the key for new files. */
-    Wrapping forWriting();
+    WrappingKey keyForWriting();
 
     /**
      * Returns the key for the description in a file's header, or empty if the description is for another kind of
      * source. The returned key may still be the wrong one.
      */
-    Optional<SecretKey> forReading(JsonNode description);
+    Optional<SecretKey> keyForReading(JsonNode description);
 }

@@ -17,12 +17,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Passphrase implements KeySource {
     private static final String KIND = "passphrase";
-    private static final int SHORTEST = 12;
+    private static final int MIN_LENGTH = 12;
 
     private final byte[] passphrase;
-    private final Supplier<Argon2> afresh;
-    private final Map<String, SecretKey> made = new TreeMap<>();
-    private Optional<Argon2> current = Optional.empty();
+    private final Supplier<Argon2> newParameters;
+    private final Map<String, SecretKey> derivedKeys = new TreeMap<>();
+    private Optional<Argon2> currentParameters = Optional.empty();
 
     /**
      * Creates a key source.
@@ -33,42 +33,42 @@ public final class Passphrase implements KeySource {
         this(passphrase, Argon2::recommended);
     }
 
-    Passphrase(String passphrase, Supplier<Argon2> afresh) {
+    Passphrase(String passphrase, Supplier<Argon2> newParameters) {
         if (!isLongEnough(passphrase)) {
-            throw new UserError("The state passphrase is too short: it must have at least " + SHORTEST + " characters. Run `openssl rand -base64 24` to generate one.");
+            throw new UserError("The state passphrase is too short: it must have at least " + MIN_LENGTH + " characters. Run `openssl rand -base64 24` to generate one.");
         }
         this.passphrase = passphrase.getBytes(StandardCharsets.UTF_8);
-        this.afresh = afresh;
+        this.newParameters = newParameters;
     }
 
     /** Returns whether a passphrase has the minimum length. */
     public static boolean isLongEnough(String passphrase) {
-        return passphrase.codePointCount(0, passphrase.length()) >= SHORTEST;
+        return passphrase.codePointCount(0, passphrase.length()) >= MIN_LENGTH;
     }
 
     @Override
-    public synchronized Wrapping forWriting() {
-        Argon2 parameters = current.orElseGet(afresh);
-        current = Optional.of(parameters);
+    public synchronized WrappingKey keyForWriting() {
+        Argon2 parameters = currentParameters.orElseGet(newParameters);
+        currentParameters = Optional.of(parameters);
         ObjectNode description = JsonNodeFactory.instance.objectNode();
-        description.set(KIND, parameters.description());
-        return new Wrapping(description, key(parameters));
+        description.set(KIND, parameters.toJson());
+        return new WrappingKey(description, deriveKey(parameters));
     }
 
     @Override
-    public synchronized Optional<SecretKey> forReading(JsonNode description) {
-        JsonNode asked = description.path(KIND);
-        if (!asked.isObject()) {
+    public synchronized Optional<SecretKey> keyForReading(JsonNode description) {
+        JsonNode storedParameters = description.path(KIND);
+        if (!storedParameters.isObject()) {
             return Optional.empty();
         }
-        Argon2 parameters = Argon2.read(asked);
-        SecretKey key = key(parameters);
-        current = Optional.of(parameters);
+        Argon2 parameters = Argon2.fromJson(storedParameters);
+        SecretKey key = deriveKey(parameters);
+        currentParameters = Optional.of(parameters);
         return Optional.of(key);
     }
 
-    private SecretKey key(Argon2 parameters) {
-        return made.computeIfAbsent(parameters.toString(), _ -> parameters.key(passphrase));
+    private SecretKey deriveKey(Argon2 parameters) {
+        return derivedKeys.computeIfAbsent(parameters.toString(), _ -> parameters.deriveKey(passphrase));
     }
 
     /** Reveals nothing about the passphrase. */

@@ -32,9 +32,9 @@ public final class AtomicFile {
                 stream.getFD().sync();
             }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            forceFolderOf(file);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot write " + file + ": " + failed.getMessage(), failed);
+            syncParentDirectory(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write " + file + ": " + e.getMessage(), e);
         }
     }
 
@@ -43,11 +43,11 @@ public final class AtomicFile {
      * returned stream.
      */
     public static FileOutputStream create(Path file) throws IOException {
-        Files.createFile(file, ownersOnly(file));
+        Files.createFile(file, ownerOnlyPermissions(file));
         return new FileOutputStream(file.toFile());
     }
 
-    private static FileAttribute<?>[] ownersOnly(Path file) {
+    private static FileAttribute<?>[] ownerOnlyPermissions(Path file) {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(
@@ -57,11 +57,11 @@ public final class AtomicFile {
     }
 
     /** Syncs the directory that contains a file, even if the current thread is interrupted. */
-    public static void forceFolderOf(Path file) throws IOException {
-        Path folder = file.toAbsolutePath().getParent();
+    public static void syncParentDirectory(Path file) throws IOException {
+        Path directory = file.toAbsolutePath().getParent();
         // Only a channel can sync a directory, and a pending interrupt would close it first.
         boolean interrupted = Thread.interrupted();
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         } finally {
             if (interrupted) {

@@ -13,13 +13,13 @@ public final class CanonicalText {
     private CanonicalText() {}
 
     /** Renders secrets in plaintext. The caller must hash the result and discard it. */
-    static String revealing(Value value) {
-        return written(value, new ValueJsonWriter(new Revealed()));
+    static String withPlaintextSecrets(Value value) {
+        return render(value, new ValueJsonWriter(new PlaintextSecretWriter()));
     }
 
     /** Renders secrets as their digests. */
-    public static String masking(Value value, SecretDigest digests) {
-        return written(value, new ValueJsonWriter((secret, json) -> {
+    public static String withMaskedSecrets(Value value, SecretDigest digests) {
+        return render(value, new ValueJsonWriter((secret, json) -> {
             json.writeStartObject();
             json.writeStringProperty(
                     "$secret", digests.of(secret instanceof Value.Secret(Value inner, var _) ? inner : secret));
@@ -28,11 +28,11 @@ public final class CanonicalText {
     }
 
     /** Renders secrets as they are stored: as digest and source. */
-    static String stored(Value value, SecretDigest digests) {
-        return written(value, ValueJsonWriter.stored(digests));
+    static String asStored(Value value, SecretDigest digests) {
+        return render(value, ValueJsonWriter.forStorage(digests));
     }
 
-    private static String written(Value value, ValueJsonWriter writer) {
+    private static String render(Value value, ValueJsonWriter writer) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
             writer.write(value, json);
@@ -40,7 +40,7 @@ public final class CanonicalText {
         return text.toString();
     }
 
-    private record Revealed() implements ValueJsonWriter.Secrets {
+    private record PlaintextSecretWriter() implements ValueJsonWriter.SecretWriter {
         @Override
         public void write(Value secret, JsonGenerator json) {
             switch (secret) {

@@ -13,33 +13,33 @@ import tools.jackson.databind.node.ObjectNode;
  * of the version and the content, and the content itself. Whitespace does not affect the checksum. In format 1, the
  * checksum covered only the content.
  *
- * @param content the key of the content, such as {@code state} or {@code plan}
- * @param upgrades one migration for each older format, in order
+ * @param contentKey the key of the content, such as {@code state} or {@code plan}
+ * @param migrations one migration for each older format, in order
  * @param remedy the advice to print if such a file is damaged
  */
-public record ChecksummedDocument(String content, List<FormatMigration> upgrades, String remedy) {
+public record ChecksummedDocument(String contentKey, List<FormatMigration> migrations, String remedy) {
     public ChecksummedDocument {
-        upgrades = List.copyOf(upgrades);
+        migrations = List.copyOf(migrations);
     }
 
     /** Returns the newest supported format, which is the one that skep writes. */
     public int version() {
-        return upgrades.size() + 1;
+        return migrations.size() + 1;
     }
 
     /** Serializes a record as the bytes of a file. */
-    public byte[] write(Object record, StoredJson form) {
-        JsonNode body = form.tree(record);
+    public byte[] write(Object record, StoredJson json) {
+        JsonNode body = json.toTree(record);
         ObjectNode document = JsonNodeFactory.instance.objectNode();
         document.put("format_version", version());
-        document.put("checksum", checksum(version(), form.text(body)));
-        document.set(content, body);
-        return (form.readable(document) + "\n").getBytes(StandardCharsets.UTF_8);
+        document.put("checksum", checksum(version(), json.toJson(body)));
+        document.set(contentKey, body);
+        return (json.toPrettyJson(document) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns the checksum that {@link #write} stores for a record. */
-    public String checksum(Object record, StoredJson form) {
-        return checksum(version(), form.text(record));
+    public String checksum(Object record, StoredJson json) {
+        return checksum(version(), json.toJson(record));
     }
 
     /**
@@ -47,51 +47,51 @@ public record ChecksummedDocument(String content, List<FormatMigration> upgrades
      *
      * @throws UserError naming the file, if it is damaged or has a newer format
      */
-    public <T> T read(byte[] bytes, String file, Class<T> type, StoredJson form) {
+    public <T> T read(byte[] bytes, String file, Class<T> type, StoredJson json) {
         if (bytes.length == 0) {
-            throw damaged(file, "it is empty");
+            throw damagedError(file, "it is empty");
         }
-        JsonNode document = parsed(bytes, file, form);
-        int format = format(document, file);
-        JsonNode body = document.path(content);
-        if (!document.path("checksum").asString("").equals(checksum(format, form.text(body))) || document.size() != 3) {
-            throw damaged(file, "its checksum does not match its content");
+        JsonNode document = parse(bytes, file, json);
+        int format = readFormatVersion(document, file);
+        JsonNode body = document.path(contentKey);
+        if (!document.path("checksum").asString("").equals(checksum(format, json.toJson(body))) || document.size() != 3) {
+            throw damagedError(file, "its checksum does not match its content");
         }
         try {
-            FormatMigration.toNewest(body, format, upgrades);
-            return form.read(body, type);
-        } catch (JacksonException wrong) {
+            FormatMigration.migrateToLatest(body, format, migrations);
+            return json.read(body, type);
+        } catch (JacksonException e) {
             throw new UserError(
-                    "Cannot read " + file + ": " + wrong.getOriginalMessage()
+                    "Cannot read " + file + ": " + e.getOriginalMessage()
                             + ". Was it written by another version of skep?",
-                    wrong);
+                    e);
         }
     }
 
-    private int format(JsonNode document, String file) {
+    private int readFormatVersion(JsonNode document, String file) {
         JsonNode format = document.path("format_version");
         if (!format.isIntegralNumber() || !format.canConvertToInt() || format.intValue() < 1) {
-            throw damaged(file, "it has no format_version");
+            throw damagedError(file, "it has no format_version");
         } else if (format.intValue() > version()) {
             throw new NewerFormatException(file + " was written by a newer skep (format " + format.intValue() + "; this version supports " + version() + "). Nothing was changed. Upgrade skep.");
         }
         return format.intValue();
     }
 
-    private JsonNode parsed(byte[] bytes, String file, StoredJson form) {
+    private JsonNode parse(byte[] bytes, String file, StoredJson json) {
         try {
-            return form.parse(new String(bytes, StandardCharsets.UTF_8));
-        } catch (JacksonException torn) {
-            throw damaged(file, "it is truncated or is not valid JSON");
+            return json.parse(new String(bytes, StandardCharsets.UTF_8));
+        } catch (JacksonException e) {
+            throw damagedError(file, "it is truncated or is not valid JSON");
         }
     }
 
-    private UserError damaged(String file, String why) {
-        return new UserError(file + " is damaged: " + why + ". " + remedy);
+    private UserError damagedError(String file, String reason) {
+        return new UserError(file + " is damaged: " + reason + ". " + remedy);
     }
 
     private String checksum(int format, String body) {
-        String summed = format > 1 ? "{\"format_version\":" + format + ",\"" + content + "\":" + body + "}" : body;
-        return "sha256:" + Sha256.hex(summed.getBytes(StandardCharsets.UTF_8));
+        String input = format > 1 ? "{\"format_version\":" + format + ",\"" + contentKey + "\":" + body + "}" : body;
+        return "sha256:" + Sha256.hex(input.getBytes(StandardCharsets.UTF_8));
     }
 }

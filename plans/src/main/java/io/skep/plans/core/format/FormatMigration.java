@@ -21,11 +21,11 @@ public interface FormatMigration {
     /**
      * Converts content to the newest format, in place. Content that is not an object is left for the reader to reject.
      *
-     * @param steps all migrations, starting at format 1
+     * @param migrations all migrations, starting at format 1
      */
-    static void toNewest(JsonNode content, int format, List<FormatMigration> steps) {
+    static void migrateToLatest(JsonNode content, int format, List<FormatMigration> migrations) {
         if (content instanceof ObjectNode object) {
-            steps.subList(format - 1, steps.size()).forEach(step -> step.upgrade(object));
+            migrations.subList(format - 1, migrations.size()).forEach(migration -> migration.upgrade(object));
         }
     }
 }

@@ -17,12 +17,12 @@ import javax.crypto.spec.PBEKeySpec;
  * <p>Thread-safe. Each distinct digest is computed once.
  */
 public final class SecretDigest {
-    private static final int ROUNDS = 20_000;
+    private static final int ITERATIONS = 20_000;
     private static final int BITS = 256;
 
     private final byte[] salt;
     /** A process-wide cache, keyed by a hash of salt and content, because deriving a digest is deliberately slow. */
-    private static final Map<String, String> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<String, String> CACHE = new ConcurrentHashMap<>();
 
     private final String lineage;
 
@@ -33,31 +33,31 @@ public final class SecretDigest {
 
     /** Returns the hex digest of a value. For a secret that was read from a file, this is the stored digest. */
     public String of(Value value) {
-        return value instanceof Masked masked ? masked.digest() : derived(CanonicalText.revealing(value));
+        return value instanceof Masked masked ? masked.digest() : deriveCached(CanonicalText.withPlaintextSecrets(value));
     }
 
     /**
      * Returns whether two values have the same stored form. Secrets are compared by digest and source, whether they are
      * in plaintext or were read from a file. The source matters because it is used to resolve the secret later.
      */
-    public boolean same(Value before, Value after) {
-        return CanonicalText.stored(before, this).equals(CanonicalText.stored(after, this));
+    public boolean isSameWhenStored(Value before, Value after) {
+        return CanonicalText.asStored(before, this).equals(CanonicalText.asStored(after, this));
     }
 
-    private String derived(String content) {
+    private String deriveCached(String content) {
         String key = Sha256.hex((lineage + "\n" + content).getBytes(StandardCharsets.UTF_8));
-        return KNOWN.computeIfAbsent(key, _ -> derive(content));
+        return CACHE.computeIfAbsent(key, _ -> derive(content));
     }
 
     private String derive(String content) {
         try {
-            PBEKeySpec key = new PBEKeySpec(content.toCharArray(), salt, ROUNDS, BITS);
+            PBEKeySpec key = new PBEKeySpec(content.toCharArray(), salt, ITERATIONS, BITS);
             byte[] digest = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
                     .generateSecret(key)
                     .getEncoded();
             return HexFormat.of().formatHex(digest);
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java platform supports PBKDF2WithHmacSHA256", impossible);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform supports PBKDF2WithHmacSHA256", e);
         }
     }
 }

@@ -42,7 +42,7 @@ import tools.jackson.databind.module.SimpleModule;
  * is renamed keeps its stored name with {@code @JsonProperty}; {@code StoredNamesTest} fails if a stored name changes.
  */
 public final class StoredJson {
-    private static final int LONGEST_NUMBER = 100_000;
+    private static final int MAX_NUMBER_LENGTH = 100_000;
 
     /** Mappers cached by their step types, so that Jackson introspects each record once instead of once per apply. */
     private static final Map<SortedMap<String, Class<? extends Step>>, JsonMapper> MAPPERS = new ConcurrentHashMap<>();
@@ -52,31 +52,31 @@ public final class StoredJson {
 
     /** Creates a codec that writes secrets as the given digests and supports the steps of the given resource types. */
     public StoredJson(SecretDigest digests, ResourceTypes types) {
-        mapper = MAPPERS.computeIfAbsent(types.acts(), StoredJson::mapper);
-        writer = mapper.writer().withAttribute(ValueJsonWriter.class, ValueJsonWriter.stored(digests));
+        mapper = MAPPERS.computeIfAbsent(types.stepClasses(), StoredJson::createMapper);
+        writer = mapper.writer().withAttribute(ValueJsonWriter.class, ValueJsonWriter.forStorage(digests));
     }
 
-    private static JsonMapper mapper(SortedMap<String, Class<? extends Step>> acts) {
-        SimpleModule words = new SimpleModule("skep");
-        words.addSerializer(Value.class, new DigestingWriter());
-        addReaders(words);
-        words.addSerializer(Address.class, new AddressWriter()).addDeserializer(Address.class, new AddressReader());
-        words.addKeySerializer(Address.class, new AddressKeyWriter())
+    private static JsonMapper createMapper(SortedMap<String, Class<? extends Step>> stepClasses) {
+        SimpleModule module = new SimpleModule("skep");
+        module.addSerializer(Value.class, new DigestingWriter());
+        addReaders(module);
+        module.addSerializer(Address.class, new AddressWriter()).addDeserializer(Address.class, new AddressReader());
+        module.addKeySerializer(Address.class, new AddressKeyWriter())
                 .addKeyDeserializer(Address.class, new AddressKeyReader());
         JsonFactory json = JsonFactory.builder()
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .streamReadConstraints(StreamReadConstraints.builder()
-                        .maxNumberLength(LONGEST_NUMBER)
+                        .maxNumberLength(MAX_NUMBER_LENGTH)
                         .maxStringLength(Integer.MAX_VALUE)
                         .build())
                 .build();
         return JsonMapper.builder(json)
-                .addModule(words)
-                .addMixIn(Step.class, Named.class)
-                .addMixIn(Change.class, Named.class)
-                .addMixIn(JournalEntry.class, Named.class)
-                .registerSubtypes(names(acts))
-                .changeDefaultVisibility(old -> old.withFieldVisibility(Visibility.ANY)
+                .addModule(module)
+                .addMixIn(Step.class, TypeNameMixIn.class)
+                .addMixIn(Change.class, TypeNameMixIn.class)
+                .addMixIn(JournalEntry.class, TypeNameMixIn.class)
+                .registerSubtypes(namedTypes(stepClasses))
+                .changeDefaultVisibility(visibility -> visibility.withFieldVisibility(Visibility.ANY)
                         .withGetterVisibility(Visibility.NONE)
                         .withIsGetterVisibility(Visibility.NONE))
                 .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
@@ -91,17 +91,17 @@ public final class StoredJson {
     }
 
     /** Serializes a record on a single line. */
-    public String text(Object content) {
+    public String toJson(Object content) {
         return writer.writeValueAsString(content);
     }
 
     /** Serializes a record with indentation, for people to read. */
-    public String readable(Object content) {
+    public String toPrettyJson(Object content) {
         return writer.withDefaultPrettyPrinter().writeValueAsString(content);
     }
 
     /** Converts a record to a JSON tree. */
-    public JsonNode tree(Object content) {
+    public JsonNode toTree(Object content) {
         return writer.valueToTree(content);
     }
 
@@ -109,38 +109,38 @@ public final class StoredJson {
     public JsonNode parse(String text) {
         try {
             return mapper.readTree(text);
-        } catch (NumberFormatException beyondAllMeasure) {
+        } catch (NumberFormatException e) {
             // Jackson does not wrap this exception when an exponent has too many digits.
-            throw new StreamConstraintsException("a number is too large: " + beyondAllMeasure.getMessage());
+            throw new StreamConstraintsException("a number is too large: " + e.getMessage());
         }
     }
 
     /** Converts a JSON tree to a record. */
-    public <T> T read(JsonNode tree, Class<T> form) {
-        return mapper.treeToValue(tree, form);
+    public <T> T read(JsonNode tree, Class<T> type) {
+        return mapper.treeToValue(tree, type);
     }
 
-    private static NamedType[] names(SortedMap<String, Class<? extends Step>> acts) {
-        return Stream.concat(acts.entrySet().stream(), StoredTypeNames.BUILT_IN.entrySet().stream())
-                .map(named -> new NamedType(named.getValue(), named.getKey()))
+    private static NamedType[] namedTypes(SortedMap<String, Class<? extends Step>> stepClasses) {
+        return Stream.concat(stepClasses.entrySet().stream(), StoredTypeNames.BUILT_IN.entrySet().stream())
+                .map(entry -> new NamedType(entry.getValue(), entry.getKey()))
                 .toArray(NamedType[]::new);
     }
 
-    private static void addReaders(SimpleModule words) {
-        words.addDeserializer(Value.class, new ValueJsonReader<>(Value.class));
-        words.addDeserializer(Value.Text.class, new ValueJsonReader<>(Value.Text.class));
-        words.addDeserializer(Value.Numeric.class, new ValueJsonReader<>(Value.Numeric.class));
-        words.addDeserializer(Value.Bool.class, new ValueJsonReader<>(Value.Bool.class));
-        words.addDeserializer(Value.Nothing.class, new ValueJsonReader<>(Value.Nothing.class));
-        words.addDeserializer(Value.Items.class, new ValueJsonReader<>(Value.Items.class));
-        words.addDeserializer(Value.Unique.class, new ValueJsonReader<>(Value.Unique.class));
-        words.addDeserializer(Value.Entries.class, new ValueJsonReader<>(Value.Entries.class));
-        words.addDeserializer(Value.Later.class, new ValueJsonReader<>(Value.Later.class));
-        words.addDeserializer(Value.Masked.class, new ValueJsonReader<>(Value.Masked.class));
+    private static void addReaders(SimpleModule module) {
+        module.addDeserializer(Value.class, new ValueJsonReader<>(Value.class));
+        module.addDeserializer(Value.Text.class, new ValueJsonReader<>(Value.Text.class));
+        module.addDeserializer(Value.Numeric.class, new ValueJsonReader<>(Value.Numeric.class));
+        module.addDeserializer(Value.Bool.class, new ValueJsonReader<>(Value.Bool.class));
+        module.addDeserializer(Value.Nothing.class, new ValueJsonReader<>(Value.Nothing.class));
+        module.addDeserializer(Value.Items.class, new ValueJsonReader<>(Value.Items.class));
+        module.addDeserializer(Value.Unique.class, new ValueJsonReader<>(Value.Unique.class));
+        module.addDeserializer(Value.Entries.class, new ValueJsonReader<>(Value.Entries.class));
+        module.addDeserializer(Value.Later.class, new ValueJsonReader<>(Value.Later.class));
+        module.addDeserializer(Value.Masked.class, new ValueJsonReader<>(Value.Masked.class));
     }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
-    private interface Named {}
+    private interface TypeNameMixIn {}
 
     /** Writes a value using the secret digests of the state that it belongs to. */
     private static final class DigestingWriter extends ValueSerializer<Value> {
@@ -163,8 +163,8 @@ public final class StoredJson {
             String text = json.getValueAsString("");
             try {
                 return Address.parse(text);
-            } catch (IllegalArgumentException wrong) {
-                return context.reportInputMismatch(Address.class, "%s", wrong.getMessage());
+            } catch (IllegalArgumentException e) {
+                return context.reportInputMismatch(Address.class, "%s", e.getMessage());
             }
         }
     }

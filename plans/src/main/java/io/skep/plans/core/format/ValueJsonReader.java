@@ -21,31 +21,31 @@ import tools.jackson.databind.ValueDeserializer;
  * expected.
  */
 final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
-    private static final int DEEPEST = 200;
+    private static final int MAX_DEPTH = 200;
 
-    private final Class<V> form;
+    private final Class<V> type;
 
-    ValueJsonReader(Class<V> form) {
-        this.form = form;
+    ValueJsonReader(Class<V> type) {
+        this.type = type;
     }
 
     @Override
     public V deserialize(JsonParser json, DeserializationContext context) {
         try {
             Value value = read(json.readValueAsTree());
-            return form.isInstance(value)
-                    ? form.cast(value)
-                    : context.reportInputMismatch(form, "expected a value of type %s", form.getSimpleName());
-        } catch (IllegalArgumentException wrong) {
-            return context.reportInputMismatch(form, "%s", wrong.getMessage());
+            return type.isInstance(value)
+                    ? type.cast(value)
+                    : context.reportInputMismatch(type, "expected a value of type %s", type.getSimpleName());
+        } catch (IllegalArgumentException e) {
+            return context.reportInputMismatch(type, "%s", e.getMessage());
         }
     }
 
     @Override
     public V getNullValue(DeserializationContext context) {
-        return form.isInstance(Value.NOTHING)
-                ? form.cast(Value.NOTHING)
-                : context.reportInputMismatch(form, "expected a value of type %s, not null", form.getSimpleName());
+        return type.isInstance(Value.NOTHING)
+                ? type.cast(Value.NOTHING)
+                : context.reportInputMismatch(type, "expected a value of type %s, not null", type.getSimpleName());
     }
 
     /**
@@ -54,11 +54,11 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
      * @throws IllegalArgumentException if the tree does not represent a value
      */
     static Value read(JsonNode node) {
-        return read(node, DEEPEST);
+        return read(node, MAX_DEPTH);
     }
 
-    private static Value read(JsonNode node, int depth) {
-        require(depth > 0, "a value is nested deeper than " + DEEPEST + " levels");
+    private static Value read(JsonNode node, int remainingDepth) {
+        require(remainingDepth > 0, "a value is nested deeper than " + MAX_DEPTH + " levels");
         if (node.isString()) {
             return new Value.Text(node.stringValue());
         } else if (node.isNumber()) {
@@ -69,31 +69,31 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
             return Value.NOTHING;
         } else if (node.isArray()) {
             List<Value> items = new ArrayList<>();
-            node.forEach(item -> items.add(read(item, depth - 1)));
+            node.forEach(item -> items.add(read(item, remainingDepth - 1)));
             return new Value.Items(items);
         }
         require(node.isObject(), "a value cannot be written as " + node.getNodeType());
-        String only = node.size() == 1 ? node.propertyNames().iterator().next() : "";
-        JsonNode inner = node.path(only);
-        return switch (only) {
-            case "$set" -> set(inner);
-            case "$later" -> later(inner, depth);
-            case "$secret" -> new Masked(text(inner, "digest"), source(inner, 3, depth));
-            default -> entries(node, depth);
+        String onlyKey = node.size() == 1 ? node.propertyNames().iterator().next() : "";
+        JsonNode inner = node.path(onlyKey);
+        return switch (onlyKey) {
+            case "$set" -> readSet(inner);
+            case "$later" -> readDeferred(inner, remainingDepth);
+            case "$secret" -> new Masked(readString(inner, "digest"), readSource(inner, 3, remainingDepth));
+            default -> readEntries(node, remainingDepth);
         };
     }
 
-    private static Entries entries(JsonNode node, int depth) {
+    private static Entries readEntries(JsonNode node, int remainingDepth) {
         require(node.isObject(), "expected a map");
         TreeMap<String, Value> entries = new TreeMap<>();
         node.forEachEntry((key, inner) -> {
             require(!key.startsWith("$") || key.startsWith("$$"), "unknown value type: " + key);
-            entries.put(key.startsWith("$") ? key.substring(1) : key, read(inner, depth - 1));
+            entries.put(key.startsWith("$") ? key.substring(1) : key, read(inner, remainingDepth - 1));
         });
         return new Entries(entries);
     }
 
-    private static Unique set(JsonNode members) {
+    private static Unique readSet(JsonNode members) {
         require(members.isArray(), "$set must be a list");
         TreeSet<String> texts = new TreeSet<>();
         for (JsonNode member : members) {
@@ -103,7 +103,7 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
         return new Unique(texts);
     }
 
-    private static Later later(JsonNode node, int depth) {
+    private static Later readDeferred(JsonNode node, int remainingDepth) {
         JsonNode list = node.path("origins");
         require(list.isArray(), "$later has no origins");
         TreeSet<Origin> origins = new TreeSet<>();
@@ -113,22 +113,22 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
                     "$later has an invalid origin");
             origins.add(new Origin(pair.path(0).stringValue(), pair.path(1).stringValue()));
         }
-        return new Later(source(node, 3, depth), origins);
+        return new Later(readSource(node, 3, remainingDepth), origins);
     }
 
-    private static Source source(JsonNode node, int size, int depth) {
-        require(node.size() == size, "$later or $secret has missing or unexpected keys");
-        return new Source(text(node, "expression"), entries(node.path("captured"), depth - 1));
+    private static Source readSource(JsonNode node, int expectedKeyCount, int remainingDepth) {
+        require(node.size() == expectedKeyCount, "$later or $secret has missing or unexpected keys");
+        return new Source(readString(node, "expression"), readEntries(node.path("captured"), remainingDepth - 1));
     }
 
-    private static String text(JsonNode node, String key) {
+    private static String readString(JsonNode node, String key) {
         require(node.path(key).isString(), key + " must be a string");
         return node.path(key).stringValue();
     }
 
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
         }
     }
 }

@@ -23,22 +23,22 @@ import tools.jackson.databind.ValueSerializer;
  * {@code $} is escaped with another {@code $}.
  */
 final class ValueJsonWriter extends ValueSerializer<Value> {
-    private static final int PLAIN_DIGITS = 40;
+    private static final int MAX_PLAIN_SCALE = 40;
 
-    private final Secrets secrets;
+    private final SecretWriter secretWriter;
 
     /** Decides how a {@link Secret} or {@link Masked} value is written. */
-    interface Secrets {
+    interface SecretWriter {
         void write(Value secret, JsonGenerator json);
     }
 
-    ValueJsonWriter(Secrets secrets) {
-        this.secrets = secrets;
+    ValueJsonWriter(SecretWriter secretWriter) {
+        this.secretWriter = secretWriter;
     }
 
     /** Returns a writer that writes secrets as digest and source. */
-    static ValueJsonWriter stored(SecretDigest digests) {
-        return new ValueJsonWriter(new Digested(digests));
+    static ValueJsonWriter forStorage(SecretDigest digests) {
+        return new ValueJsonWriter(new DigestSecretWriter(digests));
     }
 
     @Override
@@ -51,8 +51,8 @@ final class ValueJsonWriter extends ValueSerializer<Value> {
             case Text(String text) -> json.writeString(text);
             case Numeric number
             when number.whole().isPresent() -> json.writeNumber(number.whole().getAsLong());
-            case Numeric number -> json.writeNumber(shortest(number.number()));
-            case Bool(boolean truth) -> json.writeBoolean(truth);
+            case Numeric number -> json.writeNumber(normalizeNotation(number.number()));
+            case Bool(boolean flag) -> json.writeBoolean(flag);
             case Nothing _ -> json.writeNull();
             case Items(var items) -> {
                 json.writeStartArray();
@@ -82,8 +82,8 @@ final class ValueJsonWriter extends ValueSerializer<Value> {
                 json.writeEndObject();
                 json.writeEndObject();
             }
-            case Secret secret -> secrets.write(secret, json);
-            case Masked masked -> secrets.write(masked, json);
+            case Secret secret -> secretWriter.write(secret, json);
+            case Masked masked -> secretWriter.write(masked, json);
         }
     }
 
@@ -103,12 +103,12 @@ final class ValueJsonWriter extends ValueSerializer<Value> {
     }
 
     /** Uses plain notation for ordinary numbers only, so that 1E+1000000 does not expand to a million digits. */
-    private static BigDecimal shortest(BigDecimal number) {
-        boolean ordinary = Math.abs((long) number.scale()) <= PLAIN_DIGITS;
+    private static BigDecimal normalizeNotation(BigDecimal number) {
+        boolean ordinary = Math.abs((long) number.scale()) <= MAX_PLAIN_SCALE;
         return ordinary ? new BigDecimal(number.toPlainString()) : number;
     }
 
-    private record Digested(SecretDigest digests) implements Secrets {
+    private record DigestSecretWriter(SecretDigest digests) implements SecretWriter {
         @Override
         public void write(Value secret, JsonGenerator json) {
             switch (secret) {

@@ -28,26 +28,26 @@ public record KeyBundle(String lineage, SortedMap<String, String> files) {
 
     /** Encrypts the bundle. */
     public byte[] encrypt(StateEncryption encryption) {
-        if (!encryption.seals()) {
+        if (!encryption.isEnabled()) {
             throw new IllegalStateException("keys are never stored unencrypted");
         }
-        return encryption.sealed(new EncryptionContext(DOCUMENT.content(), lineage, 0), DOCUMENT.write(this, form()));
+        return encryption.encrypt(new EncryptionContext(DOCUMENT.contentKey(), lineage, 0), DOCUMENT.write(this, json()));
     }
 
     /** Decrypts a bundle. Fails with {@link UserError} if it is damaged, unencrypted, or encrypted with another key. */
     public static KeyBundle decrypt(byte[] bytes, String name, StateEncryption encryption) {
-        if (!StateEncryption.isSealed(new String(bytes, StandardCharsets.UTF_8))) {
+        if (!StateEncryption.isEncrypted(new String(bytes, StandardCharsets.UTF_8))) {
             throw new UserError(name + " is not encrypted, so skep did not write it.");
         }
-        byte[] document = encryption.opened(DOCUMENT.content(), bytes, name);
-        KeyBundle bundle = DOCUMENT.read(document, name, KeyBundle.class, form());
+        byte[] document = encryption.decrypt(DOCUMENT.contentKey(), bytes, name);
+        KeyBundle bundle = DOCUMENT.read(document, name, KeyBundle.class, json());
         if (!bundle.files.keySet().stream().allMatch(KeyDirectory::isKeyFile)) {
             throw new UserError(name + " lists a file outside the directories keys and tls.");
         }
         return bundle;
     }
 
-    private static StoredJson form() {
+    private static StoredJson json() {
         return new StoredJson(new SecretDigest(""), new ResourceTypes(List.of()));
     }
 

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param path the workspace's data directory
  */
 public record KeyDirectory(Path path) {
-    private static final String SYNCED = "keys.synced";
+    private static final String SYNCED_FILE = "keys.synced";
 
     /** Matches only the names that skep generates, so a user's own key in these directories is never uploaded. */
     static boolean isKeyFile(String name) {
@@ -47,15 +47,15 @@ public record KeyDirectory(Path path) {
     private void collect(String name, SortedMap<String, String> files) {
         Path file = path.resolve(name);
         if (isKeyFile(name)) {
-            text(file).ifPresent(content -> files.put(name, content));
+            readIfExists(file).ifPresent(content -> files.put(name, content));
         } else if (name.chars().filter(each -> each == '/').count() < 2 && Files.isDirectory(file)) {
-            children(file).forEach(child -> collect(name + "/" + child.getFileName(), files));
+            listChildren(file).forEach(child -> collect(name + "/" + child.getFileName(), files));
         }
     }
 
     /** Returns the file versions that were last synchronized, for {@link #restore}. */
-    public Set<String> synced() {
-        return text(path.resolve(SYNCED)).orElse("").lines().collect(Collectors.toSet());
+    public Set<String> syncedVersions() {
+        return readIfExists(path.resolve(SYNCED_FILE)).orElse("").lines().collect(Collectors.toSet());
     }
 
     /** Records that the backend has this bundle. */
@@ -63,15 +63,15 @@ public record KeyDirectory(Path path) {
         String lines = bundle.files().entrySet().stream()
                 .map(file -> version(bundle, file.getKey(), file.getValue()) + "\n")
                 .collect(Collectors.joining());
-        if (!text(path.resolve(SYNCED)).orElse("").equals(lines)) {
-            write(SYNCED, lines);
+        if (!readIfExists(path.resolve(SYNCED_FILE)).orElse("").equals(lines)) {
+            write(SYNCED_FILE, lines);
         }
     }
 
     /**
      * Updates the files from a bundle. A file that was never synchronized is copied to {@code replaced-keys} before it is overwritten.
      *
-     * @param synced the result of {@link #synced} from before the bundle was read
+     * @param synced the result of {@link #syncedVersions} from before the bundle was read
      * @param locked whether the caller holds the state lock. Otherwise a local change may belong to a running apply, and it is kept.
      * @return warnings for the user
      */
@@ -79,14 +79,14 @@ public record KeyDirectory(Path path) {
         SortedMap<String, String> local = read();
         Stream.Builder<String> warnings = Stream.builder();
         bundle.files().forEach((name, content) -> {
-            String present = local.get(name);
-            if (present == null) {
+            String localContent = local.get(name);
+            if (localContent == null) {
                 write(name, content);
-            } else if (!present.equals(content) && (locked || !synced.contains(version(bundle, name, content)))) {
-                if (!synced.contains(version(bundle, name, present))) {
+            } else if (!localContent.equals(content) && (locked || !synced.contains(version(bundle, name, content)))) {
+                if (!synced.contains(version(bundle, name, localContent))) {
                     String copy =
-                            "replaced-keys/" + name + "." + digest(present).substring(0, 8);
-                    write(copy, present);
+                            "replaced-keys/" + name + "." + digest(localContent).substring(0, 8);
+                    write(copy, localContent);
                     warnings.add(path.resolve(name) + " differed from the one stored with the state and was replaced."
                             + " The previous file is " + path.resolve(copy) + ".");
                 }
@@ -128,41 +128,41 @@ public record KeyDirectory(Path path) {
             GeneratedKeys.keepOutOfGit(path);
             AtomicFile.write(temporary, content.getBytes(StandardCharsets.UTF_8));
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            AtomicFile.forceFolderOf(file);
-        } catch (IOException failed) {
-            throw failure("write", file, failed);
+            AtomicFile.syncParentDirectory(file);
+        } catch (IOException e) {
+            throw failure("write", file, e);
         }
     }
 
     private void delete(Path file) {
         try {
             Files.deleteIfExists(file);
-        } catch (IOException failed) {
-            throw failure("delete", file, failed);
+        } catch (IOException e) {
+            throw failure("delete", file, e);
         }
         Path directory = file.getParent();
-        if (directory != null && !directory.equals(path) && children(directory).isEmpty()) {
+        if (directory != null && !directory.equals(path) && listChildren(directory).isEmpty()) {
             delete(directory);
         }
     }
 
-    private static Optional<String> text(Path file) {
+    private static Optional<String> readIfExists(Path file) {
         try {
             return Optional.of(Files.readString(file));
         } catch (NoSuchFileException absent) {
             return Optional.empty();
-        } catch (IOException failed) {
-            throw failure("read", file, failed);
+        } catch (IOException e) {
+            throw failure("read", file, e);
         }
     }
 
-    private static List<Path> children(Path directory) {
+    private static List<Path> listChildren(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
         } catch (NoSuchFileException removedMeanwhile) {
             return List.of();
-        } catch (IOException failed) {
-            throw failure("list", directory, failed);
+        } catch (IOException e) {
+            throw failure("list", directory, e);
         }
     }
 

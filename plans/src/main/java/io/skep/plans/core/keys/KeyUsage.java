@@ -11,5 +11,5 @@ public interface KeyUsage {
      * Returns whether a resource still needs a file, given by its name in a {@link KeyBundle}. Such a file is never
      * deleted from the backend.
      */
-    boolean needs(State state, String file);
+    boolean isInUse(State state, String file);
 }

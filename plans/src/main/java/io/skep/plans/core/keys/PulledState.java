@@ -16,29 +16,29 @@ import tools.jackson.databind.node.ObjectNode;
  * @param keys the encrypted {@link KeyBundle}, if the state has one
  */
 public record PulledState(String snapshot, Optional<String> keys) {
-    private static final String KEYS = "encrypted_keys";
+    private static final String KEYS_FIELD = "encrypted_keys";
 
     /** Splits a document. Invalid JSON is passed on as the snapshot, whose reader reports it. */
     public static PulledState parse(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         try {
-            if (form().parse(text) instanceof ObjectNode document && document.has(KEYS)) {
-                String keys = document.remove(KEYS).asString("");
-                return new PulledState(form().text(document), Optional.of(keys));
+            if (json().parse(text) instanceof ObjectNode document && document.has(KEYS_FIELD)) {
+                String keys = document.remove(KEYS_FIELD).asString("");
+                return new PulledState(json().toJson(document), Optional.of(keys));
             }
             return new PulledState(text, Optional.empty());
-        } catch (JacksonException invalid) {
+        } catch (JacksonException e) {
             return new PulledState(text, Optional.empty());
         }
     }
 
     /** Renders the document as JSON. */
     public String text() {
-        return keys.map(each -> form().readable(((ObjectNode) form().parse(snapshot)).put(KEYS, each)) + "\n")
+        return keys.map(each -> json().toPrettyJson(((ObjectNode) json().parse(snapshot)).put(KEYS_FIELD, each)) + "\n")
                 .orElse(snapshot);
     }
 
-    private static StoredJson form() {
+    private static StoredJson json() {
         return new StoredJson(new SecretDigest(""), new ResourceTypes(List.of()));
     }
 }

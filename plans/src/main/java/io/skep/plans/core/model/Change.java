@@ -1,5 +1,6 @@
 package io.skep.plans.core.model;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
@@ -10,12 +11,12 @@ public sealed interface Change {
     Address address();
 
     /** Returns the symbol shown in plan output: one of {@code + ~ - -/+ +/- .} or a space. */
-    String sign();
+    String symbol();
 
     /** Leaves the resource unchanged. */
     record NoOp(Address address) implements Change {
         @Override
-        public String sign() {
+        public String symbol() {
             return " ";
         }
     }
@@ -26,7 +27,7 @@ public sealed interface Change {
      */
     record Create(Address address, Entries after, boolean resumed) implements Change {
         @Override
-        public String sign() {
+        public String symbol() {
             return "+";
         }
     }
@@ -38,7 +39,7 @@ public sealed interface Change {
         }
 
         @Override
-        public String sign() {
+        public String symbol() {
             return "~";
         }
     }
@@ -58,14 +59,14 @@ public sealed interface Change {
     /**
      * Destroys and recreates the resource.
      *
-     * @param createFirst whether the new instance is created before the old one is destroyed
+     * @param createBeforeDestroy whether the new instance is created before the old one is destroyed
      */
     record Replace(
             Address address,
             Entries before,
             Entries after,
             List<Difference> differences,
-            boolean createFirst,
+            @JsonProperty("createFirst") boolean createBeforeDestroy,
             Cause cause)
             implements Change {
         public Replace {
@@ -78,27 +79,27 @@ public sealed interface Change {
         }
 
         @Override
-        public String sign() {
-            return createFirst ? "+/-" : "-/+";
+        public String symbol() {
+            return createBeforeDestroy ? "+/-" : "-/+";
         }
     }
 
     /** Destroys the resource. {@code reason} explains why to the user. */
     record Delete(Address address, Entries before, String reason) implements Change {
-        /** Saved plans identify the deletion of a deposed instance by this exact text, so it must not change. */ private static final String SUPERSEDED = "another was made for it";
+        /** Saved plans identify the deletion of a deposed instance by this exact text, so it must not change. */ private static final String DEPOSED_REASON = "another was made for it";
 
         /** Creates the deletion of a deposed instance. */
-        public static Delete ofFormer(Address address, Entries before) {
-            return new Delete(address, before, SUPERSEDED);
+        public static Delete ofDeposed(Address address, Entries before) {
+            return new Delete(address, before, DEPOSED_REASON);
         }
 
         /** Returns whether this deletes a deposed instance. Its replacement may never have been created. */
-        public boolean isOfFormer() {
-            return reason.equals(SUPERSEDED);
+        public boolean isDeposed() {
+            return reason.equals(DEPOSED_REASON);
         }
 
         @Override
-        public String sign() {
+        public String symbol() {
             return "-";
         }
     }
@@ -109,7 +110,7 @@ public sealed interface Change {
      */
     record Forget(Address address, String reason) implements Change {
         @Override
-        public String sign() {
+        public String symbol() {
             return ".";
         }
     }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.model;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
@@ -8,11 +9,11 @@ import io.skep.plans.text.value.Value.Text;
 /**
  * The condition of a {@code precondition}, {@code postcondition} or {@code assert} block.
  *
- * @param holds a boolean, or a value that is not known yet
+ * @param value a boolean, or a value that is not known yet
  * @param message the error message to show if the condition is false
- * @param place the source location of the block
+ * @param location the source location of the block
  */
-public record Condition(Value holds, Value message, String place) {
+public record Condition(@JsonProperty("holds") Value value, Value message, @JsonProperty("place") String location) {
 
     /** The result of evaluating a condition. */
     public enum Verdict {
@@ -24,8 +25,8 @@ public record Condition(Value holds, Value message, String place) {
 
     /** Evaluates the condition as far as its value is known. */
     public Verdict verdict() {
-        return switch (OpaqueValues.revealed(holds)) {
-            case Bool(boolean truth) -> truth ? Verdict.HOLDS : Verdict.FAILS;
+        return switch (OpaqueValues.reveal(value)) {
+            case Bool(boolean bool) -> bool ? Verdict.HOLDS : Verdict.FAILS;
             case Text(String text) when text.equals("true") -> Verdict.HOLDS;
             case Text(String text) when text.equals("false") -> Verdict.FAILS;
             case Value.Later _ -> Verdict.UNKNOWN;
@@ -41,8 +42,8 @@ public record Condition(Value holds, Value message, String place) {
     }
 
     /** Returns the error message, or a placeholder if it is sensitive or unknown. */
-    public String text() {
-        if (OpaqueValues.hasSecret(message)) {
+    public String messageText() {
+        if (OpaqueValues.containsSecret(message)) {
             return "The error message is not shown because it contains a sensitive value.";
         }
         return message instanceof Text(String text) ? text : "The error message is not known until after apply.";

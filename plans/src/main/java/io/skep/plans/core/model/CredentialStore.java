@@ -19,5 +19,5 @@ public interface CredentialStore {
      *
      * @throws RemoteException if the store cannot be read; the message never contains any part of the credentials
      */
-    Optional<RegistryCredentials> login(String server) throws RemoteException, InterruptedException;
+    Optional<RegistryCredentials> find(String server) throws RemoteException, InterruptedException;
 }

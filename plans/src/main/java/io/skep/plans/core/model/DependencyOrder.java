@@ -19,54 +19,54 @@ import java.util.SortedSet;
  * ignored.
  *
  * @param order every resource exactly once; deterministic for the same dependencies
- * @param circle the first cycle found, such as {@code a, b, a}; the order ignores the cycle's last edge
+ * @param cycle the first cycle found, such as {@code a, b, a}; the order ignores the cycle's last edge
  */
-public record DependencyOrder(List<Address> order, Optional<List<Address>> circle) {
+public record DependencyOrder(List<Address> order, Optional<List<Address>> cycle) {
 
-    private record Frame(Address address, Iterator<Address> left) {}
+    private record Frame(Address address, Iterator<Address> remaining) {}
 
     /** Sorts resources by their dependencies. Iterative, so a long chain cannot overflow the stack. */
-    public static DependencyOrder order(SortedMap<Address, SortedSet<Address>> needs) {
-        Map<Address, SortedSet<Address>> unvisited = new HashMap<>(needs);
-        Set<Address> underWay = new HashSet<>();
-        List<Address> order = new ArrayList<>(needs.size());
-        Optional<List<Address>> circle = Optional.empty();
+    public static DependencyOrder order(SortedMap<Address, SortedSet<Address>> dependencies) {
+        Map<Address, SortedSet<Address>> unvisited = new HashMap<>(dependencies);
+        Set<Address> visiting = new HashSet<>();
+        List<Address> order = new ArrayList<>(dependencies.size());
+        Optional<List<Address>> cycle = Optional.empty();
         Deque<Frame> path = new ArrayDeque<>();
-        for (Address start : needs.keySet()) {
-            enter(start, unvisited, underWay, path);
+        for (Address start : dependencies.keySet()) {
+            enter(start, unvisited, visiting, path);
             while (!path.isEmpty()) {
                 Frame top = path.getLast();
-                if (!top.left.hasNext()) {
-                    underWay.remove(top.address);
+                if (!top.remaining.hasNext()) {
+                    visiting.remove(top.address);
                     order.add(top.address);
                     path.removeLast();
                     continue;
                 }
-                Address next = top.left.next();
-                if (underWay.contains(next) && circle.isEmpty()) {
-                    circle = Optional.of(closing(path, next));
+                Address next = top.remaining.next();
+                if (visiting.contains(next) && cycle.isEmpty()) {
+                    cycle = Optional.of(cycleEndingAt(path, next));
                 }
-                enter(next, unvisited, underWay, path);
+                enter(next, unvisited, visiting, path);
             }
         }
-        return new DependencyOrder(order, circle);
+        return new DependencyOrder(order, cycle);
     }
 
     private static void enter(
-            Address address, Map<Address, SortedSet<Address>> unvisited, Set<Address> underWay, Deque<Frame> path) {
-        SortedSet<Address> left = unvisited.remove(address);
-        if (left != null) {
-            underWay.add(address);
-            path.addLast(new Frame(address, left.iterator()));
+            Address address, Map<Address, SortedSet<Address>> unvisited, Set<Address> visiting, Deque<Frame> path) {
+        SortedSet<Address> remaining = unvisited.remove(address);
+        if (remaining != null) {
+            visiting.add(address);
+            path.addLast(new Frame(address, remaining.iterator()));
         }
     }
 
-    private static List<Address> closing(Deque<Frame> path, Address end) {
-        List<Address> circle = new ArrayList<>(path.stream()
+    private static List<Address> cycleEndingAt(Deque<Frame> path, Address end) {
+        List<Address> cycle = new ArrayList<>(path.stream()
                 .map(Frame::address)
-                .dropWhile(each -> !each.equals(end))
+                .dropWhile(address -> !address.equals(end))
                 .toList());
-        circle.add(end);
-        return circle;
+        cycle.add(end);
+        return cycle;
     }
 }

@@ -25,7 +25,7 @@ public record DeposedStep(Address address, Step step) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, UserError, InterruptedException {
-        return step.run(world);
+    public Entries run(ApplyContext context) throws RemoteException, UserError, InterruptedException {
+        return step.run(context);
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.model;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.text.value.Value;
 
 /**
@@ -8,6 +9,6 @@ import io.skep.plans.text.value.Value;
  * @param path the attribute's path, such as {@code update.delay} or {@code labels["size"]}
  * @param before the old value, or {@link Value#NOTHING} if it was absent
  * @param after the new value, or {@link Value#NOTHING} if it will be absent
- * @param replaces whether the change forces replacement of the resource
+ * @param forcesReplacement whether the change forces replacement of the resource
  */
-public record Difference(String path, Value before, Value after, boolean replaces) {}
+public record Difference(String path, Value before, Value after, @JsonProperty("replaces") boolean forcesReplacement) {}

@@ -11,22 +11,22 @@ import java.util.List;
  * @param preventDestroy whether a plan that destroys the resource is rejected: a boolean, or a value that is not known
  *     yet
  * @param ignoresAll whether all changes are ignored once the resource exists
- * @param ignored the attributes whose changes are ignored once the resource exists, each as a list of path segments
- * @param createFirst whether a replacement creates the new instance before it destroys the old one
+ * @param ignoredPaths the attributes whose changes are ignored once the resource exists, each as a list of path segments
+ * @param createBeforeDestroy whether a replacement creates the new instance before it destroys the old one
  * @param triggers the resources and attributes whose changes force replacement
  * @param preconditions conditions that must hold before the resource is changed
  * @param postconditions conditions that must hold after the resource is changed
- * @param place the source location of the block
+ * @param location the source location of the block
  */
 public record Lifecycle(
         Value preventDestroy,
         boolean ignoresAll,
-        List<List<String>> ignored,
-        boolean createFirst,
+        List<List<String>> ignoredPaths,
+        boolean createBeforeDestroy,
         List<Trigger> triggers,
         List<Condition> preconditions,
         List<Condition> postconditions,
-        String place) {
+        String location) {
 
     /** The defaults for a resource without a {@code lifecycle} block. */
     public static final Lifecycle NONE =
@@ -40,7 +40,7 @@ public record Lifecycle(
     public record Trigger(Address address, String path) {}
 
     public Lifecycle {
-        ignored = List.copyOf(ignored);
+        ignoredPaths = List.copyOf(ignoredPaths);
         triggers = List.copyOf(triggers);
         preconditions = List.copyOf(preconditions);
         postconditions = List.copyOf(postconditions);
@@ -50,12 +50,12 @@ public record Lifecycle(
      * Returns a copy with other ignored attributes. Used for a nested part of a block that is a resource of its own, to
      * which only the paths inside that part apply.
      */
-    public Lifecycle ignoring(boolean all, List<List<String>> paths) {
-        return new Lifecycle(preventDestroy, all, paths, createFirst, triggers, preconditions, postconditions, place);
+    public Lifecycle withIgnored(boolean all, List<List<String>> paths) {
+        return new Lifecycle(preventDestroy, all, paths, createBeforeDestroy, triggers, preconditions, postconditions, location);
     }
 
     /** Returns a lifecycle that ignores the given attributes and has no other settings. */
-    public Lifecycle ignoringOnly(boolean all, List<List<String>> paths) {
-        return new Lifecycle(Values.bool(false), all, paths, false, List.of(), List.of(), List.of(), place);
+    public Lifecycle withOnlyIgnored(boolean all, List<List<String>> paths) {
+        return new Lifecycle(Values.bool(false), all, paths, false, List.of(), List.of(), List.of(), location);
     }
 }

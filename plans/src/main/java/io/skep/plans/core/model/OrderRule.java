@@ -14,5 +14,5 @@ public interface OrderRule {
     String name();
 
     /** Adds edges to the graph. Returns errors, which reject the plan, and warnings. */
-    List<Diagnostic> order(StepGraph graph, PlanContext planned);
+    List<Diagnostic> apply(StepGraph graph, PlanContext context);
 }

@@ -15,10 +15,10 @@ public final class PartialListException extends RemoteException {
     /**
      * Creates the exception.
      *
-     * @param why which locations failed, and why
+     * @param reason which locations failed, and why
      */
-    public PartialListException(List<OwnedResource> found, String why) {
-        super(why, true);
+    public PartialListException(List<OwnedResource> found, String reason) {
+        super(reason, true);
         this.found = List.copyOf(found);
     }
 

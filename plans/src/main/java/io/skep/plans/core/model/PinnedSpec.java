@@ -7,15 +7,15 @@ import java.util.List;
 /**
  * Desired attributes that a refresh has resolved to exact values, such as an image tag to a digest.
  *
- * @param exactly the attributes that override the configured ones
- * @param said diagnostics to report if the resource is part of the plan; an error rejects the plan
+ * @param overrides the attributes that override the configured ones
+ * @param diagnostics diagnostics to report if the resource is part of the plan; an error rejects the plan
  */
-public record PinnedSpec(Entries exactly, List<Diagnostic> said) {
+public record PinnedSpec(Entries overrides, List<Diagnostic> diagnostics) {
 
     /** Leaves every attribute as configured. */
-    public static final PinnedSpec NOTHING = new PinnedSpec(Entries.NONE, List.of());
+    public static final PinnedSpec NONE = new PinnedSpec(Entries.NONE, List.of());
 
     public PinnedSpec {
-        said = List.copyOf(said);
+        diagnostics = List.copyOf(diagnostics);
     }
 }

@@ -10,29 +10,29 @@ import java.util.SortedSet;
 public interface PlanContext {
 
     /** Returns the addresses of a kind that will exist after the plan is applied. */
-    SortedSet<Address> wanted(String kind);
+    SortedSet<Address> desiredAddresses(String kind);
 
     /** Returns the desired spec of a resource. */
     Optional<Entries> spec(Address address);
 
     /** Returns the source location of a resource; empty if it has no block of its own. */
-    default Optional<String> place(Address address) {
+    default Optional<String> location(Address address) {
         return Optional.empty();
     }
 
     /** Formats a resource for a message, with its location if it has one: {@code service.web (main.hcl:7:1)}. */
-    default String told(Address address) {
-        return address + place(address).map(place -> " (" + place + ")").orElse("");
+    default String describe(Address address) {
+        return address + location(address).map(location -> " (" + location + ")").orElse("");
     }
 
     /** Returns the observed state of a resource, or {@link Observed.Absent} if it was not refreshed. */
-    Observed seen(Address address);
+    Observed observed(Address address);
 
     /** Returns the change planned for a resource, or a no-op if there is none. */
     Change change(Address address);
 
     /** Returns whether an earlier apply started to create or change the resource and is not known to have finished. */
-    default boolean begun(Address address) {
+    default boolean isPending(Address address) {
         return false;
     }
 }

@@ -9,13 +9,13 @@ import java.util.List;
  * @param targets limits the plan to these resources and their dependencies; empty for no limit
  * @param excludes omits these resources and their dependents; cannot be combined with targets
  * @param replaces forces replacement of these resources if they exist
- * @param giveUp whether an unreachable resource that is due to be destroyed is removed from the state and left behind,
+ * @param forgetUnreachable whether an unreachable resource that is due to be destroyed is removed from the state and left behind,
  *     instead of failing the apply
- * @param looks whether to refresh before planning; if not, the plan trusts the state, and apply rejects it if the state
+ * @param refresh whether to refresh before planning; if not, the plan trusts the state, and apply rejects it if the state
  *     was wrong
  */
 public record PlanOptions(
-        List<String> targets, List<String> excludes, List<String> replaces, Mode mode, boolean giveUp, boolean looks) {
+        List<String> targets, List<String> excludes, List<String> replaces, Mode mode, boolean forgetUnreachable, boolean refresh) {
 
     /** The planning mode. */
     public enum Mode {
@@ -30,7 +30,7 @@ public record PlanOptions(
     }
 
     /** The options of a normal plan of all resources. */
-    public static final PlanOptions USUAL = of(Mode.USUAL);
+    public static final PlanOptions DEFAULT = of(Mode.USUAL);
 
     /** The options of a plan that destroys all resources. */
     public static final PlanOptions DESTROY = of(Mode.DESTROY);
@@ -52,17 +52,17 @@ public record PlanOptions(
     }
 
     /** Returns whether {@code -target} or {@code -exclude} may leave resources out. */
-    public boolean narrowed() {
+    public boolean isPartial() {
         return !targets.isEmpty() || !excludes.isEmpty();
     }
 
     /** Returns whether this is a destroy plan. */
-    public boolean destroy() {
+    public boolean isDestroy() {
         return mode == Mode.DESTROY;
     }
 
     /** Returns whether the plan only updates the state and changes no infrastructure. */
-    public boolean recordsOnly() {
+    public boolean isStateOnly() {
         return mode == Mode.REFRESH_ONLY || mode == Mode.IMPORT_ONLY;
     }
 }

@@ -9,10 +9,10 @@ import java.util.Optional;
  *
  * @param outputs the stored outputs; empty if the resource is not in the state
  */
-public record RefreshTarget(Address address, Optional<Entries> wanted, Optional<Entries> recorded, Entries outputs) {
+public record RefreshTarget(Address address, Optional<Entries> desired, Optional<Entries> stored, Entries outputs) {
 
     /** Returns the spec that identifies the object to read: the stored one if present, otherwise the desired one. */
     public Entries spec() {
-        return recorded.or(() -> wanted).orElse(Entries.NONE);
+        return stored.or(() -> desired).orElse(Entries.NONE);
     }
 }

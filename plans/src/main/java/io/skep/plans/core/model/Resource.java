@@ -1,5 +1,6 @@
 package io.skep.plans.core.model;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collections;
@@ -10,18 +11,18 @@ import java.util.TreeSet;
  * A resource that the topology declares.
  *
  * @param spec the desired attributes with defaults filled in; skep never changes them, and does not manage absent ones
- * @param needs the resources that must be created before this one and destroyed after it
- * @param place the source location, such as {@code main.hcl:12:1}; empty if the resource has no block of its own
+ * @param dependencies the resources that must be created before this one and destroyed after it
+ * @param location the source location, such as {@code main.hcl:12:1}; empty if the resource has no block of its own
  */
-public record Resource(Address address, Entries spec, SortedSet<Address> needs, String place) {
+public record Resource(Address address, Entries spec, @JsonProperty("needs") SortedSet<Address> dependencies, @JsonProperty("place") String location) {
     public Resource {
-        needs = needs.isEmpty()
+        dependencies = dependencies.isEmpty()
                 ? Collections.emptySortedSet()
-                : Collections.unmodifiableSortedSet(new TreeSet<>(needs));
+                : Collections.unmodifiableSortedSet(new TreeSet<>(dependencies));
     }
 
     /** Returns a copy with another spec. */
-    public Resource with(Entries other) {
-        return other.equals(spec) ? this : new Resource(address, other, needs, place);
+    public Resource withSpec(Entries newSpec) {
+        return newSpec.equals(spec) ? this : new Resource(address, newSpec, dependencies, location);
     }
 }

@@ -29,36 +29,36 @@ public interface ResourceType {
      * Returns the names of the outputs that a resource of this kind will have. Other resources may refer to them before
      * it exists.
      */
-    List<String> outputs();
+    List<String> outputNames();
 
     /**
      * Reads the current state of one resource without changing anything. Called during a refresh, on any thread, after
-     * the resource's dependencies have been read (see {@link ReadContext#seen}). If something cannot be reached,
+     * the resource's dependencies have been read (see {@link ReadContext#observed}). If something cannot be reached,
      * returns {@link Observed.Unreachable} instead of throwing.
      */
-    Observed look(ReadContext window, RefreshTarget target) throws InterruptedException;
+    Observed read(ReadContext context, RefreshTarget target) throws InterruptedException;
 
     /**
      * Resolves desired attributes to the exact values that they currently stand for, such as an image tag to a digest.
-     * An attribute that cannot be resolved stays as configured. Called during planning, after {@link #look}, and never
+     * An attribute that cannot be resolved stays as configured. Called during planning, after {@link #read}, and never
      * by apply, which uses the values in the plan. Must not change anything.
      *
-     * @param wanted the resource, with every value that is already known resolved
+     * @param desired the resource, with every value that is already known resolved
      * @param target the target that was read
      */
-    default PinnedSpec pinned(ReadContext window, Resource wanted, RefreshTarget target, Observed seen) throws InterruptedException {
-        return PinnedSpec.NOTHING;
+    default PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) throws InterruptedException {
+        return PinnedSpec.NONE;
     }
 
     /**
      * Lists every resource of this kind that is labeled with the context's topology name, whatever its lineage and
      * whether or not it is in the state. Must not change anything. Only {@code skep recover} calls this: once before
      * anything is known, and once after the desired resources have been read. A kind that cannot be listed returns an
-     * empty list; {@link #look} still finds its desired resources.
+     * empty list; {@link #read} still finds its desired resources.
      *
      * @throws PartialListException if some of the locations that may hold a resource could not be queried
      */
-    default List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
+    default List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
         return List.of();
     }
 
@@ -67,17 +67,17 @@ public interface ResourceType {
      * create. The change is complete when its last step completes; an empty list means that only the state is updated.
      * Has no side effects.
      */
-    List<Step> steps(Change change, PlanContext planned);
+    List<Step> planSteps(Change change, PlanContext context);
 
     /**
      * Returns the differences that a planned change to a dependency will cause, although nothing differs yet. For
      * example, an engine must load an image archive again when the archive is rebuilt. Called for each dependency of an
      * existing resource. Has no side effects.
      *
-     * @param wanted the desired spec of the resource
-     * @param need the change to the dependency
+     * @param desired the desired spec of the resource
+     * @param dependencyChange the change to the dependency
      */
-    default List<Difference> following(Entries wanted, Change need) {
+    default List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
         return List.of();
     }
 
@@ -88,20 +88,20 @@ public interface ResourceType {
      * and they become the first steps of that. Returns none by default. Has no side effects.
      *
      * @param change the change to the resource itself
-     * @param need the change to the dependency
+     * @param dependencyChange the change to the dependency
      */
-    default List<Step> before(Change.Update change, Change need, PlanContext planned) {
+    default List<Step> stepsBeforeDependencyChange(Change.Update change, Change dependencyChange, PlanContext context) {
         return List.of();
     }
 
     /**
      * Reads an existing object that skep did not create, in order to import it. Must not change anything. The result
-     * must equal what {@link #look} returns once the outputs are in the state. An object that another state owns is
+     * must equal what {@link #read} returns once the outputs are in the state. An object that another state owns is
      * {@link Observed.Foreign}. Returns empty if this kind does not support import.
      *
      * @param id the import ID that the user gave; each type defines its meaning
      */
-    default Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
+    default Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
         return Optional.empty();
     }
 
@@ -111,7 +111,7 @@ public interface ResourceType {
      *
      * @param spec the stored spec
      */
-    default Optional<String> bound(Address from, Address to, Entries spec) {
+    default Optional<String> moveRestriction(Address from, Address to, Entries spec) {
         return Optional.empty();
     }
 
@@ -119,15 +119,15 @@ public interface ResourceType {
      * Returns a clause that explains why the new instance cannot be created while the old one exists, or empty if the
      * two can coexist. Has no side effects.
      */
-    default Optional<String> alone(Address address, Entries before, Entries after) {
+    default Optional<String> coexistenceConflict(Address address, Entries before, Entries after) {
         return Optional.of("only one " + kind() + " with this name can exist at a time");
     }
 
     /**
-     * Returns whether a replacement is create-before-destroy by default, provided that {@link #alone} reports no
+     * Returns whether a replacement is create-before-destroy by default, provided that {@link #coexistenceConflict} reports no
      * conflict. Has no side effects.
      */
-    default boolean madeFirst() {
+    default boolean createsBeforeDestroy() {
         return false;
     }
 
@@ -135,14 +135,14 @@ public interface ResourceType {
      * Returns whether an existing resource survives while its dependencies are replaced one at a time. For example, a
      * swarm with several managers survives the replacement of each. Has no side effects.
      */
-    default boolean outlives(Set<Address> needs) {
+    default boolean survivesReplacementOf(Set<Address> dependencies) {
         return false;
     }
 
     /**
      * Returns whether the observed values show an interrupted creation, whatever the state says. Has no side effects.
      */
-    default boolean unfinished(Entries seen) {
+    default boolean isPartiallyCreated(Entries observed) {
         return false;
     }
 
@@ -150,7 +150,7 @@ public interface ResourceType {
      * Returns whether creating or updating the resource waits for this change to a dependency. If not, an {@link
      * OrderRule} decides the order. Has no side effects.
      */
-    default boolean waitsFor(Change need) {
+    default boolean waitsFor(Change dependencyChange) {
         return true;
     }
 
@@ -158,5 +158,5 @@ public interface ResourceType {
      * Returns this type's step classes, keyed by the name under which a saved plan stores them. Names must be unique
      * across all types.
      */
-    Map<String, Class<? extends Step>> acts();
+    Map<String, Class<? extends Step>> stepClasses();
 }

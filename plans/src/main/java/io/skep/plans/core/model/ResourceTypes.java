@@ -12,8 +12,8 @@ import java.util.TreeMap;
 /** The registry of resource types by kind and of step classes by name. Immutable. */
 public final class ResourceTypes {
     private final Map<String, ResourceType> byKind = new LinkedHashMap<>();
-    private final SortedMap<String, Class<? extends Step>> acts = new TreeMap<>();
-    private final Map<Class<?>, String> names = new LinkedHashMap<>();
+    private final SortedMap<String, Class<? extends Step>> stepClasses = new TreeMap<>();
+    private final Map<Class<?>, String> stepNames = new LinkedHashMap<>();
 
     /**
      * Creates the registry. Throws {@link IllegalArgumentException} if two types share a kind or a step name, which is
@@ -22,10 +22,10 @@ public final class ResourceTypes {
     public ResourceTypes(List<? extends ResourceType> types) {
         for (ResourceType type : types) {
             require(byKind.putIfAbsent(type.kind(), type) == null, "duplicate resource type " + type.kind());
-            type.acts().forEach((name, act) -> {
-                Class<? extends Step> other = acts.putIfAbsent(name, act);
-                require(other == null || other.equals(act), "duplicate step name " + name);
-                names.put(act, name);
+            type.stepClasses().forEach((name, stepClass) -> {
+                Class<? extends Step> existing = stepClasses.putIfAbsent(name, stepClass);
+                require(existing == null || existing.equals(stepClass), "duplicate step name " + name);
+                stepNames.put(stepClass, name);
             });
         }
     }
@@ -45,18 +45,18 @@ public final class ResourceTypes {
     }
 
     /** Returns all step classes by name. */
-    public SortedMap<String, Class<? extends Step>> acts() {
-        return new TreeMap<>(acts);
+    public SortedMap<String, Class<? extends Step>> stepClasses() {
+        return new TreeMap<>(stepClasses);
     }
 
     /** Returns the name under which a step's class is registered. */
     public Optional<String> nameOf(Step step) {
-        return Optional.ofNullable(names.get(step.getClass()));
+        return Optional.ofNullable(stepNames.get(step.getClass()));
     }
 
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.model;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -8,7 +9,7 @@ import io.skep.plans.text.value.Value.Entries;
  * The step of a change that needs no remote operation: it only adds the resource to the state or removes it from the
  * state.
  */
-public record StateOnlyStep(Address address, boolean forgotten) implements Step {
+public record StateOnlyStep(Address address, @JsonProperty("forgotten") boolean forget) implements Step {
 
     @Override
     public Address target() {
@@ -17,11 +18,11 @@ public record StateOnlyStep(Address address, boolean forgotten) implements Step 
 
     @Override
     public String title() {
-        return forgotten ? "Remove " + address + " from the state" : "Record " + address + " in the state";
+        return forget ? "Remove " + address + " from the state" : "Record " + address + " in the state";
     }
 
     @Override
-    public Entries run(ApplyContext world) {
+    public Entries run(ApplyContext context) {
         return Entries.NONE;
     }
 }

@@ -32,13 +32,13 @@ public interface Step {
      * must poll and respond to interruption. Secrets and unknown values must be resolved through {@link
      * ApplyContext#resolve} at the time of use.
      */
-    Entries run(ApplyContext world) throws RemoteException, UserError, InterruptedException;
+    Entries run(ApplyContext context) throws RemoteException, UserError, InterruptedException;
 
     /**
      * Returns whether this step takes something out of service. No disruptive step starts once any step of the apply
      * has failed.
      */
-    default boolean disruptive() {
+    default boolean isDisruptive() {
         return false;
     }
 
@@ -46,7 +46,7 @@ public interface Step {
      * Returns whether this step mostly waits, in which case the first stop request interrupts it. Other steps are
      * allowed to finish.
      */
-    default boolean interruptible() {
+    default boolean isInterruptible() {
         return false;
     }
 }

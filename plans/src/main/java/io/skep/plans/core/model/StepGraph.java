@@ -20,16 +20,16 @@ public interface StepGraph {
      * Adds an edge so that {@code later} starts only after {@code earlier} has completed. Throws if the edge would
      * create a cycle, which is a bug.
      */
-    void after(Node later, Node earlier);
+    void orderAfter(Node later, Node earlier);
 
     /**
      * Orders each of the {@code later} steps after {@code earlier}, except those that {@code earlier} already comes
      * after.
      */
-    default void allAfter(Collection<Node> later, Node earlier) {
-        for (Node each : later) {
-            if (!each.equals(earlier) && !comesAfter(/* later= */ earlier, /* earlier= */ each)) {
-                after(each, earlier);
+    default void orderAllAfter(Collection<Node> later, Node earlier) {
+        for (Node node : later) {
+            if (!node.equals(earlier) && !comesAfter(/* later= */ earlier, /* earlier= */ node)) {
+                orderAfter(node, earlier);
             }
         }
     }

@@ -19,20 +19,20 @@ final class AddressMatcher {
     private AddressMatcher() {}
 
     /** Returns the addresses that match any of the patterns. Reports an error for each pattern that matches nothing. */
-    static SortedSet<Address> by(
-            Collection<String> texts, String option, Collection<Address> all, Diagnostics problems) {
+    static SortedSet<Address> match(
+            Collection<String> patterns, String option, Collection<Address> candidates, Diagnostics diagnostics) {
         TreeSet<Address> found = new TreeSet<>();
-        for (String text : texts) {
-            Pattern pattern = pattern(text);
-            boolean any = false;
-            for (Address address : all) {
+        for (String text : patterns) {
+            Pattern pattern = compile(text);
+            boolean matched = false;
+            for (Address address : candidates) {
                 if (matches(pattern, address) || address.isBelow(text)) {
                     found.add(address);
-                    any = true;
+                    matched = true;
                 }
             }
-            if (!any) {
-                problems.add(Diagnostic.error(
+            if (!matched) {
+                diagnostics.add(Diagnostic.error(
                                 "Invalid -" + option + " address", "No resource in the topology or the state matches " + text + ".")
                         .withHint(
                                 "Use an address such as host.web, host.web[\"a\"] or host.web*, or *.shop_* for the whole stack shop. " + "Run `skep state list` to see the addresses."));
@@ -47,7 +47,7 @@ final class AddressMatcher {
                 || (address.isFormer() && matches(pattern, address.current()));
     }
 
-    private static Pattern pattern(String text) {
+    private static Pattern compile(String text) {
         return Pattern.compile(
                 Arrays.stream(text.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
     }

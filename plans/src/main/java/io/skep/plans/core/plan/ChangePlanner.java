@@ -46,62 +46,62 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class ChangePlanner {
-    private final PlanInputs situation;
+    private final PlanInputs inputs;
     private final SortedMap<Address, Change> changes = new TreeMap<>();
     private final Map<Address, Entries> specs = new HashMap<>();
-    private final SortedMap<Address, Diagnostic> problems = new TreeMap<>();
-    private final Set<Address> remade = new HashSet<>();
-    private final Set<Address> unclear = new HashSet<>();
-    private final SortedSet<Address> replaced;
-    private final DeferredValues resolution;
+    private final SortedMap<Address, Diagnostic> diagnostics = new TreeMap<>();
+    private final Set<Address> recreated = new HashSet<>();
+    private final Set<Address> unrefreshed = new HashSet<>();
+    private final SortedSet<Address> forcedReplacements;
+    private final DeferredValues deferredValues;
 
-    ChangePlanner(PlanInputs situation) {
-        this.situation = situation;
-        this.replaced =
-                AddressMatcher.by(situation.options().replaces(), "replace", situation.addresses(), new Diagnostics());
-        this.resolution = new DeferredValues(situation.resolving(), this::stableOutputs);
+    ChangePlanner(PlanInputs inputs) {
+        this.inputs = inputs;
+        this.forcedReplacements =
+                AddressMatcher.match(inputs.options().replaces(), "replace", inputs.addresses(), new Diagnostics());
+        this.deferredValues = new DeferredValues(inputs.resolver(), this::stableOutputs);
     }
 
     /** Plans the changes of all resources. {@code order} lists the desired ones in dependency order. */
-    void decide(List<Address> order) {
+    void plan(List<Address> order) {
         for (Address address : order) {
-            situation.wanted(address).ifPresent(resource -> {
-                Entries spec = kept(address, resolution.known(resource.spec()));
+            inputs.desired(address).ifPresent(resource -> {
+                Entries spec = applyIgnoreChanges(address, deferredValues.resolveKnown(resource.spec()));
                 specs.put(address, spec);
-                Change change = situation.imported(address).isPresent()
-                        ? imported(address, spec, resource)
-                        : wanted(address, spec, resource);
+                Change change = inputs.importId(address).isPresent()
+                        ? planImport(address, spec, resource)
+                        : planDesired(address, spec, resource);
                 changes.put(address, change);
-                guard(address, change);
+                checkLifecycle(address, change);
             });
         }
-        situation.state().resources().forEach((address, recorded) -> {
-            if (situation.wanted(address).isEmpty()) {
-                Change change = unwanted(address, recorded);
+        inputs.state().resources().forEach((address, stored) -> {
+            if (inputs.desired(address).isEmpty()) {
+                Change change = planRemoval(address, stored);
                 changes.put(address, change);
-                guard(address, change);
+                checkLifecycle(address, change);
             }
         });
     }
 
     /** Returns the desired spec with {@code ignore_changes} applied. */
-    private Entries kept(Address address, Entries spec) {
-        Lifecycle lifecycle = situation.directions().lifecycle(address);
-        boolean there = situation.recorded(address).isPresent()
-                || situation.imported(address).isPresent();
-        return there && situation.seen(address, spec) instanceof Observed.Present(Entries values, var _)
-                ? IgnoreChanges.kept(lifecycle, spec, situation.recordedSpec(address), values)
+    private Entries applyIgnoreChanges(Address address, Entries spec) {
+        Lifecycle lifecycle = inputs.directives().lifecycle(address);
+        boolean exists = inputs.stored(address).isPresent()
+                || inputs.importId(address).isPresent();
+        return exists && inputs.observed(address, spec) instanceof Observed.Present(Entries values, var _)
+                ? IgnoreChanges.apply(lifecycle, spec, inputs.storedSpec(address), values)
                 : spec;
     }
 
-    private void guard(Address address, Change change) {
-        new LifecycleGuard(situation.types(), situation.directions().lifecycle(address), resolution)
-                .refuses(change)
-                .ifPresent(problem -> problems.put(address, problem));
+    private void checkLifecycle(Address address, Change change) {
+        new LifecycleGuard(inputs.types(), inputs.directives().lifecycle(address), deferredValues)
+                .check(change)
+                .ifPresent(diagnostic -> diagnostics.put(address, diagnostic));
     }
 
     /** Returns one change for each resource. */
-    SortedMap<Address, Change> all() {
+    SortedMap<Address, Change> changes() {
         return changes;
     }
 
@@ -111,27 +111,27 @@ final class ChangePlanner {
     }
 
     /** Returns the errors and warnings by resource. */
-    SortedMap<Address, Diagnostic> problems() {
-        return problems;
+    SortedMap<Address, Diagnostic> diagnostics() {
+        return diagnostics;
     }
 
-    private Change wanted(Address address, Entries spec, Resource resource) {
-        boolean shaken = !Collections.disjoint(remade, resource.needs());
-        return switch (situation.seen(address, spec)) {
-            case Observed.Present(Entries values, var _) -> present(address, spec, values, resource);
+    private Change planDesired(Address address, Entries spec, Resource resource) {
+        boolean dependencyRecreated = !Collections.disjoint(recreated, resource.dependencies());
+        return switch (inputs.observed(address, spec)) {
+            case Observed.Present(Entries values, var _) -> planExisting(address, spec, values, resource);
             case Observed.Absent _ -> {
-                if (shaken) {
-                    remade.add(address);
+                if (dependencyRecreated) {
+                    recreated.add(address);
                 }
                 yield new Change.Create(address, spec, false);
             }
-            case Observed.Unreachable(String why) -> unreachable(address, spec, why, resource);
-            case Observed.Foreign(String why) -> {
-                problems.put(
+            case Observed.Unreachable(String reason) -> handleUnreachable(address, spec, reason, resource);
+            case Observed.Foreign(String reason) -> {
+                diagnostics.put(
                         address,
                         Diagnostic.error(
                                         "Resource already exists",
-                                        address + " (" + resource.place() + ") already exists and is not managed by this state: " + why + ".")
+                                        address + " (" + resource.location() + ") already exists and is not managed by this state: " + reason + ".")
                                 .withHint(
                                         "If skep created it and the state was lost, run `skep orphans` to list such hosts and `skep recover` to" + " restore the state. Otherwise, rename it in the topology or remove the existing one."));
                 yield new Change.NoOp(address);
@@ -139,56 +139,56 @@ final class ChangePlanner {
         };
     }
 
-    private Change imported(Address address, Entries spec, Resource resource) {
-        String id = situation.imported(address).orElse("");
-        return switch (situation.seen(address, spec)) {
-            case Observed.Present(Entries values, var _) -> present(address, spec, values, resource);
-            case Observed.Absent _ -> unimported(address, id, "there is no such " + address.kind());
-            case Observed.Foreign(String why) -> unimported(address, id, why);
-            case Observed.Unreachable(String why) -> unimported(address, id, why);
+    private Change planImport(Address address, Entries spec, Resource resource) {
+        String id = inputs.importId(address).orElse("");
+        return switch (inputs.observed(address, spec)) {
+            case Observed.Present(Entries values, var _) -> planExisting(address, spec, values, resource);
+            case Observed.Absent _ -> rejectImport(address, id, "there is no such " + address.kind());
+            case Observed.Foreign(String reason) -> rejectImport(address, id, reason);
+            case Observed.Unreachable(String reason) -> rejectImport(address, id, reason);
         };
     }
 
-    private Change unimported(Address address, String id, String why) {
-        problems.put(
+    private Change rejectImport(Address address, String id, String reason) {
+        diagnostics.put(
                 address,
-                Diagnostic.error("Cannot import resource", "Cannot import \"" + id + "\" as " + address + ": " + why + "."));
+                Diagnostic.error("Cannot import resource", "Cannot import \"" + id + "\" as " + address + ": " + reason + "."));
         return new Change.NoOp(address);
     }
 
-    private Change present(Address address, Entries spec, Entries values, Resource resource) {
-        Lifecycle lifecycle = situation.directions().lifecycle(address);
-        List<Difference> differences = new ArrayList<>(situation
+    private Change planExisting(Address address, Entries spec, Entries values, Resource resource) {
+        Lifecycle lifecycle = inputs.directives().lifecycle(address);
+        List<Difference> differences = new ArrayList<>(inputs
                 .differ()
-                .differences(situation.types().of(address).schema(), spec, situation.recordedSpec(address), values));
-        differences.removeIf(each -> IgnoreChanges.covers(lifecycle, each));
-        boolean unfit = differences.stream().anyMatch(Difference::replaces);
-        List<Address> below = resource.needs().stream().filter(remade::contains).toList();
-        if (!situation.types().of(address).outlives(resource.needs())) {
-            below.forEach(need -> differences.add(remade(need)));
+                .differences(inputs.types().of(address).schema(), spec, inputs.storedSpec(address), values));
+        differences.removeIf(candidate -> IgnoreChanges.isIgnored(lifecycle, candidate));
+        boolean forcesReplacement = differences.stream().anyMatch(Difference::forcesReplacement);
+        List<Address> recreatedDependencies = resource.dependencies().stream().filter(recreated::contains).toList();
+        if (!inputs.types().of(address).survivesReplacementOf(resource.dependencies())) {
+            recreatedDependencies.forEach(dependency -> differences.add(replacedDependency(dependency)));
         }
-        addFollowing(differences, spec, resource);
-        Optional<Change.Cause> cause = unfit
+        addInducedDifferences(differences, spec, resource);
+        Optional<Change.Cause> cause = forcesReplacement
                 ? Optional.of(Change.Cause.DIFFERENCES)
-                : differences.stream().anyMatch(Difference::replaces)
+                : differences.stream().anyMatch(Difference::forcesReplacement)
                         ? Optional.of(Change.Cause.NEEDS)
-                        : asked(address, lifecycle);
+                        : requestedReplacement(address, lifecycle);
         if (cause.isPresent()) {
-            ResourceType type = situation.types().of(address);
-            boolean first = lifecycle.createFirst()
-                    || (type.madeFirst()
+            ResourceType type = inputs.types().of(address);
+            boolean createBeforeDestroy = lifecycle.createBeforeDestroy()
+                    || (type.createsBeforeDestroy()
                             && cause.get() != Change.Cause.NEEDS
-                            && type.alone(address, values, spec).isEmpty());
-            if (!first) {
-                remade.add(address);
+                            && type.coexistenceConflict(address, values, spec).isEmpty());
+            if (!createBeforeDestroy) {
+                recreated.add(address);
             }
-            return new Change.Replace(address, values, spec, differences, first, cause.get());
+            return new Change.Replace(address, values, spec, differences, createBeforeDestroy, cause.get());
         }
-        if (situation.types().of(address).unfinished(values)) {
+        if (inputs.types().of(address).isPartiallyCreated(values)) {
             return new Change.Create(address, spec, true);
         }
-        ResourceStatus otherwise = situation.imported(address).isPresent() ? ResourceStatus.SETTLED : ResourceStatus.MAKING;
-        return switch (situation.recorded(address).map(ResourceState::progress).orElse(otherwise)) {
+        ResourceStatus defaultStatus = inputs.importId(address).isPresent() ? ResourceStatus.SETTLED : ResourceStatus.MAKING;
+        return switch (inputs.stored(address).map(ResourceState::status).orElse(defaultStatus)) {
             case MAKING, REMOVING -> new Change.Create(address, spec, true);
             case CHANGING -> new Change.Update(address, values, spec, differences);
             case SETTLED ->
@@ -198,143 +198,143 @@ final class ChangePlanner {
         };
     }
 
-    private void addFollowing(List<Difference> differences, Entries spec, Resource resource) {
-        for (Address need : resource.needs()) {
-            Change change = changes.getOrDefault(need, new Change.NoOp(need));
-            for (Difference each : situation.types().of(resource.address()).following(spec, change)) {
-                if (differences.stream().noneMatch(there -> there.path().equals(each.path()))) {
-                    differences.add(each);
+    private void addInducedDifferences(List<Difference> differences, Entries spec, Resource resource) {
+        for (Address dependency : resource.dependencies()) {
+            Change change = changes.getOrDefault(dependency, new Change.NoOp(dependency));
+            for (Difference candidate : inputs.types().of(resource.address()).inducedDifferences(spec, change)) {
+                if (differences.stream().noneMatch(existing -> existing.path().equals(candidate.path()))) {
+                    differences.add(candidate);
                 }
             }
         }
     }
 
-    private Optional<Change.Cause> asked(Address address, Lifecycle lifecycle) {
-        if (replaced.contains(address)) {
+    private Optional<Change.Cause> requestedReplacement(Address address, Lifecycle lifecycle) {
+        if (forcedReplacements.contains(address)) {
             return Optional.of(Change.Cause.REQUESTED);
         }
         boolean triggered =
-                lifecycle.triggers().stream().anyMatch(trigger -> changed(trigger, changes.get(trigger.address())));
+                lifecycle.triggers().stream().anyMatch(trigger -> isTriggered(trigger, changes.get(trigger.address())));
         return triggered ? Optional.of(Change.Cause.TRIGGERED) : Optional.empty();
     }
 
-    private static boolean changed(Lifecycle.Trigger trigger, @Nullable Change change) {
+    private static boolean isTriggered(Lifecycle.Trigger trigger, @Nullable Change change) {
         List<Difference> differences = switch (change) {
             case Change.Update update -> update.differences();
             case Change.Replace replace -> replace.differences();
             case Change.NoOp _, Change.Create _, Change.Delete _, Change.Forget _ -> List.of();
             case null -> List.of();
         };
-        boolean whole =
+        boolean wholeResourceChanged =
                 trigger.path().isEmpty() && (change instanceof Change.Update || change instanceof Change.Replace);
-        return whole
+        return wholeResourceChanged
                 || differences.stream()
-                        .anyMatch(each -> IgnoreChanges.under(each.path(), trigger.path())
-                                || IgnoreChanges.under(trigger.path(), each.path()));
+                        .anyMatch(candidate -> IgnoreChanges.isWithin(candidate.path(), trigger.path())
+                                || IgnoreChanges.isWithin(trigger.path(), candidate.path()));
     }
 
-    private static Difference remade(Address need) {
-        return new Difference("needs", new Text(need.toString()), new Text(need + " (replaced)"), true);
+    private static Difference replacedDependency(Address dependency) {
+        return new Difference("needs", new Text(dependency.toString()), new Text(dependency + " (replaced)"), true);
     }
 
-    private Change unreachable(Address address, Entries spec, String why, Resource resource) {
-        boolean baseChanges = resource.needs().stream()
-                .anyMatch(need -> unclear.contains(need)
-                        || !(changes.getOrDefault(need, new Change.NoOp(need)) instanceof Change.NoOp));
-        boolean told = resource.needs().stream().anyMatch(need -> problems.containsKey(need));
-        ResourceStatus progress = situation.recorded(address).map(ResourceState::progress).orElse(ResourceStatus.MAKING);
+    private Change handleUnreachable(Address address, Entries spec, String reason, Resource resource) {
+        boolean dependencyChanges = resource.dependencies().stream()
+                .anyMatch(dependency -> unrefreshed.contains(dependency)
+                        || !(changes.getOrDefault(dependency, new Change.NoOp(dependency)) instanceof Change.NoOp));
+        boolean dependencyReported = resource.dependencies().stream().anyMatch(dependency -> diagnostics.containsKey(dependency));
+        ResourceStatus status = inputs.stored(address).map(ResourceState::status).orElse(ResourceStatus.MAKING);
         // A resource that was never fully created may be on a host that is still booting. Its steps wait for the host
         // and report it if it never responds.
-        if (!baseChanges && progress != ResourceStatus.MAKING) {
-            if (!told) {
-                problems.put(address, unreachable(address, why, resource));
+        if (!dependencyChanges && status != ResourceStatus.MAKING) {
+            if (!dependencyReported) {
+                diagnostics.put(address, handleUnreachable(address, reason, resource));
             } else {
-                problems.put(address, Diagnostic.error("Resource is unreachable", address + " is also unreachable: " + why + "."));
+                diagnostics.put(address, Diagnostic.error("Resource is unreachable", address + " is also unreachable: " + reason + "."));
             }
             return new Change.NoOp(address);
         }
-        boolean remadeBelow = resource.needs().stream().anyMatch(remade::contains);
-        if (remadeBelow
-                && progress != ResourceStatus.MAKING
-                && situation.types().of(address).outlives(resource.needs())) {
-            problems.put(address, unreachable(address, why, resource));
+        boolean dependencyRecreated = resource.dependencies().stream().anyMatch(recreated::contains);
+        if (dependencyRecreated
+                && status != ResourceStatus.MAKING
+                && inputs.types().of(address).survivesReplacementOf(resource.dependencies())) {
+            diagnostics.put(address, handleUnreachable(address, reason, resource));
             return new Change.NoOp(address);
         }
-        unclear.add(address);
-        if (progress == ResourceStatus.CHANGING && !remadeBelow) {
-            return new Change.Update(address, situation.recordedSpec(address), spec, List.of());
-        } else if (progress == ResourceStatus.SETTLED && !remadeBelow) {
-            problems.put(address, unclear(address, why));
+        unrefreshed.add(address);
+        if (status == ResourceStatus.CHANGING && !dependencyRecreated) {
+            return new Change.Update(address, inputs.storedSpec(address), spec, List.of());
+        } else if (status == ResourceStatus.SETTLED && !dependencyRecreated) {
+            diagnostics.put(address, notRefreshedWarning(address, reason));
             return new Change.NoOp(address);
         }
-        if (remadeBelow) {
-            remade.add(address);
+        if (dependencyRecreated) {
+            recreated.add(address);
         }
-        boolean begun = situation.recorded(address).isPresent();
-        return new Change.Create(address, spec, begun && !remadeBelow);
+        boolean inState = inputs.stored(address).isPresent();
+        return new Change.Create(address, spec, inState && !dependencyRecreated);
     }
 
-    private static Diagnostic unreachable(Address address, String why, Resource resource) {
-        return Diagnostic.error("Resource is unreachable", address + " (" + resource.place() + "): " + why + ".")
+    private static Diagnostic handleUnreachable(Address address, String reason, Resource resource) {
+        return Diagnostic.error("Resource is unreachable", address + " (" + resource.location() + "): " + reason + ".")
                 .withHint("Fix the connection and run `skep plan` again, or remove the resource from the topology to destroy it.");
     }
 
-    private static Diagnostic unclear(Address address, String why) {
-        String detail = address + " is not reachable yet: " + why + ". This plan changes one of its dependencies. Run `skep plan` again after applying it.";
+    private static Diagnostic notRefreshedWarning(Address address, String reason) {
+        String detail = address + " is not reachable yet: " + reason + ". This plan changes one of its dependencies. Run `skep plan` again after applying it.";
         return Diagnostic.warning("Resource not refreshed", detail);
     }
 
-    private Change unwanted(Address address, ResourceState recorded) {
-        Optional<Directives.Removal> removal = situation.directions().removals().stream()
-                .filter(each -> !each.destroy() && each.from().covers(address))
+    private Change planRemoval(Address address, ResourceState stored) {
+        Optional<Directives.Removal> removal = inputs.directives().removals().stream()
+                .filter(candidate -> !candidate.destroy() && candidate.from().covers(address))
                 .findFirst();
-        if (removal.isPresent() && !situation.options().destroy()) {
+        if (removal.isPresent() && !inputs.options().isDestroy()) {
             return new Change.Forget(
-                    address, "a removed block at " + removal.get().place() + " has destroy = false");
+                    address, "a removed block at " + removal.get().location() + " has destroy = false");
         }
         if (address.isFormer()) {
-            return formerOne(address, recorded);
+            return planDeposed(address, stored);
         }
-        String reason = situation.options().destroy() ? "all resources are being destroyed" : "it is no longer in the topology";
-        return switch (situation.seen(address)) {
+        String reason = inputs.options().isDestroy() ? "all resources are being destroyed" : "it is no longer in the topology";
+        return switch (inputs.observed(address)) {
             case Observed.Present(Entries values, var _) -> new Change.Delete(address, values, reason);
-            case Observed.Absent(String left) -> gone(address, recorded, left);
+            case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);
             case Observed.Foreign(String why) -> new Change.Forget(address, "its name now belongs to another resource: " + why);
             case Observed.Unreachable(String why) ->
-                situation.options().giveUp()
+                inputs.options().forgetUnreachable()
                         ? new Change.Forget(address, "it is unreachable and -forget-unreachable is set: " + why)
                         : new Change.Delete(
                                 address,
-                                recorded.spec(),
+                                stored.spec(),
                                 reason + "; it is currently unreachable: " + why + " (use -forget-unreachable to remove it from the state without destroying it)");
         };
     }
 
-    private Change formerOne(Address address, ResourceState recorded) {
-        return switch (situation.seen(address)) {
-            case Observed.Present(Entries values, var _) -> Change.Delete.ofFormer(address, values);
-            case Observed.Absent(String left) -> gone(address, recorded, left);
-            case Observed.Foreign(String why) -> new Change.Forget(address, "its name now belongs to another resource: " + why);
-            case Observed.Unreachable _ -> Change.Delete.ofFormer(address, recorded.spec());
+    private Change planDeposed(Address address, ResourceState stored) {
+        return switch (inputs.observed(address)) {
+            case Observed.Present(Entries values, var _) -> Change.Delete.ofDeposed(address, values);
+            case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);
+            case Observed.Foreign(String reason) -> new Change.Forget(address, "its name now belongs to another resource: " + reason);
+            case Observed.Unreachable _ -> Change.Delete.ofDeposed(address, stored.spec());
         };
     }
 
-    private static Change gone(Address address, ResourceState recorded, String left) {
-        return left.isEmpty()
+    private static Change planAbsent(Address address, ResourceState stored, String leftovers) {
+        return leftovers.isEmpty()
                 ? new Change.Forget(address, "it no longer exists")
-                : new Change.Delete(address, recorded.spec(), "it no longer exists, but " + left + " remains");
+                : new Change.Delete(address, stored.spec(), "it no longer exists, but " + leftovers + " remains");
     }
 
     /** Returns a resource's outputs if this plan leaves them valid, and none otherwise. */
     private Entries stableOutputs(Address address) {
         return Optional.ofNullable(changes.get(address))
                 .filter(change -> change instanceof Change.NoOp || change instanceof Change.Update)
-                .map(_ -> situation.outputs(address))
+                .map(_ -> inputs.outputs(address))
                 .orElse(Entries.NONE);
     }
 
     /** Resolves every part of a value that is known at plan time. */
-    Value known(Value value) {
-        return resolution.known(value);
+    Value resolveKnown(Value value) {
+        return deferredValues.resolveKnown(value);
     }
 }

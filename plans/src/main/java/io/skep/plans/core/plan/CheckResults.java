@@ -13,13 +13,13 @@ public final class CheckResults {
     /** Returns a warning for each failed assertion. */
     public static List<Diagnostic> failures(Check check) {
         return check.asserts().stream()
-                .filter(each -> each.verdict() == Condition.Verdict.FAILS)
-                .map(each -> warning(check, each))
+                .filter(assertion -> assertion.verdict() == Condition.Verdict.FAILS)
+                .map(assertion -> warning(check, assertion))
                 .toList();
     }
 
     private static Diagnostic warning(Check check, Condition failed) {
-        String detail = "check." + check.name() + " (" + failed.place() + "): " + failed.text();
+        String detail = "check." + check.name() + " (" + failed.location() + "): " + failed.messageText();
         return Diagnostic.warning("Check failed", detail);
     }
 }

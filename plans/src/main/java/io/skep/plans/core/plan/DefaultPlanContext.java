@@ -21,57 +21,57 @@ import java.util.TreeSet;
  * the changes of the selected ones; a resource that is not selected keeps its stored spec. Not thread-safe.
  */
 final class DefaultPlanContext implements PlanContext {
-    private final PlanInputs situation;
+    private final PlanInputs inputs;
     private final Map<Address, Entries> specs;
     private final Map<Address, Change> changes;
     private final SortedSet<Address> addresses;
     /** Caches the addresses by kind, because types request them once for each of their resources. */
-    private final Map<String, SortedSet<Address>> wanted = new HashMap<>();
+    private final Map<String, SortedSet<Address>> desiredByKind = new HashMap<>();
 
-    DefaultPlanContext(PlanInputs situation, Map<Address, Entries> specs, SortedMap<Address, Change> changes) {
-        this.situation = situation;
+    DefaultPlanContext(PlanInputs inputs, Map<Address, Entries> specs, SortedMap<Address, Change> changes) {
+        this.inputs = inputs;
         this.specs = specs;
         this.changes = new HashMap<>(changes);
-        this.addresses = situation.addresses();
+        this.addresses = inputs.addresses();
     }
 
     @Override
-    public SortedSet<Address> wanted(String kind) {
-        return wanted.computeIfAbsent(kind, this::wantedOf);
+    public SortedSet<Address> desiredAddresses(String kind) {
+        return desiredByKind.computeIfAbsent(kind, this::computeDesiredAddresses);
     }
 
-    private SortedSet<Address> wantedOf(String kind) {
+    private SortedSet<Address> computeDesiredAddresses(String kind) {
         TreeSet<Address> all = new TreeSet<>(addresses.subSet(Address.before(kind), Address.behind(kind)));
-        all.removeIf(address -> !stays(address));
+        all.removeIf(address -> !existsAfterApply(address));
         return Collections.unmodifiableSortedSet(all);
     }
 
-    private boolean stays(Address address) {
+    private boolean existsAfterApply(Address address) {
         return changes.containsKey(address)
                 ? specs.containsKey(address)
-                : situation.seen(address) instanceof Observed.Present;
+                : inputs.observed(address) instanceof Observed.Present;
     }
 
     @Override
     public Optional<Entries> spec(Address address) {
         return changes.containsKey(address)
                 ? Optional.ofNullable(specs.get(address))
-                : situation.recorded(address).map(ResourceState::spec);
+                : inputs.stored(address).map(ResourceState::spec);
     }
 
     @Override
-    public Optional<String> place(Address address) {
-        return situation.wanted(address).map(Resource::place).filter(place -> !place.isEmpty());
+    public Optional<String> location(Address address) {
+        return inputs.desired(address).map(Resource::location).filter(location -> !location.isEmpty());
     }
 
     @Override
-    public Observed seen(Address address) {
-        return situation.seen(address);
+    public Observed observed(Address address) {
+        return inputs.observed(address);
     }
 
     @Override
-    public boolean begun(Address address) {
-        return situation.recorded(address).filter(ResourceState::pending).isPresent();
+    public boolean isPending(Address address) {
+        return inputs.stored(address).filter(ResourceState::isPending).isPresent();
     }
 
     @Override

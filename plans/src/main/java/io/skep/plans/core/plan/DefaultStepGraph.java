@@ -18,26 +18,26 @@ import java.util.TreeSet;
 /** The mutable graph of a plan's steps. Not thread-safe. */
 final class DefaultStepGraph implements StepGraph {
     private final List<Node> nodes = new ArrayList<>();
-    private final Map<String, Integer> places = new HashMap<>();
-    private final List<SortedSet<Integer>> earlier = new ArrayList<>();
+    private final Map<String, Integer> indexById = new HashMap<>();
+    private final List<SortedSet<Integer>> predecessors = new ArrayList<>();
     private final Map<Address, List<Node>> byAddress = new HashMap<>();
 
     /** Adds a step without predecessors. */
     Node add(Node node) {
-        if (places.putIfAbsent(node.id(), nodes.size()) != null) {
+        if (indexById.putIfAbsent(node.id(), nodes.size()) != null) {
             throw new IllegalStateException("duplicate step ID " + node.id());
         }
         nodes.add(node);
-        earlier.add(new TreeSet<>());
+        predecessors.add(new TreeSet<>());
         byAddress.computeIfAbsent(node.step().address(), _ -> new ArrayList<>()).add(node);
         return node;
     }
 
     /**
-     * Adds an edge like {@link #after}, but defers cycle detection to {@link #ordered}, which checks all edges at once.
+     * Adds an edge like {@link #orderAfter}, but defers cycle detection to {@link #topologicalOrder}, which checks all edges at once.
      */
-    void link(Node later, Node first) {
-        earlier.get(place(later)).add(place(first));
+    void addEdgeUnchecked(Node later, Node earlier) {
+        predecessors.get(indexOf(later)).add(indexOf(earlier));
     }
 
     @Override
@@ -51,93 +51,93 @@ final class DefaultStepGraph implements StepGraph {
     }
 
     @Override
-    public void after(Node later, Node first) {
-        boolean circle = comesAfter(/* later= */ first, /* earlier= */ later);
-        if (circle || later.equals(first)) {
-            throw new IllegalStateException("ordering " + later.id() + " after " + first.id() + " would create a cycle");
+    public void orderAfter(Node later, Node earlier) {
+        boolean createsCycle = comesAfter(/* later= */ earlier, /* earlier= */ later);
+        if (createsCycle || later.equals(earlier)) {
+            throw new IllegalStateException("ordering " + later.id() + " after " + earlier.id() + " would create a cycle");
         }
-        link(later, first);
+        addEdgeUnchecked(later, earlier);
     }
 
     @Override
-    public void allAfter(Collection<Node> later, Node first) {
+    public void orderAllAfter(Collection<Node> later, Node earlier) {
         // Adding successors does not change a step's predecessors, so they are computed only once.
-        BitSet before = before(place(first), /* goal= */ -1);
-        for (Node each : later) {
-            int place = place(each);
-            if (place != place(first) && !before.get(place)) {
-                earlier.get(place).add(place(first));
+        BitSet ancestors = predecessorsOf(indexOf(earlier), /* goal= */ -1);
+        for (Node node : later) {
+            int index = indexOf(node);
+            if (index != indexOf(earlier) && !ancestors.get(index)) {
+                predecessors.get(index).add(indexOf(earlier));
             }
         }
     }
 
     @Override
-    public boolean comesAfter(Node later, Node first) {
-        int goal = place(first);
-        return before(place(later), goal).get(goal);
+    public boolean comesAfter(Node later, Node earlier) {
+        int goal = indexOf(earlier);
+        return predecessorsOf(indexOf(later), goal).get(goal);
     }
 
     /**
      * Returns the transitive predecessors of a step. Stops early, with a partial result, once it finds {@code goal}.
      */
-    private BitSet before(int place, int goal) {
-        BitSet met = new BitSet();
-        Deque<Integer> open = new ArrayDeque<>(earlier.get(place));
-        while (!open.isEmpty()) {
-            int next = open.remove();
-            if (!met.get(next)) {
-                met.set(next);
+    private BitSet predecessorsOf(int index, int goal) {
+        BitSet visited = new BitSet();
+        Deque<Integer> queue = new ArrayDeque<>(predecessors.get(index));
+        while (!queue.isEmpty()) {
+            int next = queue.remove();
+            if (!visited.get(next)) {
+                visited.set(next);
                 if (next == goal) {
-                    return met;
+                    return visited;
                 }
-                open.addAll(earlier.get(next));
+                queue.addAll(predecessors.get(next));
             }
         }
-        return met;
+        return visited;
     }
 
     /** Returns the IDs of a step's direct predecessors. */
-    SortedSet<String> before(Node node) {
+    SortedSet<String> predecessorsOf(Node node) {
         TreeSet<String> ids = new TreeSet<>();
-        earlier.get(place(node)).forEach(each -> ids.add(nodes.get(each).id()));
+        predecessors.get(indexOf(node)).forEach(index -> ids.add(nodes.get(index).id()));
         return ids;
     }
 
     /**
      * Returns the steps in topological order, with ties broken by insertion order. Omits the steps that a cycle blocks.
      */
-    List<Node> ordered() {
-        int[] waits = new int[nodes.size()];
-        List<List<Integer>> laterOnes = new ArrayList<>();
-        nodes.forEach(_ -> laterOnes.add(new ArrayList<>()));
+    List<Node> topologicalOrder() {
+        int[] remainingPredecessors = new int[nodes.size()];
+        List<List<Integer>> successors = new ArrayList<>();
+        nodes.forEach(_ -> successors.add(new ArrayList<>()));
         PriorityQueue<Integer> ready = new PriorityQueue<>();
-        for (int each = 0; each < waits.length; each++) {
-            waits[each] = earlier.get(each).size();
-            for (int first : earlier.get(each)) {
-                laterOnes.get(first).add(each);
+        for (int index = 0; index < remainingPredecessors.length; index++) {
+            remainingPredecessors[index] = predecessors.get(index).size();
+            for (int earlier : predecessors.get(index)) {
+                successors.get(earlier).add(index);
             }
-            if (waits[each] == 0) {
-                ready.add(each);
+            if (remainingPredecessors[index] == 0) {
+                ready.add(index);
             }
         }
         List<Node> ordered = new ArrayList<>(nodes.size());
         while (!ready.isEmpty()) {
             int next = ready.remove();
             ordered.add(nodes.get(next));
-            for (int each : laterOnes.get(next)) {
-                if (--waits[each] == 0) {
-                    ready.add(each);
+            for (int index : successors.get(next)) {
+                if (--remainingPredecessors[index] == 0) {
+                    ready.add(index);
                 }
             }
         }
         return ordered;
     }
 
-    private int place(Node node) {
-        Integer place = places.get(node.id());
-        if (place == null) {
+    private int indexOf(Node node) {
+        Integer index = indexById.get(node.id());
+        if (index == null) {
             throw new IllegalArgumentException(node.id() + " is not in this graph");
         }
-        return place;
+        return index;
     }
 }

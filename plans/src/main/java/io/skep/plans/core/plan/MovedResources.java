@@ -27,107 +27,107 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state the state with the new addresses
  * @param entries the journal entries for the moves
- * @param problems conflicts among the blocks, or between a block and the topology or state
+ * @param diagnostics conflicts among the blocks, or between a block and the topology or state
  */
-record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> problems) {
+record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> diagnostics) {
 
     static MovedResources of(Topology topology, State state, ResourceTypes types) {
-        return new Reckoning(topology, state, types).moves();
+        return new Resolver(topology, state, types).resolve();
     }
 
-    private static final class Reckoning {
+    private static final class Resolver {
         private final Topology topology;
         private final State state;
         private final ResourceTypes types;
         private final Map<Address, Move> bySource = new HashMap<>();
         /** The moves of whole modules, most specific first. */
-        private final List<Move> ofModules;
+        private final List<Move> moduleMoves;
 
-        private final List<Diagnostic> problems = new ArrayList<>();
+        private final List<Diagnostic> diagnostics = new ArrayList<>();
 
-        Reckoning(Topology topology, State state, ResourceTypes types) {
+        Resolver(Topology topology, State state, ResourceTypes types) {
             this.topology = topology;
             this.state = state;
             this.types = types;
-            this.ofModules = topology.directions().moves().stream()
+            this.moduleMoves = topology.directives().moves().stream()
                     .filter(move -> move.from().isModule())
                     .sorted(Comparator.comparingInt(
                             move -> -move.from().toString().length()))
                     .toList();
         }
 
-        MovedResources moves() {
-            Map<Address, Move> byGoal = new HashMap<>();
-            for (Move move : topology.directions().moves()) {
-                once(bySource.put(move.from(), move), move, "move " + move.from(), "from");
-                once(byGoal.put(move.to(), move), move, "move a resource to " + move.to(), "to");
+        MovedResources resolve() {
+            Map<Address, Move> byDestination = new HashMap<>();
+            for (Move move : topology.directives().moves()) {
+                checkUnique(bySource.put(move.from(), move), move, "move " + move.from(), "from");
+                checkUnique(byDestination.put(move.to(), move), move, "move a resource to " + move.to(), "to");
                 if (renamesParts(move)) {
-                    problem(
+                    addError(
                             "Cannot move resource",
-                            move.from() + " (" + move.place() + ") is not a resource itself, and its resources are named after it. Moving it to " + move.to() + " would still destroy and recreate them.",
+                            move.from() + " (" + move.location() + ") is not a resource itself, and its resources are named after it. Moving it to " + move.to() + " would still destroy and recreate them.",
                             "Keep the old name, or remove the moved block if you intend to recreate them.");
-                } else if (stillWanted(move)) {
-                    problem(
+                } else if (isStillDeclared(move)) {
+                    addError(
                             "Moved resource is still declared",
-                            move.from() + " is moved to " + move.to() + " (" + move.place() + "), but the topology still declares it.",
+                            move.from() + " is moved to " + move.to() + " (" + move.location() + "), but the topology still declares it.",
                             "Rename its block, or remove the moved block.");
                 }
             }
-            StateBuilder ledger = new StateBuilder(state);
+            StateBuilder builder = new StateBuilder(state);
             List<JournalEntry> entries = new ArrayList<>();
-            for (ResourceState recorded : state.resources().values()) {
-                Address goal = goal(recorded.address());
-                if (!goal.equals(recorded.address()) && mayMove(recorded, goal)) {
-                    if (ledger.recorded(goal).isPresent()) {
-                        taken(recorded.address(), goal);
+            for (ResourceState stored : state.resources().values()) {
+                Address destination = finalAddress(stored.address());
+                if (!destination.equals(stored.address()) && checkMovable(stored, destination)) {
+                    if (builder.resource(destination).isPresent()) {
+                        reportOccupied(stored.address(), destination);
                     } else {
-                        move(ledger, entries, recorded.address(), goal);
+                        move(builder, entries, stored.address(), destination);
                     }
                 }
             }
-            reinstated(ledger, entries);
-            return new MovedResources(ledger.state(), entries, problems);
+            restoreDeposed(builder, entries);
+            return new MovedResources(builder.build(), entries, diagnostics);
         }
 
         /**
          * Moves a deposed instance that is desired again back to its address. Its unfinished replacement is deposed
          * instead, to be destroyed.
          */
-        private void reinstated(StateBuilder ledger, List<JournalEntry> entries) {
-            for (ResourceState recorded : state.resources().values()) {
-                Address former = recorded.address();
-                Address current = former.current();
-                Resource wanted = topology.resources().get(current);
-                if (!former.isFormer() || wanted == null || !sameName(recorded, wanted)) {
+        private void restoreDeposed(StateBuilder builder, List<JournalEntry> entries) {
+            for (ResourceState stored : state.resources().values()) {
+                Address deposed = stored.address();
+                Address current = deposed.current();
+                Resource desired = topology.resources().get(current);
+                if (!deposed.isFormer() || desired == null || !hasSameName(stored, desired)) {
                     continue;
                 }
-                ledger.recorded(current)
-                        .filter(each -> !sameName(each, wanted))
-                        .ifPresent(_ -> move(ledger, entries, current, free(ledger, current)));
-                if (ledger.recorded(current).isEmpty()) {
-                    move(ledger, entries, former, current);
+                builder.resource(current)
+                        .filter(candidate -> !hasSameName(candidate, desired))
+                        .ifPresent(_ -> move(builder, entries, current, nextDeposedAddress(builder, current)));
+                if (builder.resource(current).isEmpty()) {
+                    move(builder, entries, deposed, current);
                 }
             }
         }
 
-        private boolean sameName(ResourceState recorded, Resource wanted) {
-            return types.of(wanted.address())
-                    .alone(wanted.address(), recorded.spec(), wanted.spec())
+        private boolean hasSameName(ResourceState stored, Resource desired) {
+            return types.of(desired.address())
+                    .coexistenceConflict(desired.address(), stored.spec(), desired.spec())
                     .isPresent();
         }
 
-        private static Address free(StateBuilder ledger, Address current) {
+        private static Address nextDeposedAddress(StateBuilder builder, Address current) {
             int number = 1;
-            while (ledger.recorded(current.former(number)).isPresent()) {
+            while (builder.resource(current.former(number)).isPresent()) {
                 number++;
             }
             return current.former(number);
         }
 
-        private void move(StateBuilder ledger, List<JournalEntry> entries, Address from, Address to) {
+        private void move(StateBuilder builder, List<JournalEntry> entries, Address from, Address to) {
             JournalEntry entry = new JournalEntry.Moved(from, to);
             entries.add(entry);
-            ledger.enter(state.serial(), entry);
+            builder.apply(state.serial(), entry);
         }
 
         /**
@@ -139,78 +139,78 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                     && !move.from().plainName().equals(move.to().plainName());
         }
 
-        private boolean stillWanted(Move move) {
+        private boolean isStillDeclared(Move move) {
             if (move.from().isModule()) {
                 return topology.resources().keySet().stream()
-                        .anyMatch(each -> each.moved(move.from(), move.to()).isPresent());
+                        .anyMatch(candidate -> candidate.moved(move.from(), move.to()).isPresent());
             }
-            boolean within = move.to().block().equals(move.from().block());
+            boolean sameBlock = move.to().block().equals(move.from().block());
             return topology.resources().keySet().stream()
-                    .anyMatch(each -> each.equals(move.from())
-                            || (!within
+                    .anyMatch(candidate -> candidate.equals(move.from())
+                            || (!sameBlock
                                     && move.from().key().isEmpty()
                                     && move.to().key().isEmpty()
-                                    && each.block().equals(move.from())));
+                                    && candidate.block().equals(move.from())));
         }
 
         /** Follows a chain of moves and returns the final address. */
-        private Address goal(Address start) {
-            Set<Address> way = new LinkedHashSet<>();
-            Address at = start;
+        private Address finalAddress(Address start) {
+            Set<Address> visited = new LinkedHashSet<>();
+            Address current = start;
             // The size limit is needed because modules moved into each other produce ever longer addresses that never
             // repeat.
-            while (way.add(at) && way.size() <= 2 * bySource.size() + 1) {
-                Optional<Address> next = next(at);
+            while (visited.add(current) && visited.size() <= 2 * bySource.size() + 1) {
+                Optional<Address> next = nextAddress(current);
                 if (next.isEmpty()) {
-                    return at;
+                    return current;
                 }
-                at = next.get();
+                current = next.get();
             }
-            String path = way.stream().map(Address::toString).collect(Collectors.joining(" to "));
-            problem("Cycle in moved blocks", "The moved blocks form a cycle: " + path + " to " + at + ".", "Remove one of these moved blocks.");
+            String path = visited.stream().map(Address::toString).collect(Collectors.joining(" to "));
+            addError("Cycle in moved blocks", "The moved blocks form a cycle: " + path + " to " + current + ".", "Remove one of these moved blocks.");
             return start;
         }
 
-        private Optional<Address> next(Address at) {
-            Move exact = bySource.get(at);
+        private Optional<Address> nextAddress(Address current) {
+            Move exact = bySource.get(current);
             if (exact != null) {
                 return Optional.of(exact.to());
             }
-            Move whole = bySource.get(at.block());
-            return whole == null || whole.to().key().isPresent()
-                    ? ofModules.stream()
-                            .flatMap(move -> at.moved(move.from(), move.to()).stream())
+            Move blockMove = bySource.get(current.block());
+            return blockMove == null || blockMove.to().key().isPresent()
+                    ? moduleMoves.stream()
+                            .flatMap(move -> current.moved(move.from(), move.to()).stream())
                             .findFirst()
-                    : Optional.of(whole.to().keyed(at.key()));
+                    : Optional.of(blockMove.to().keyed(current.key()));
         }
 
-        private boolean mayMove(ResourceState recorded, Address goal) {
-            Optional<String> why = types.of(goal).bound(recorded.address(), goal, recorded.spec());
-            why.ifPresent(reason -> problem(
+        private boolean checkMovable(ResourceState stored, Address destination) {
+            Optional<String> restriction = types.of(destination).moveRestriction(stored.address(), destination, stored.spec());
+            restriction.ifPresent(reason -> addError(
                     "Cannot move resource",
-                    recorded.address() + " cannot be moved to " + goal + " without being replaced: " + reason + ".",
+                    stored.address() + " cannot be moved to " + destination + " without being replaced: " + reason + ".",
                     "Remove the moved block to destroy and recreate the resource, or keep its old name."));
-            return why.isEmpty();
+            return restriction.isEmpty();
         }
 
-        private void taken(Address from, Address goal) {
-            problem(
+        private void reportOccupied(Address from, Address destination) {
+            addError(
                     "Move destination already exists",
-                    from + " cannot be moved to " + goal + ", because the state already has a resource at that address.",
+                    from + " cannot be moved to " + destination + ", because the state already has a resource at that address.",
                     "Remove the moved block, or remove one of the two resources first.");
         }
 
-        private void once(@Nullable Move first, Move second, String what, String side) {
+        private void checkUnique(@Nullable Move first, Move second, String action, String attribute) {
             if (first != null) {
-                problem(
+                addError(
                         "Ambiguous moved blocks",
-                        "Two moved blocks (" + first.place() + ", " + second.place() + ") " + what + ".",
-                        "Use each address as the \"" + side + "\" of only one moved block.");
+                        "Two moved blocks (" + first.location() + ", " + second.location() + ") " + action + ".",
+                        "Use each address as the \"" + attribute + "\" of only one moved block.");
             }
         }
 
-        private void problem(String summary, String detail, String hint) {
-            problems.add(Diagnostic.error(summary, detail).withHint(hint));
+        private void addError(String summary, String detail, String hint) {
+            diagnostics.add(Diagnostic.error(summary, detail).withHint(hint));
         }
     }
 }

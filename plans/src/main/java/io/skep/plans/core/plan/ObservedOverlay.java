@@ -11,50 +11,50 @@ import java.util.regex.Pattern;
 
 /** Overwrites the attributes of a spec with their observed values wherever the two differ. */
 final class ObservedOverlay {
-    private static final Pattern STEP = Pattern.compile("\\[\"(.*?)\"]|\\[(\\d+)]|\\.?([^.\\[]+)");
+    private static final Pattern SEGMENT = Pattern.compile("\\[\"(.*?)\"]|\\[(\\d+)]|\\.?([^.\\[]+)");
 
     private ObservedOverlay() {}
 
     /**
      * Returns a spec that matches the observed values.
      *
-     * @param seenIsAfter whether the differences hold the observed value in {@code after}, as drift does
+     * @param observedIsAfter whether the differences hold the observed value in {@code after}, as drift does
      */
-    static Entries over(Entries spec, List<Difference> differences, Entries seen, boolean seenIsAfter) {
-        Entries accepted = spec;
-        for (Difference each : differences) {
-            Value value = seenIsAfter ? each.after() : each.before();
-            accepted = with(accepted, seen, steps(each.path()), value);
+    static Entries apply(Entries spec, List<Difference> differences, Entries observed, boolean observedIsAfter) {
+        Entries result = spec;
+        for (Difference difference : differences) {
+            Value value = observedIsAfter ? difference.after() : difference.before();
+            result = withValue(result, observed, segments(difference.path()), value);
         }
-        return accepted;
+        return result;
     }
 
     /**
      * Splits a path into names and keys. Stops at the first list index, because a list that differs is replaced as a
      * whole.
      */
-    private static List<String> steps(String path) {
-        List<String> steps = new ArrayList<>();
-        Matcher matcher = STEP.matcher(path);
+    private static List<String> segments(String path) {
+        List<String> segments = new ArrayList<>();
+        Matcher matcher = SEGMENT.matcher(path);
         while (matcher.find()) {
             if (matcher.group(2) != null) {
-                steps.add("");
-                return steps;
+                segments.add("");
+                return segments;
             }
-            steps.add(matcher.group(1) != null ? matcher.group(1) : matcher.group(3));
+            segments.add(matcher.group(1) != null ? matcher.group(1) : matcher.group(3));
         }
-        return steps;
+        return segments;
     }
 
-    private static Entries with(Entries spec, Entries seen, List<String> steps, Value value) {
-        String key = steps.getFirst();
-        if (steps.size() == 1) {
+    private static Entries withValue(Entries spec, Entries observed, List<String> segments, Value value) {
+        String key = segments.getFirst();
+        if (segments.size() == 1) {
             return spec.with(key, value);
-        } else if (steps.get(1).isEmpty()) {
-            return spec.with(key, seen.get(key));
+        } else if (segments.get(1).isEmpty()) {
+            return spec.with(key, observed.get(key));
         }
         Entries inner =
-                with(Values.entriesOf(spec, key), Values.entriesOf(seen, key), steps.subList(1, steps.size()), value);
+                withValue(Values.entriesOf(spec, key), Values.entriesOf(observed, key), segments.subList(1, segments.size()), value);
         return spec.with(key, inner);
     }
 }

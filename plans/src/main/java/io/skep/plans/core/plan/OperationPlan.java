@@ -20,11 +20,11 @@ public final class OperationPlan {
     /** Returns a plan that runs the steps sequentially. */
     public static Plan of(State state, List<? extends Step> steps) {
         List<PlannedStep> planned = new ArrayList<>();
-        SortedSet<String> before = new TreeSet<>();
+        SortedSet<String> predecessors = new TreeSet<>();
         for (Step step : steps) {
             String id = "operation/" + (planned.size() + 1);
-            planned.add(new PlannedStep(id, step, before, false, ResourceStatus.SETTLED));
-            before = new TreeSet<>(List.of(id));
+            planned.add(new PlannedStep(id, step, predecessors, false, ResourceStatus.SETTLED));
+            predecessors = new TreeSet<>(List.of(id));
         }
         return new Plan(
                 state.topology(),

@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.state.JournalEntry;
@@ -18,7 +19,7 @@ import java.util.SortedMap;
  *
  * @param topology the topology's name; {@code digest} is a hash of its sources and variables
  * @param lineage the lineage of the state from which the plan was created; {@code serial} is that state's serial
- * @param wanted the desired resources, each stored in the state when its change completes
+ * @param desired the desired resources, each stored in the state when its change completes
  * @param drift the differences between the stored and the observed state, regardless of the topology
  * @param changes one change for each resource, including no-ops, in address order
  * @param steps the steps in topological order
@@ -27,14 +28,14 @@ import java.util.SortedMap;
  * @param outputs the topology's outputs after the apply
  * @param sources the source documents, which together with {@code variables} are used to recompute secrets
  * @param warnings warnings from order rules and the topology
- * @param terms the plan's mode, state updates, imports, conditions and checks
+ * @param metadata the plan's mode, state updates, imports, conditions and checks
  */
 public record Plan(
         String topology,
         String digest,
         String lineage,
         long serial,
-        SortedMap<Address, Resource> wanted,
+        @JsonProperty("wanted") SortedMap<Address, Resource> desired,
         List<Change> drift,
         List<Change> changes,
         List<PlannedStep> steps,
@@ -43,7 +44,7 @@ public record Plan(
         SortedMap<String, String> sources,
         SortedMap<String, Value> variables,
         List<Diagnostic> warnings,
-        PlanMetadata terms) {
+        @JsonProperty("terms") PlanMetadata metadata) {
 
     /** Creates a plan without metadata. */
     public Plan(
@@ -51,7 +52,7 @@ public record Plan(
             String digest,
             String lineage,
             long serial,
-            SortedMap<Address, Resource> wanted,
+            SortedMap<Address, Resource> desired,
             List<Change> drift,
             List<Change> changes,
             List<PlannedStep> steps,
@@ -65,7 +66,7 @@ public record Plan(
                 digest,
                 lineage,
                 serial,
-                wanted,
+                desired,
                 drift,
                 changes,
                 steps,
@@ -85,28 +86,28 @@ public record Plan(
     }
 
     /** Returns whether the plan has nothing to do. */
-    public boolean empty() {
+    public boolean isEmpty() {
         return changes.stream().allMatch(Change.NoOp.class::isInstance)
-                && terms.notes().isEmpty();
+                && metadata.stateUpdates().isEmpty();
     }
 
     /**
      * Returns the state updates that depose old instances for create-before-destroy replacements: the last move of each
      * replaced address.
      */
-    public List<JournalEntry.Moved> setAside() {
+    public List<JournalEntry.Moved> deposals() {
         Set<Address> replaced = new HashSet<>();
         for (Change change : changes) {
-            if (change instanceof Change.Replace replace && replace.createFirst()) {
+            if (change instanceof Change.Replace replace && replace.createBeforeDestroy()) {
                 replaced.add(replace.address());
             }
         }
-        List<JournalEntry.Moved> aside = new ArrayList<>();
-        for (JournalEntry note : terms.notes().reversed()) {
-            if (note instanceof JournalEntry.Moved move && replaced.remove(move.from())) {
-                aside.add(move);
+        List<JournalEntry.Moved> deposals = new ArrayList<>();
+        for (JournalEntry update : metadata.stateUpdates().reversed()) {
+            if (update instanceof JournalEntry.Moved move && replaced.remove(move.from())) {
+                deposals.add(move);
             }
         }
-        return aside;
+        return deposals;
     }
 }

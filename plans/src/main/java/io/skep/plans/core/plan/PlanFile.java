@@ -19,19 +19,19 @@ import java.util.List;
  * no secrets, timestamps or machine-specific paths, so the same plan always produces the same bytes.
  */
 public final class PlanFile {
-    private static final List<FormatMigration> UPGRADES = List.of(new PlanMigrationV1());
+    private static final List<FormatMigration> MIGRATIONS = List.of(new PlanMigrationV1());
     private static final ChecksummedDocument DOCUMENT =
-            new ChecksummedDocument("plan", UPGRADES, "A saved plan cannot be repaired. Run `skep plan` again.");
+            new ChecksummedDocument("plan", MIGRATIONS, "A saved plan cannot be repaired. Run `skep plan` again.");
 
     private PlanFile() {}
 
     /** Saves a plan without encryption. */
     public static void write(Path file, Plan plan, ResourceTypes types) {
-        AtomicFile.write(file, bytes(plan, types));
+        AtomicFile.write(file, toBytes(plan, types));
     }
 
     /** Returns the bytes that {@link #write} saves. */
-    public static byte[] bytes(Plan plan, ResourceTypes types) {
+    public static byte[] toBytes(Plan plan, ResourceTypes types) {
         return DOCUMENT.write(plan, new StoredJson(new SecretDigest(plan.lineage()), types));
     }
 
@@ -39,14 +39,14 @@ public final class PlanFile {
      * Returns the {@code checksum} in the plan's file, by which a journal refers to the plan. {@code json} must be set
      * up for the plan's own lineage.
      */
-    public static String checksum(Plan plan, StoredJson form) {
-        return DOCUMENT.checksum(plan, form);
+    public static String checksum(Plan plan, StoredJson json) {
+        return DOCUMENT.checksum(plan, json);
     }
 
     /** Saves a plan with the given encryption. */
-    public static void write(Path file, Plan plan, ResourceTypes types, StateEncryption sealing) {
-        EncryptionContext place = new EncryptionContext(DOCUMENT.content(), plan.lineage(), plan.serial());
-        AtomicFile.write(file, sealing.sealed(place, bytes(plan, types)));
+    public static void write(Path file, Plan plan, ResourceTypes types, StateEncryption encryption) {
+        EncryptionContext context = new EncryptionContext(DOCUMENT.contentKey(), plan.lineage(), plan.serial());
+        AtomicFile.write(file, encryption.encrypt(context, toBytes(plan, types)));
     }
 
     /** Reads a saved plan. Throws {@link UserError} if it is damaged or was written by a newer version of skep. */
@@ -58,13 +58,13 @@ public final class PlanFile {
      * Reads a saved plan that may be encrypted. Throws {@link UserError} if it is damaged, was written by a newer
      * version of skep, or is unencrypted although a key is configured.
      */
-    public static Plan read(Path file, ResourceTypes types, StateEncryption sealing) {
+    public static Plan read(Path file, ResourceTypes types, StateEncryption encryption) {
         try {
             String name = file.toString();
-            byte[] document = sealing.opened(DOCUMENT.content(), Files.readAllBytes(file), name);
+            byte[] document = encryption.decrypt(DOCUMENT.contentKey(), Files.readAllBytes(file), name);
             return DOCUMENT.read(document, name, Plan.class, new StoredJson(new SecretDigest(""), types));
-        } catch (IOException failed) {
-            throw new UserError("Cannot read plan file " + file + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UserError("Cannot read plan file " + file + ": " + e.getMessage(), e);
         }
     }
 }

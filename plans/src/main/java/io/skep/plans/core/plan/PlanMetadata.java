@@ -1,8 +1,9 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.core.model.PlanOptions;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.core.config.Directives.Check;
 import io.skep.plans.core.model.Condition;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.resource.Address;
 import java.util.Collections;
@@ -13,17 +14,17 @@ import java.util.TreeMap;
 /**
  * The contents of a plan other than its changes and steps.
  *
- * @param believed whether the plan trusted the state instead of refreshing it
- * @param notes the entries that apply journals before its first step, in this order: moves, imports, refresh results
- * @param imported the import ID of each imported resource
+ * @param refreshSkipped whether the plan trusted the state instead of refreshing it
+ * @param stateUpdates the entries that apply journals before its first step, in this order: moves, imports, refresh results
+ * @param imports the import ID of each imported resource
  * @param conditions the conditions of the planned resources, resolved as far as possible
  * @param checks the topology's checks, resolved as far as possible
  */
 public record PlanMetadata(
         PlanOptions.Mode mode,
-        boolean believed,
-        List<JournalEntry> notes,
-        SortedMap<Address, String> imported,
+        @JsonProperty("believed") boolean refreshSkipped,
+        @JsonProperty("notes") List<JournalEntry> stateUpdates,
+        @JsonProperty("imported") SortedMap<Address, String> imports,
         SortedMap<Address, Conditions> conditions,
         List<Check> checks) {
 
@@ -32,20 +33,20 @@ public record PlanMetadata(
             new PlanMetadata(PlanOptions.Mode.USUAL, false, List.of(), new TreeMap<>(), new TreeMap<>(), List.of());
 
     public PlanMetadata {
-        notes = List.copyOf(notes);
-        imported = Collections.unmodifiableSortedMap(new TreeMap<>(imported));
+        stateUpdates = List.copyOf(stateUpdates);
+        imports = Collections.unmodifiableSortedMap(new TreeMap<>(imports));
         conditions = Collections.unmodifiableSortedMap(new TreeMap<>(conditions));
         checks = List.copyOf(checks);
     }
 
     /** The preconditions and postconditions of a resource. */
-    public record Conditions(List<Condition> before, List<Condition> after) {
+    public record Conditions(@JsonProperty("before") List<Condition> preconditions, @JsonProperty("after") List<Condition> postconditions) {
         /** No conditions. */
         public static final Conditions NONE = new Conditions(List.of(), List.of());
 
         public Conditions {
-            before = List.copyOf(before);
-            after = List.copyOf(after);
+            preconditions = List.copyOf(preconditions);
+            postconditions = List.copyOf(postconditions);
         }
     }
 
@@ -57,8 +58,8 @@ public record PlanMetadata(
     /** Returns the old address of every moved resource, keyed by its new address. */
     public SortedMap<Address, Address> moves() {
         TreeMap<Address, Address> moves = new TreeMap<>();
-        for (JournalEntry note : notes) {
-            if (note instanceof JournalEntry.Moved(Address from, Address to) && !from.isFormer() && !to.isFormer()) {
+        for (JournalEntry update : stateUpdates) {
+            if (update instanceof JournalEntry.Moved(Address from, Address to) && !from.isFormer() && !to.isFormer()) {
                 moves.put(to, from);
             }
         }

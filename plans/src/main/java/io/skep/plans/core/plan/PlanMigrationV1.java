@@ -1,6 +1,5 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.format.FormatMigration;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
@@ -11,8 +10,8 @@ final class PlanMigrationV1 implements FormatMigration {
 
     @Override
     public void upgrade(ObjectNode plan) {
-        plan.path("changes").forEach(PlanMigrationV1::completed);
-        plan.path("drift").forEach(PlanMigrationV1::completed);
+        plan.path("changes").forEach(PlanMigrationV1::addReplaceFields);
+        plan.path("drift").forEach(PlanMigrationV1::addReplaceFields);
         ObjectNode terms = plan.putObject("terms");
         terms.put("mode", plan.path("wanted").isEmpty() ? "DESTROY" : "USUAL");
         terms.put("believed", false);
@@ -22,13 +21,13 @@ final class PlanMigrationV1 implements FormatMigration {
         terms.putArray("checks");
     }
 
-    private static void completed(JsonNode change) {
+    private static void addReplaceFields(JsonNode change) {
         if (change.path("replace") instanceof ObjectNode replace) {
-            boolean own = StreamSupport.stream(replace.path("differences").spliterator(), false)
-                    .anyMatch(each -> each.path("replaces").asBoolean(false)
-                            && !each.path("path").asString("").equals("needs"));
+            boolean hasOwnCause = StreamSupport.stream(replace.path("differences").spliterator(), false)
+                    .anyMatch(difference -> difference.path("replaces").asBoolean(false)
+                            && !difference.path("path").asString("").equals("needs"));
             replace.put("createFirst", false);
-            replace.put("cause", own ? "DIFFERENCES" : "NEEDS");
+            replace.put("cause", hasOwnCause ? "DIFFERENCES" : "NEEDS");
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.refresh.Refresher;
-import io.skep.plans.core.refresh.Refresher.Looked;
+import io.skep.plans.core.refresh.Refresher.Result;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
@@ -20,53 +20,53 @@ import java.util.TreeMap;
  * except that it initializes the state if there is none.
  */
 public final class PlanOperation {
-    private final OperationContext setting;
+    private final OperationContext context;
 
-    public PlanOperation(OperationContext setting) {
-        this.setting = setting;
+    public PlanOperation(OperationContext context) {
+        this.context = context;
     }
 
     /**
      * Creates the plan. Throws {@code StateLockedException} if the state is locked, and {@code UserError} if it cannot
      * be read.
      */
-    public PlanResult tell(Topology topology, PlanOptions options) throws InterruptedException {
-        try (StateLock _ = setting.store().lock("plan", setting.patience())) {
-            State state = stateOf(topology);
-            Looked looked = look(topology, state, options);
-            return plan(topology, state, looked, options);
+    public PlanResult run(Topology topology, PlanOptions options) throws InterruptedException {
+        try (StateLock _ = context.store().lock("plan", context.lockTimeout())) {
+            State state = loadOrInitializeState(topology);
+            Result refresh = refresh(topology, state, options);
+            return plan(topology, state, refresh, options);
         }
     }
 
     /** Loads the state or initializes it. The first plan fixes the lineage, so that a repeated plan is identical. */
-    private State stateOf(Topology topology) {
-        return setting.store()
+    private State loadOrInitializeState(Topology topology) {
+        return context.store()
                 .load()
-                .orElseGet(() -> setting.store()
-                        .begin(topology.name(), setting.lineages().get()));
+                .orElseGet(() -> context.store()
+                        .create(topology.name(), context.lineageGenerator().get()));
     }
 
-    private Looked look(Topology topology, State state, PlanOptions options) throws InterruptedException {
-        boolean wants = options.mode() == PlanOptions.Mode.USUAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY;
-        State moved = MovedResources.of(topology, state, setting.types()).state();
+    private Result refresh(Topology topology, State state, PlanOptions options) throws InterruptedException {
+        boolean usesTopology = options.mode() == PlanOptions.Mode.USUAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY;
+        State moved = MovedResources.of(topology, state, context.types()).state();
         TreeMap<Address, String> imports = new TreeMap<>();
-        if (wants) {
-            topology.directions().imports().forEach((address, each) -> imports.put(address, each.id()));
+        if (usesTopology) {
+            topology.directives().imports().forEach((address, importBlock) -> imports.put(address, importBlock.id()));
         }
-        SortedMap<Address, Resource> wanted = wants ? topology.resources() : new TreeMap<>();
-        return new Refresher(setting).look(moved, wanted, topology.name(), imports, options.looks());
+        SortedMap<Address, Resource> desired = usesTopology ? topology.resources() : new TreeMap<>();
+        return new Refresher(context).refresh(moved, desired, topology.name(), imports, options.refresh());
     }
 
-    private PlanResult plan(Topology topology, State state, Looked looked, PlanOptions options) {
+    private PlanResult plan(Topology topology, State state, Result refresh, PlanOptions options) {
         SecretDigest digests = new SecretDigest(state.lineage());
-        TreeMap<Address, Resource> wanted = new TreeMap<>(topology.resources());
-        TreeMap<Address, List<Diagnostic>> said = new TreeMap<>();
-        looked.pinned().forEach((address, pinned) -> {
-            wanted.computeIfPresent(
-                    address, (_, resource) -> resource.with(resource.spec().overlaidWith(pinned.exactly())));
-            said.put(address, pinned.said());
+        TreeMap<Address, Resource> desired = new TreeMap<>(topology.resources());
+        TreeMap<Address, List<Diagnostic>> diagnostics = new TreeMap<>();
+        refresh.pinned().forEach((address, pinned) -> {
+            desired.computeIfPresent(
+                    address, (_, resource) -> resource.withSpec(resource.spec().overlaidWith(pinned.overrides())));
+            diagnostics.put(address, pinned.diagnostics());
         });
-        return new Planner(setting.types(), setting.rules(), setting.resolving(), digests)
-                .plan(topology.with(wanted), state, looked.seen(), options, said);
+        return new Planner(context.types(), context.rules(), context.resolver(), digests)
+                .plan(topology.with(desired), state, refresh.observed(), options, diagnostics);
     }
 }

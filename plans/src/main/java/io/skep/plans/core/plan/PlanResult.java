@@ -13,11 +13,11 @@ import java.util.SortedMap;
  *
  * @param plan the plan; empty if there are errors
  * @param diagnostics errors and warnings; the plan also contains the warnings
- * @param refusals the diagnostics that report failed conditions, by the resource that declares the condition
- * @param knownOutputs the outputs of the last apply, from the state that was planned against
+ * @param failedConditions the diagnostics that report failed conditions, by the resource that declares the condition
+ * @param priorOutputs the outputs of the last apply, from the state that was planned against
  */
 public record PlanResult(
         Optional<Plan> plan,
         Diagnostics diagnostics,
-        SortedMap<Address, List<Diagnostic>> refusals,
-        SortedMap<String, Value> knownOutputs) {}
+        SortedMap<Address, List<Diagnostic>> failedConditions,
+        SortedMap<String, Value> priorOutputs) {}

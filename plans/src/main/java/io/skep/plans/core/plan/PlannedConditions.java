@@ -21,49 +21,49 @@ import java.util.function.UnaryOperator;
  * Evaluates conditions and checks as far as their values are known at plan time. A failed resource condition is an
  * error; a failed check is a warning.
  *
- * @param known resolves every part of a value that is known at plan time
- * @param refusals additionally collects the errors by resource
+ * @param resolveKnown resolves every part of a value that is known at plan time
+ * @param failedConditions additionally collects the errors by resource
  */
 record PlannedConditions(
-        Directives directions,
-        UnaryOperator<Value> known,
-        Diagnostics problems,
-        SortedMap<Address, List<Diagnostic>> refusals) {
+        Directives directives,
+        UnaryOperator<Value> resolveKnown,
+        Diagnostics diagnostics,
+        SortedMap<Address, List<Diagnostic>> failedConditions) {
 
     /** Evaluates and returns the conditions of the given resources. */
-    SortedMap<Address, Conditions> of(SortedSet<Address> resources) {
+    SortedMap<Address, Conditions> evaluateConditions(SortedSet<Address> resources) {
         TreeMap<Address, Conditions> conditions = new TreeMap<>();
-        directions.lifecycles().forEach((address, lifecycle) -> {
-            if (resources.contains(address) && hasAny(lifecycle)) {
+        directives.lifecycles().forEach((address, lifecycle) -> {
+            if (resources.contains(address) && hasConditions(lifecycle)) {
                 conditions.put(
                         address,
                         new Conditions(
-                                judged(address, "Precondition", lifecycle.preconditions()),
-                                judged(address, "Postcondition", lifecycle.postconditions())));
+                                evaluate(address, "Precondition", lifecycle.preconditions()),
+                                evaluate(address, "Postcondition", lifecycle.postconditions())));
             }
         });
         return conditions;
     }
 
-    private static boolean hasAny(Lifecycle lifecycle) {
+    private static boolean hasConditions(Lifecycle lifecycle) {
         return !lifecycle.preconditions().isEmpty()
                 || !lifecycle.postconditions().isEmpty();
     }
 
-    private List<Condition> judged(Address address, String what, List<Condition> conditions) {
-        return judged(what, address.toString(), conditions, refusal -> {
-            problems.add(refusal);
-            refusals.computeIfAbsent(address, _ -> new ArrayList<>()).add(refusal);
+    private List<Condition> evaluate(Address address, String conditionKind, List<Condition> conditions) {
+        return evaluate(conditionKind, address.toString(), conditions, failure -> {
+            diagnostics.add(failure);
+            failedConditions.computeIfAbsent(address, _ -> new ArrayList<>()).add(failure);
         });
     }
 
-    private List<Condition> judged(String what, String whose, List<Condition> conditions, Consumer<Diagnostic> refuse) {
-        List<Condition> judged = conditions.stream().map(this::known).toList();
-        judged.stream()
-                .filter(each -> each.verdict() == Condition.Verdict.FAILS)
-                .forEach(each -> refuse.accept(
-                        Diagnostic.error(what + " failed", whose + " (" + each.place() + "): " + each.text())));
-        return judged;
+    private List<Condition> evaluate(String conditionKind, String owner, List<Condition> conditions, Consumer<Diagnostic> onFailure) {
+        List<Condition> evaluated = conditions.stream().map(this::resolveKnown).toList();
+        evaluated.stream()
+                .filter(condition -> condition.verdict() == Condition.Verdict.FAILS)
+                .forEach(condition -> onFailure.accept(
+                        Diagnostic.error(conditionKind + " failed", owner + " (" + condition.location() + "): " + condition.messageText())));
+        return evaluated;
     }
 
     /**
@@ -71,29 +71,29 @@ record PlannedConditions(
      * it already fails. If it is known only after apply, it becomes a check, because there is nothing left to stop by
      * then.
      */
-    List<Check> checks() {
+    List<Check> evaluateChecks() {
         List<Check> checks =
-                new ArrayList<>(directions.checks().stream().map(this::known).toList());
-        checks.forEach(check -> CheckResults.failures(check).forEach(problems::add));
-        directions.outputs().stream()
-                .map(this::known)
-                .map(output -> new Check(output.name(), unknown(output)))
+                new ArrayList<>(directives.checks().stream().map(this::resolveKnown).toList());
+        checks.forEach(check -> CheckResults.failures(check).forEach(diagnostics::add));
+        directives.outputs().stream()
+                .map(this::resolveKnown)
+                .map(output -> new Check(output.name(), unknownConditions(output)))
                 .filter(output -> !output.asserts().isEmpty())
                 .forEach(checks::add);
         return checks;
     }
 
-    private List<Condition> unknown(Check output) {
-        return judged("Precondition", output.name(), output.asserts(), problems::add).stream()
-                .filter(each -> each.verdict() == Condition.Verdict.UNKNOWN)
+    private List<Condition> unknownConditions(Check output) {
+        return evaluate("Precondition", output.name(), output.asserts(), diagnostics::add).stream()
+                .filter(condition -> condition.verdict() == Condition.Verdict.UNKNOWN)
                 .toList();
     }
 
-    private Check known(Check check) {
-        return new Check(check.name(), check.asserts().stream().map(this::known).toList());
+    private Check resolveKnown(Check check) {
+        return new Check(check.name(), check.asserts().stream().map(this::resolveKnown).toList());
     }
 
-    private Condition known(Condition condition) {
-        return new Condition(known.apply(condition.holds()), known.apply(condition.message()), condition.place());
+    private Condition resolveKnown(Condition condition) {
+        return new Condition(resolveKnown.apply(condition.value()), resolveKnown.apply(condition.message()), condition.location());
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.Step;
 import java.util.Collections;
@@ -10,12 +11,12 @@ import java.util.TreeSet;
  * A step together with its position in a plan.
  *
  * @param id unique in the plan, and the same for the same inputs
- * @param after the IDs of the steps that must complete before this one starts
- * @param settles whether this step completes its resource's change
- * @param doing the status that is stored for the resource when this step starts
+ * @param predecessors the IDs of the steps that must complete before this one starts
+ * @param completesChange whether this step completes its resource's change
+ * @param status the status that is stored for the resource when this step starts
  */
-public record PlannedStep(String id, Step step, SortedSet<String> after, boolean settles, ResourceStatus doing) {
+public record PlannedStep(String id, Step step, @JsonProperty("after") SortedSet<String> predecessors, @JsonProperty("settles") boolean completesChange, @JsonProperty("doing") ResourceStatus status) {
     public PlannedStep {
-        after = Collections.unmodifiableSortedSet(new TreeSet<>(after));
+        predecessors = Collections.unmodifiableSortedSet(new TreeSet<>(predecessors));
     }
 }

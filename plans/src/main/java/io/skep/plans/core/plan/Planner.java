@@ -1,6 +1,5 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.diff.Differ;
@@ -11,6 +10,7 @@ import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.DependencyOrder;
 import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.StepGraph;
@@ -40,244 +40,244 @@ import java.util.stream.Collectors;
 public final class Planner {
     private final ResourceTypes types;
     private final List<OrderRule> rules;
-    private final ValueResolver resolving;
+    private final ValueResolver resolver;
     private final SecretDigest digests;
 
     /** Creates a planner for the state to which {@code digests} belongs. */
-    public Planner(ResourceTypes types, List<OrderRule> rules, ValueResolver resolving, SecretDigest digests) {
+    public Planner(ResourceTypes types, List<OrderRule> rules, ValueResolver resolver, SecretDigest digests) {
         this.types = types;
         this.rules = List.copyOf(rules);
-        this.resolving = resolving;
+        this.resolver = resolver;
         this.digests = digests;
     }
 
     /** Computes the changes, then their steps, then the order of the steps. */
-    public PlanResult plan(Topology topology, State state, SortedMap<Address, Observed> seen, PlanOptions options) {
-        return plan(topology, state, seen, options, new TreeMap<>());
+    public PlanResult plan(Topology topology, State state, SortedMap<Address, Observed> observed, PlanOptions options) {
+        return plan(topology, state, observed, options, new TreeMap<>());
     }
 
     /** Computes the plan and includes the diagnostics that the refresh produced for the selected resources. */
     PlanResult plan(
             Topology topology,
             State state,
-            SortedMap<Address, Observed> seen,
+            SortedMap<Address, Observed> observed,
             PlanOptions options,
-            SortedMap<Address, List<Diagnostic>> said) {
-        Diagnostics problems = new Diagnostics();
-        contradictions(topology, options).forEach(problems::add);
+            SortedMap<Address, List<Diagnostic>> refreshDiagnostics) {
+        Diagnostics diagnostics = new Diagnostics();
+        validate(topology, options).forEach(diagnostics::add);
         MovedResources moves = MovedResources.of(topology, state, types);
-        moves.problems().forEach(problems::add);
-        SortedMap<Address, Resource> wanted =
+        moves.diagnostics().forEach(diagnostics::add);
+        SortedMap<Address, Resource> desired =
                 options.mode() == PlanOptions.Mode.USUAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY
                         ? topology.resources()
                         : new TreeMap<>();
-        PlanInputs asked = new PlanInputs(
-                wanted,
+        PlanInputs initialInputs = new PlanInputs(
+                desired,
                 moves.state(),
-                new HashMap<>(seen),
+                new HashMap<>(observed),
                 types,
                 new Differ(digests),
-                resolving,
+                resolver,
                 options,
-                topology.directions());
-        DependencyOrder needs = DependencyOrder.order(asked.wantedNeeds());
-        needs.circle().ifPresent(circle -> problems.add(circular(circle, wanted)));
-        ChangePlanner changes = new ChangePlanner(asked);
+                topology.directives());
+        DependencyOrder dependencyOrder = DependencyOrder.order(initialInputs.desiredDependencies());
+        dependencyOrder.cycle().ifPresent(cycle -> diagnostics.add(dependencyCycleError(cycle, desired)));
+        ChangePlanner changes = new ChangePlanner(initialInputs);
         if (options.mode() != PlanOptions.Mode.REFRESH_ONLY) {
-            changes.decide(needs.order());
+            changes.plan(dependencyOrder.order());
         }
-        PlanInputs situation = asked.wanting(changes.specs());
-        SortedSet<Address> selected = TargetSelection.of(situation, changes.all(), problems);
-        only(changes.problems(), selected).values().forEach(problems::add);
-        only(said, selected).values().forEach(each -> each.forEach(problems::add));
-        if (problems.hasErrors()) {
-            return new PlanResult(Optional.empty(), problems, new TreeMap<>(), state.outputs());
+        PlanInputs inputs = initialInputs.withDesiredSpecs(changes.specs());
+        SortedSet<Address> selected = TargetSelection.select(inputs, changes.changes(), diagnostics);
+        filter(changes.diagnostics(), selected).values().forEach(diagnostics::add);
+        filter(refreshDiagnostics, selected).values().forEach(item -> item.forEach(diagnostics::add));
+        if (diagnostics.hasErrors()) {
+            return new PlanResult(Optional.empty(), diagnostics, new TreeMap<>(), state.outputs());
         }
-        SortedMap<Address, List<Diagnostic>> refusals = new TreeMap<>();
-        Optional<Plan> plan = options.recordsOnly()
-                ? Optional.of(recording(topology, moves, situation, selected, problems))
-                : changing(topology, moves, situation, changes, selected, problems, refusals);
-        return new PlanResult(plan.filter(_ -> !problems.hasErrors()), problems, refusals, state.outputs());
+        SortedMap<Address, List<Diagnostic>> failedConditions = new TreeMap<>();
+        Optional<Plan> plan = options.isStateOnly()
+                ? Optional.of(buildStateOnlyPlan(topology, moves, inputs, selected, diagnostics))
+                : buildPlan(topology, moves, inputs, changes, selected, diagnostics, failedConditions);
+        return new PlanResult(plan.filter(_ -> !diagnostics.hasErrors()), diagnostics, failedConditions, state.outputs());
     }
 
-    private Optional<Plan> changing(
+    private Optional<Plan> buildPlan(
             Topology topology,
             MovedResources moves,
-            PlanInputs situation,
+            PlanInputs inputs,
             ChangePlanner changes,
             SortedSet<Address> selected,
-            Diagnostics problems,
-            SortedMap<Address, List<Diagnostic>> refusals) {
-        PlanOptions options = situation.options();
-        SortedMap<Address, Change> chosen = chosen(changes.all(), selected, options);
-        List<PlannedStep> steps = steps(situation, changes, chosen, problems);
-        StateUpdates notes = new StateUpdates(situation, selected);
-        List<JournalEntry> written = new ArrayList<>(moves.entries());
-        written.addAll(notes.imports(changes.all()));
-        List<JournalEntry> setAside = notes.setAside(changes.all());
-        written.addAll(setAside);
+            Diagnostics diagnostics,
+            SortedMap<Address, List<Diagnostic>> failedConditions) {
+        PlanOptions options = inputs.options();
+        SortedMap<Address, Change> selectedChanges = filterIfPartial(changes.changes(), selected, options);
+        List<PlannedStep> steps = planSteps(inputs, changes, selectedChanges, diagnostics);
+        StateUpdates stateUpdates = new StateUpdates(inputs, selected);
+        List<JournalEntry> entries = new ArrayList<>(moves.entries());
+        entries.addAll(stateUpdates.importEntries(changes.changes()));
+        List<JournalEntry> deposals = stateUpdates.deposalEntries(changes.changes());
+        entries.addAll(deposals);
         PlannedConditions conditions = new PlannedConditions(
-                options.destroy() ? Directives.NONE : topology.directions(), changes::known, problems, refusals);
-        PlanMetadata terms = new PlanMetadata(
+                options.isDestroy() ? Directives.NONE : topology.directives(), changes::resolveKnown, diagnostics, failedConditions);
+        PlanMetadata metadata = new PlanMetadata(
                 options.mode(),
-                !options.looks(),
-                written,
-                imported(situation, selected),
-                conditions.of(selected),
-                conditions.checks());
-        if (problems.hasErrors()) {
+                !options.refresh(),
+                entries,
+                importIds(inputs, selected),
+                conditions.evaluateConditions(selected),
+                conditions.evaluateChecks());
+        if (diagnostics.hasErrors()) {
             return Optional.empty();
         }
         return Optional.of(new Plan(
                 topology.name(),
                 topology.digest(),
-                situation.state().lineage(),
-                situation.state().serial(),
-                chosen(situation.wanted(), selected, options),
-                Drift.of(situation, selected),
-                List.copyOf(chosen.values()),
+                inputs.state().lineage(),
+                inputs.state().serial(),
+                filterIfPartial(inputs.desired(), selected, options),
+                Drift.detect(inputs, selected),
+                List.copyOf(selectedChanges.values()),
                 steps,
-                fingerprints(situation, selected),
+                fingerprints(inputs, selected),
                 outputs(topology, options, changes),
                 topology.sources(),
                 topology.variables(),
-                problems.list(),
-                terms));
+                diagnostics.list(),
+                metadata));
     }
 
     /** Builds a plan that only updates the state. */
-    private Plan recording(
-            Topology topology, MovedResources moves, PlanInputs situation, SortedSet<Address> selected, Diagnostics problems) {
-        boolean refreshes = situation.options().mode() == PlanOptions.Mode.REFRESH_ONLY;
-        List<Change> drift = refreshes ? Drift.of(situation, selected) : List.of();
-        StateUpdates notes = new StateUpdates(situation, selected);
-        List<JournalEntry> written = new ArrayList<>(moves.entries());
-        written.addAll(refreshes ? notes.refreshed(drift) : notes.importsAsSeen());
-        SortedMap<Address, String> imported = refreshes ? new TreeMap<>() : imported(situation, selected);
-        PlanMetadata terms = new PlanMetadata(situation.options().mode(), false, written, imported, new TreeMap<>(), List.of());
-        TreeSet<Address> noted = new TreeSet<>(terms.moves().keySet());
-        noted.addAll(imported.keySet());
-        List<Change> changes = noted.stream().<Change>map(Change.NoOp::new).toList();
-        TreeSet<Address> recorded = new TreeSet<>(situation.state().resources().keySet());
-        recorded.addAll(imported.keySet());
-        recorded.retainAll(selected);
+    private Plan buildStateOnlyPlan(
+            Topology topology, MovedResources moves, PlanInputs inputs, SortedSet<Address> selected, Diagnostics diagnostics) {
+        boolean refreshOnly = inputs.options().mode() == PlanOptions.Mode.REFRESH_ONLY;
+        List<Change> drift = refreshOnly ? Drift.detect(inputs, selected) : List.of();
+        StateUpdates stateUpdates = new StateUpdates(inputs, selected);
+        List<JournalEntry> entries = new ArrayList<>(moves.entries());
+        entries.addAll(refreshOnly ? stateUpdates.refreshEntries(drift) : stateUpdates.observedImportEntries());
+        SortedMap<Address, String> imported = refreshOnly ? new TreeMap<>() : importIds(inputs, selected);
+        PlanMetadata metadata = new PlanMetadata(inputs.options().mode(), false, entries, imported, new TreeMap<>(), List.of());
+        TreeSet<Address> movedOrImported = new TreeSet<>(metadata.moves().keySet());
+        movedOrImported.addAll(imported.keySet());
+        List<Change> changes = movedOrImported.stream().<Change>map(Change.NoOp::new).toList();
+        TreeSet<Address> stored = new TreeSet<>(inputs.state().resources().keySet());
+        stored.addAll(imported.keySet());
+        stored.retainAll(selected);
         return new Plan(
                 topology.name(),
                 topology.digest(),
-                situation.state().lineage(),
-                situation.state().serial(),
+                inputs.state().lineage(),
+                inputs.state().serial(),
                 new TreeMap<>(),
                 drift,
                 changes,
                 List.of(),
-                fingerprints(situation, recorded),
-                situation.state().outputs(),
+                fingerprints(inputs, stored),
+                inputs.state().outputs(),
                 topology.sources(),
                 topology.variables(),
-                problems.list(),
-                terms);
+                diagnostics.list(),
+                metadata);
     }
 
-    private static SortedMap<Address, String> imported(PlanInputs situation, SortedSet<Address> selected) {
+    private static SortedMap<Address, String> importIds(PlanInputs inputs, SortedSet<Address> selected) {
         TreeMap<Address, String> imported = new TreeMap<>();
-        for (Address address : situation.directions().imports().keySet()) {
+        for (Address address : inputs.directives().imports().keySet()) {
             if (selected.contains(address)) {
-                situation.imported(address).ifPresent(id -> imported.put(address, id));
+                inputs.importId(address).ifPresent(id -> imported.put(address, id));
             }
         }
         return imported;
     }
 
-    private List<Diagnostic> contradictions(Topology topology, PlanOptions options) {
-        List<Diagnostic> problems = new ArrayList<>();
+    private List<Diagnostic> validate(Topology topology, PlanOptions options) {
+        List<Diagnostic> diagnostics = new ArrayList<>();
         if (!options.replaces().isEmpty() && options.mode() != PlanOptions.Mode.USUAL) {
-            problems.add(Diagnostic.error(
+            diagnostics.add(Diagnostic.error(
                     "Incompatible -replace option", "-replace recreates a resource, but a destroy, refresh-only or import plan creates nothing."));
         }
-        if (!options.looks() && options.mode() == PlanOptions.Mode.REFRESH_ONLY) {
-            problems.add(Diagnostic.error(
+        if (!options.refresh() && options.mode() == PlanOptions.Mode.REFRESH_ONLY) {
+            diagnostics.add(Diagnostic.error(
                     "Incompatible refresh options",
                     "-refresh-only cannot be combined with -refresh=false, which skips the refresh."));
         }
         options.replaces().stream()
-                .filter(text -> topology.resources().keySet().stream().anyMatch(each -> each.isBelow(text)))
-                .forEach(module -> problems.add(Diagnostic.error(
+                .filter(text -> topology.resources().keySet().stream().anyMatch(item -> item.isBelow(text)))
+                .forEach(module -> diagnostics.add(Diagnostic.error(
                                 "Cannot replace a module", "-replace accepts only resources, but " + module + " is a module.")
                         .withHint("Name the resources to replace, or use " + module + ".* for all resources in the module.")));
-        topology.directions().removals().stream()
-                .filter(each -> topology.resources().keySet().stream().anyMatch(each.from()::covers))
-                .forEach(each -> problems.add(Diagnostic.error(
+        topology.directives().removals().stream()
+                .filter(item -> topology.resources().keySet().stream().anyMatch(item.from()::covers))
+                .forEach(item -> diagnostics.add(Diagnostic.error(
                                 "Removed resource is still declared",
-                                each.from() + " is listed in a removed block (" + each.place() + "), but the topology still declares it.")
+                                item.from() + " is listed in a removed block (" + item.location() + "), but the topology still declares it.")
                         .withHint("Delete either its block or the removed block.")));
-        topology.directions().removals().stream()
-                .filter(each -> !each.destroy() && !each.from().isModule())
-                .filter(each -> types.find(each.from().kind()).isEmpty())
-                .forEach(each -> problems.add(Diagnostic.error(
+        topology.directives().removals().stream()
+                .filter(item -> !item.destroy() && !item.from().isModule())
+                .filter(item -> types.find(item.from().kind()).isEmpty())
+                .forEach(item -> diagnostics.add(Diagnostic.error(
                                 "Removed block does not refer to a resource",
-                                each.from() + " (" + each.place() + ") is not a resource itself, so the resources that it defines would still be destroyed.")
+                                item.from() + " (" + item.location() + ") is not a resource itself, so the resources that it defines would still be destroyed.")
                         .withHint("Write a removed block for each of its resources. Run `skep state list` to see them.")));
-        topology.directions().imports().forEach((address, each) -> {
+        topology.directives().imports().forEach((address, item) -> {
             if (!topology.resources().containsKey(address)) {
-                problems.add(Diagnostic.error(
+                diagnostics.add(Diagnostic.error(
                                 "Import target is not declared",
-                                "Cannot import \"" + each.id() + "\" as " + address + " (" + each.place() + "), because the topology declares no such resource.")
+                                "Cannot import \"" + item.id() + "\" as " + address + " (" + item.location() + "), because the topology declares no such resource.")
                         .withHint("Add a block with the resource's desired configuration."));
             }
         });
-        return problems;
+        return diagnostics;
     }
 
-    private List<PlannedStep> steps(
-            PlanInputs situation, ChangePlanner changes, SortedMap<Address, Change> selected, Diagnostics problems) {
-        DefaultPlanContext planned = new DefaultPlanContext(situation, changes.specs(), selected);
-        StepGraphBuilder layout = new StepGraphBuilder(situation, selected, planned);
-        DefaultStepGraph web = layout.lay();
-        if (web.ordered().size() == web.steps().size()) {
-            rules.forEach(rule -> rule.order(web, planned).forEach(problems::add));
+    private List<PlannedStep> planSteps(
+            PlanInputs inputs, ChangePlanner changes, SortedMap<Address, Change> selected, Diagnostics diagnostics) {
+        DefaultPlanContext context = new DefaultPlanContext(inputs, changes.specs(), selected);
+        StepGraphBuilder builder = new StepGraphBuilder(inputs, selected, context);
+        DefaultStepGraph graph = builder.build();
+        if (graph.topologicalOrder().size() == graph.steps().size()) {
+            rules.forEach(rule -> rule.apply(graph, context).forEach(diagnostics::add));
         }
-        List<StepGraph.Node> ordered = web.ordered();
-        if (ordered.size() < web.steps().size()) {
-            problems.add(stuck(web, ordered));
+        List<StepGraph.Node> ordered = graph.topologicalOrder();
+        if (ordered.size() < graph.steps().size()) {
+            diagnostics.add(stepCycleError(graph, ordered));
         }
-        return layout.planned(ordered);
+        return builder.toPlannedSteps(ordered);
     }
 
-    private static Diagnostic circular(List<Address> circle, SortedMap<Address, Resource> wanted) {
-        String path = circle.stream().map(Address::toString).collect(Collectors.joining(" depends on "));
-        String places = circle.stream()
+    private static Diagnostic dependencyCycleError(List<Address> cycle, SortedMap<Address, Resource> desired) {
+        String path = cycle.stream().map(Address::toString).collect(Collectors.joining(" depends on "));
+        String locations = cycle.stream()
                 .distinct()
-                .map(each -> Optional.ofNullable(wanted.get(each))
-                        .map(Resource::place)
+                .map(item -> Optional.ofNullable(desired.get(item))
+                        .map(Resource::location)
                         .orElse(""))
-                .filter(place -> !place.isEmpty())
+                .filter(location -> !location.isEmpty())
                 .collect(Collectors.joining(", "));
-        return Diagnostic.error("Dependency cycle", path + " (" + places + ").")
+        return Diagnostic.error("Dependency cycle", path + " (" + locations + ").")
                 .withHint("Remove one of these references or depends_on entries.");
     }
 
-    private static Diagnostic stuck(DefaultStepGraph web, List<StepGraph.Node> ordered) {
-        Set<String> done = ordered.stream().map(StepGraph.Node::id).collect(Collectors.toSet());
-        String waiting = web.steps().stream()
-                .filter(node -> !done.contains(node.id()))
+    private static Diagnostic stepCycleError(DefaultStepGraph graph, List<StepGraph.Node> ordered) {
+        Set<String> orderedIds = ordered.stream().map(StepGraph.Node::id).collect(Collectors.toSet());
+        String blocked = graph.steps().stream()
+                .filter(node -> !orderedIds.contains(node.id()))
                 .limit(10)
                 .map(StepGraph.Node::id)
                 .collect(Collectors.joining(", "));
         return Diagnostic.error(
-                        "Cycle in the order of steps", "These steps can never start: " + waiting + ".")
+                        "Cycle in the order of steps", "These steps can never start: " + blocked + ".")
                 .withHint("Split the change into two applies: first remove, then add.");
     }
 
-    private SortedMap<Address, String> fingerprints(PlanInputs situation, SortedSet<Address> selected) {
-        TreeMap<Address, String> prints = new TreeMap<>();
-        selected.forEach(address -> prints.put(address, ObservedFingerprint.of(situation.seen(address), digests)));
-        return prints;
+    private SortedMap<Address, String> fingerprints(PlanInputs inputs, SortedSet<Address> selected) {
+        TreeMap<Address, String> fingerprints = new TreeMap<>();
+        selected.forEach(address -> fingerprints.put(address, ObservedFingerprint.of(inputs.observed(address), digests)));
+        return fingerprints;
     }
 
     private static SortedMap<String, Value> outputs(Topology topology, PlanOptions options, ChangePlanner changes) {
         TreeMap<String, Value> outputs = new TreeMap<>();
-        if (!options.destroy()) {
-            topology.outputs().forEach((name, value) -> outputs.put(name, changes.known(value)));
+        if (!options.isDestroy()) {
+            topology.outputs().forEach((name, value) -> outputs.put(name, changes.resolveKnown(value)));
         }
         return outputs;
     }
@@ -286,14 +286,14 @@ public final class Planner {
      * Filters a map to the selected resources. Without {@code -target} or {@code -exclude}, everything is selected and
      * no copy is needed.
      */
-    private static <V> SortedMap<Address, V> chosen(
+    private static <V> SortedMap<Address, V> filterIfPartial(
             SortedMap<Address, V> all, SortedSet<Address> selected, PlanOptions options) {
-        return options.narrowed() ? only(all, selected) : all;
+        return options.isPartial() ? filter(all, selected) : all;
     }
 
-    private static <V> SortedMap<Address, V> only(SortedMap<Address, V> all, SortedSet<Address> selected) {
-        TreeMap<Address, V> some = new TreeMap<>(all);
-        some.keySet().retainAll(selected);
-        return some;
+    private static <V> SortedMap<Address, V> filter(SortedMap<Address, V> all, SortedSet<Address> selected) {
+        TreeMap<Address, V> filtered = new TreeMap<>(all);
+        filtered.keySet().retainAll(selected);
+        return filtered;
     }
 }

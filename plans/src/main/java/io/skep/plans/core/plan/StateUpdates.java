@@ -22,105 +22,105 @@ import java.util.SortedSet;
  * Builds the journal entries that apply writes before its first step: imports, deposed instances and the results of a
  * refresh-only plan.
  */
-record StateUpdates(PlanInputs situation, SortedSet<Address> selected) {
+record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
 
     /** Returns an entry for each import, marked as pending if the plan also changes the resource. */
-    List<JournalEntry> imports(SortedMap<Address, Change> changes) {
-        List<JournalEntry> notes = new ArrayList<>();
-        situation.wanted().forEach((address, resource) -> {
-            if (situation.imported(address).isPresent() && selected.contains(address)) {
+    List<JournalEntry> importEntries(SortedMap<Address, Change> changes) {
+        List<JournalEntry> entries = new ArrayList<>();
+        inputs.desired().forEach((address, resource) -> {
+            if (inputs.importId(address).isPresent() && selected.contains(address)) {
                 boolean settled = changes.get(address) instanceof Change.NoOp;
-                notes.add(new JournalEntry.Settled(new ResourceState(
+                entries.add(new JournalEntry.Settled(new ResourceState(
                         address,
                         resource.spec(),
-                        situation.outputs(address),
-                        resource.needs(),
+                        inputs.outputs(address),
+                        resource.dependencies(),
                         settled ? ResourceStatus.SETTLED : ResourceStatus.CHANGING,
                         0)));
             }
         });
-        return notes;
+        return entries;
     }
 
     /**
      * Returns the entries that depose the old instances of create-before-destroy replacements. Their dependents then
      * refer to the deposed address.
      */
-    List<JournalEntry> setAside(SortedMap<Address, Change> changes) {
-        List<JournalEntry> notes = new ArrayList<>();
+    List<JournalEntry> deposalEntries(SortedMap<Address, Change> changes) {
+        List<JournalEntry> entries = new ArrayList<>();
         changes.forEach((address, change) -> {
-            if (change instanceof Change.Replace replace && replace.createFirst() && selected.contains(address)) {
-                found(address, replace).ifPresent(notes::add);
-                notes.add(new JournalEntry.Moved(address, situation.former(address)));
+            if (change instanceof Change.Replace replace && replace.createBeforeDestroy() && selected.contains(address)) {
+                entryIfUntracked(address, replace).ifPresent(entries::add);
+                entries.add(new JournalEntry.Moved(address, inputs.nextDeposedAddress(address)));
             }
         });
-        return notes;
+        return entries;
     }
 
     /**
      * Returns an entry for a resource that was found only by its labels, which must be in the state before it can be
      * deposed.
      */
-    private Optional<JournalEntry> found(Address address, Change.Replace replace) {
-        return situation
-                .wanted(address)
-                .filter(_ -> situation.recorded(address).isEmpty()
-                        && situation.imported(address).isEmpty())
+    private Optional<JournalEntry> entryIfUntracked(Address address, Change.Replace replace) {
+        return inputs
+                .desired(address)
+                .filter(_ -> inputs.stored(address).isEmpty()
+                        && inputs.importId(address).isEmpty())
                 .map(resource -> new JournalEntry.Settled(
-                        ResourceState.settled(address, replace.before(), situation.outputs(address), resource.needs())));
+                        ResourceState.settled(address, replace.before(), inputs.outputs(address), resource.dependencies())));
     }
 
     /** Returns an entry for each import, with its observed values as the spec. */
-    List<JournalEntry> importsAsSeen() {
-        List<JournalEntry> notes = new ArrayList<>();
-        situation.wanted().forEach((address, resource) -> {
+    List<JournalEntry> observedImportEntries() {
+        List<JournalEntry> entries = new ArrayList<>();
+        inputs.desired().forEach((address, resource) -> {
             if (selected.contains(address)
-                    && situation.imported(address).isPresent()
-                    && situation.seen(address) instanceof Observed.Present(Entries values, Entries outputs)) {
-                Entries spec = asSeen(resource, values);
-                notes.add(new JournalEntry.Settled(ResourceState.settled(address, spec, outputs, resource.needs())));
+                    && inputs.importId(address).isPresent()
+                    && inputs.observed(address) instanceof Observed.Present(Entries values, Entries outputs)) {
+                Entries spec = observedSpec(resource, values);
+                entries.add(new JournalEntry.Settled(ResourceState.settled(address, spec, outputs, resource.dependencies())));
             }
         });
-        return notes;
+        return entries;
     }
 
-    private Entries asSeen(Resource resource, Entries values) {
-        List<Difference> differences = situation
+    private Entries observedSpec(Resource resource, Entries values) {
+        List<Difference> differences = inputs
                 .differ()
-                .differences(situation.types().of(resource.address()).schema(), resource.spec(), Entries.NONE, values);
-        return ObservedOverlay.over(resource.spec(), differences, values, false);
+                .differences(inputs.types().of(resource.address()).schema(), resource.spec(), Entries.NONE, values);
+        return ObservedOverlay.apply(resource.spec(), differences, values, false);
     }
 
     /** Returns an entry for each stored resource whose observed state differs from the stored one. */
-    List<JournalEntry> refreshed(List<Change> drift) {
+    List<JournalEntry> refreshEntries(List<Change> drift) {
         Map<Address, List<Difference>> differences = new HashMap<>();
         drift.forEach(change -> differences.put(
                 change.address(), change instanceof Change.Update update ? update.differences() : List.of()));
-        List<JournalEntry> notes = new ArrayList<>();
-        for (ResourceState recorded : situation.state().resources().values()) {
-            if (!recorded.pending() && selected.contains(recorded.address())) {
-                refreshed(recorded, differences.getOrDefault(recorded.address(), List.of()))
-                        .ifPresent(notes::add);
+        List<JournalEntry> entries = new ArrayList<>();
+        for (ResourceState stored : inputs.state().resources().values()) {
+            if (!stored.isPending() && selected.contains(stored.address())) {
+                refreshEntries(stored, differences.getOrDefault(stored.address(), List.of()))
+                        .ifPresent(entries::add);
             }
         }
-        return notes;
+        return entries;
     }
 
-    private Optional<JournalEntry> refreshed(ResourceState recorded, List<Difference> differences) {
-        Address address = recorded.address();
-        return switch (situation.seen(address)) {
+    private Optional<JournalEntry> refreshEntries(ResourceState stored, List<Difference> differences) {
+        Address address = stored.address();
+        return switch (inputs.observed(address)) {
             case Observed.Present(Entries values, Entries outputs) -> {
-                Entries known = recorded.outputs().overlaidWith(outputs);
-                yield differences.isEmpty() && known.equals(recorded.outputs())
+                Entries mergedOutputs = stored.outputs().overlaidWith(outputs);
+                yield differences.isEmpty() && mergedOutputs.equals(stored.outputs())
                         ? Optional.empty()
                         : Optional.of(new JournalEntry.Settled(ResourceState.settled(
                                 address,
-                                ObservedOverlay.over(recorded.spec(), differences, values, true),
-                                known,
-                                recorded.needs())));
+                                ObservedOverlay.apply(stored.spec(), differences, values, true),
+                                mergedOutputs,
+                                stored.dependencies())));
             }
-            case Observed.Absent(String left) ->
-                left.isEmpty() ? Optional.of(new JournalEntry.Gone(address)) : Optional.empty();
+            case Observed.Absent(String leftovers) ->
+                leftovers.isEmpty() ? Optional.of(new JournalEntry.Gone(address)) : Optional.empty();
             case Observed.Foreign _, Observed.Unreachable _ -> Optional.empty();
         };
     }

@@ -34,43 +34,43 @@ import java.util.TreeSet;
  * </ul>
  */
 final class StepGraphBuilder {
-    private final PlanInputs situation;
+    private final PlanInputs inputs;
     private final SortedMap<Address, Change> changes;
-    private final PlanContext planned;
-    private final DefaultStepGraph web = new DefaultStepGraph();
-    private final Map<Address, List<Node>> making = new HashMap<>();
-    private final Map<Address, List<Node>> removing = new HashMap<>();
-    private final Map<Address, List<Address>> formers = new HashMap<>();
-    private final List<Way> ways = new ArrayList<>();
-    private final Map<String, ResourceStatus> doing = new HashMap<>();
+    private final PlanContext context;
+    private final DefaultStepGraph graph = new DefaultStepGraph();
+    private final Map<Address, List<Node>> createOrUpdateSteps = new HashMap<>();
+    private final Map<Address, List<Node>> destroySteps = new HashMap<>();
+    private final Map<Address, List<Address>> deposedAddresses = new HashMap<>();
+    private final List<Preparation> preparations = new ArrayList<>();
+    private final Map<String, ResourceStatus> statusByStepId = new HashMap<>();
 
     /** Steps that must run before a dependency is changed. */
-    private record Way(Address need, List<Node> nodes) {}
+    private record Preparation(Address dependency, List<Node> nodes) {}
 
-    StepGraphBuilder(PlanInputs situation, SortedMap<Address, Change> changes, PlanContext planned) {
-        this.situation = situation;
+    StepGraphBuilder(PlanInputs inputs, SortedMap<Address, Change> changes, PlanContext context) {
+        this.inputs = inputs;
         this.changes = changes;
-        this.planned = planned;
+        this.context = context;
     }
 
     /** Adds all steps and edges, and returns the graph. */
-    DefaultStepGraph lay() {
+    DefaultStepGraph build() {
         changes.values().forEach(this::addSteps);
-        changes.keySet().forEach(this::orderByNeeds);
-        changes.keySet().forEach(this::orderFormers);
-        ways.forEach(way -> link(making.getOrDefault(way.need(), List.of()), way.nodes()));
-        return web;
+        changes.keySet().forEach(this::orderByDependencies);
+        changes.keySet().forEach(this::orderDeposed);
+        preparations.forEach(preparation -> link(createOrUpdateSteps.getOrDefault(preparation.dependency(), List.of()), preparation.nodes()));
+        return graph;
     }
 
     /** Converts graph nodes to the form that a plan stores. */
-    List<PlannedStep> planned(List<Node> ordered) {
+    List<PlannedStep> toPlannedSteps(List<Node> ordered) {
         return ordered.stream()
                 .map(node -> new PlannedStep(
                         node.id(),
                         node.step(),
-                        web.before(node),
-                        web.steps(node.step().address()).getLast().id().equals(node.id()),
-                        doing.getOrDefault(node.id(), ResourceStatus.CHANGING)))
+                        graph.predecessorsOf(node),
+                        graph.steps(node.step().address()).getLast().id().equals(node.id()),
+                        statusByStepId.getOrDefault(node.id(), ResourceStatus.CHANGING)))
                 .toList();
     }
 
@@ -79,83 +79,83 @@ final class StepGraphBuilder {
         switch (change) {
             case Change.NoOp _ -> {}
             case Change.Create create -> {
-                if (create.resumed() && situation.seen(address) instanceof Observed.Present(Entries values, var _)) {
-                    makeWay(new Change.Update(address, values, create.after(), List.of()), ResourceStatus.MAKING);
+                if (create.resumed() && inputs.observed(address) instanceof Observed.Present(Entries values, var _)) {
+                    addPreparationSteps(new Change.Update(address, values, create.after(), List.of()), ResourceStatus.MAKING);
                 }
-                making.put(address, chain(address, noted(change), ResourceStatus.MAKING));
+                createOrUpdateSteps.put(address, addChain(address, stepsFor(change), ResourceStatus.MAKING));
             }
             case Change.Update update -> {
-                makeWay(update, ResourceStatus.CHANGING);
-                making.put(address, chain(address, noted(change), ResourceStatus.CHANGING));
+                addPreparationSteps(update, ResourceStatus.CHANGING);
+                createOrUpdateSteps.put(address, addChain(address, stepsFor(change), ResourceStatus.CHANGING));
             }
             case Change.Delete delete
             when address.isFormer() -> {
-                removing.put(address, chain(address, ofFormer(address, delete.before()), ResourceStatus.REMOVING));
-                formers.computeIfAbsent(address.current(), _ -> new ArrayList<>())
+                destroySteps.put(address, addChain(address, deposedSteps(address, delete.before()), ResourceStatus.REMOVING));
+                deposedAddresses.computeIfAbsent(address.current(), _ -> new ArrayList<>())
                         .add(address);
             }
-            case Change.Delete _ -> removing.put(address, chain(address, noted(change), ResourceStatus.REMOVING));
+            case Change.Delete _ -> destroySteps.put(address, addChain(address, stepsFor(change), ResourceStatus.REMOVING));
             case Change.Forget _ ->
-                removing.put(address, chain(address, List.of(new StateOnlyStep(address, true)), ResourceStatus.REMOVING));
+                destroySteps.put(address, addChain(address, List.of(new StateOnlyStep(address, true)), ResourceStatus.REMOVING));
             case Change.Replace replace
-            when replace.createFirst() -> {
-                Address former = situation.former(address);
+            when replace.createBeforeDestroy() -> {
+                Address deposed = inputs.nextDeposedAddress(address);
                 Change create = new Change.Create(address, replace.after(), false);
-                making.put(address, chain(address, noted(create), ResourceStatus.MAKING));
-                removing.put(address, chain(former, ofFormer(former, replace.before()), ResourceStatus.REMOVING));
+                createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.MAKING));
+                destroySteps.put(address, addChain(deposed, deposedSteps(deposed, replace.before()), ResourceStatus.REMOVING));
             }
             case Change.Replace replace -> {
                 Change delete = new Change.Delete(address, replace.before(), "it is being replaced");
-                removing.put(address, chain(address, type(address).steps(delete, planned), ResourceStatus.REMOVING));
+                destroySteps.put(address, addChain(address, type(address).planSteps(delete, context), ResourceStatus.REMOVING));
                 Change create = new Change.Create(address, replace.after(), false);
-                making.put(address, chain(address, noted(create), ResourceStatus.MAKING));
+                createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.MAKING));
             }
         }
     }
 
-    private void makeWay(Change.Update change, ResourceStatus progress) {
+    private void addPreparationSteps(Change.Update change, ResourceStatus status) {
         Address address = change.address();
-        for (Address need : situation.wanted(address).map(Resource::needs).orElseGet(TreeSet::new)) {
-            Change below = planned.change(need);
+        for (Address dependency : inputs.desired(address).map(Resource::dependencies).orElseGet(TreeSet::new)) {
+            Change dependencyChange = context.change(dependency);
             List<Step> steps =
-                    below instanceof Change.NoOp ? List.of() : type(address).before(change, below, planned);
+                    dependencyChange instanceof Change.NoOp ? List.of() : type(address).stepsBeforeDependencyChange(change, dependencyChange, context);
             if (!steps.isEmpty()) {
-                ways.add(new Way(need, chain(address, steps, progress)));
+                preparations.add(new Preparation(dependency, addChain(address, steps, status)));
             }
         }
     }
 
     /** Returns the steps that destroy a deposed instance. */
-    private List<Step> ofFormer(Address former, Entries before) {
-        Address current = former.current();
-        List<Step> steps = type(current).steps(Change.Delete.ofFormer(current, before), planned);
+    private List<Step> deposedSteps(Address deposed, Entries before) {
+        Address current = deposed.current();
+        List<Step> steps = type(current).planSteps(Change.Delete.ofDeposed(current, before), context);
         return steps.isEmpty()
-                ? List.of(new StateOnlyStep(former, true))
-                : steps.stream().<Step>map(step -> new DeposedStep(former, step)).toList();
+                ? List.of(new StateOnlyStep(deposed, true))
+                : steps.stream().<Step>map(step -> new DeposedStep(deposed, step)).toList();
     }
 
     /** Returns the steps of a change, or a single {@link StateOnlyStep} if the type needs none. */
-    private List<Step> noted(Change change) {
-        List<Step> steps = type(change.address()).steps(change, planned);
+    private List<Step> stepsFor(Change change) {
+        List<Step> steps = type(change.address()).planSteps(change, context);
         return steps.isEmpty() ? List.of(new StateOnlyStep(change.address(), change instanceof Change.Delete)) : steps;
     }
 
-    private List<Node> chain(Address address, List<Step> steps, ResourceStatus progress) {
+    private List<Node> addChain(Address address, List<Step> steps, ResourceStatus status) {
         List<Node> chain = new ArrayList<>();
-        List<Node> earlier = web.steps(address);
-        int number = earlier.size();
-        Node previous = number > 0 ? earlier.getLast() : null;
+        List<Node> existing = graph.steps(address);
+        int number = existing.size();
+        Node previous = number > 0 ? existing.getLast() : null;
         for (Step step : steps) {
             if (!step.address().equals(address)) {
                 throw new IllegalStateException("a step planned for " + address + " has the address " + step.address());
             }
             number++;
-            Step inner = step instanceof DeposedStep former ? former.step() : step;
-            String name = situation.types().nameOf(inner).orElse("note");
-            Node node = web.add(new Node(address + "/" + number + "-" + name, step));
-            doing.put(node.id(), progress);
+            Step inner = step instanceof DeposedStep deposed ? deposed.step() : step;
+            String name = inputs.types().nameOf(inner).orElse("note");
+            Node node = graph.add(new Node(address + "/" + number + "-" + name, step));
+            statusByStepId.put(node.id(), status);
             if (previous != null) {
-                web.link(node, previous);
+                graph.addEdgeUnchecked(node, previous);
             }
             chain.add(node);
             previous = node;
@@ -163,59 +163,59 @@ final class StepGraphBuilder {
         return chain;
     }
 
-    private void orderByNeeds(Address address) {
-        List<Node> make = making.getOrDefault(address, List.of());
-        List<Node> remove = removing.getOrDefault(address, List.of());
-        SortedSet<Address> needs =
-                situation.wanted(address).map(Resource::needs).orElse(Collections.emptySortedSet());
-        for (Address need : needs) {
-            if (!outlives(address, need) && type(address).waitsFor(planned.change(need))) {
-                link(make, making.getOrDefault(need, List.of()));
+    private void orderByDependencies(Address address) {
+        List<Node> createOrUpdate = createOrUpdateSteps.getOrDefault(address, List.of());
+        List<Node> destroy = destroySteps.getOrDefault(address, List.of());
+        SortedSet<Address> dependencies =
+                inputs.desired(address).map(Resource::dependencies).orElse(Collections.emptySortedSet());
+        for (Address dependency : dependencies) {
+            if (!survivesReplacement(address, dependency) && type(address).waitsFor(context.change(dependency))) {
+                link(createOrUpdate, createOrUpdateSteps.getOrDefault(dependency, List.of()));
             }
         }
-        for (Address need : situation.recorded(address).map(ResourceState::needs).orElse(Collections.emptySortedSet())) {
-            List<Node> removed = removing.getOrDefault(need, List.of());
-            link(removed, remove);
-            if (standing(address)) {
-                formers.getOrDefault(need, List.of())
-                        .forEach(former -> link(removing.getOrDefault(former, List.of()), make));
+        for (Address dependency : inputs.stored(address).map(ResourceState::dependencies).orElse(Collections.emptySortedSet())) {
+            List<Node> dependencyDestroy = destroySteps.getOrDefault(dependency, List.of());
+            link(dependencyDestroy, destroy);
+            if (isChangedInPlace(address)) {
+                deposedAddresses.getOrDefault(dependency, List.of())
+                        .forEach(deposed -> link(destroySteps.getOrDefault(deposed, List.of()), createOrUpdate));
             }
-            if (standing(address) && (!needs.contains(need) || createdFirst(need))) {
-                link(removed, make);
+            if (isChangedInPlace(address) && (!dependencies.contains(dependency) || isCreateBeforeDestroy(dependency))) {
+                link(dependencyDestroy, createOrUpdate);
             }
         }
     }
 
     /** Orders the destruction of deposed instances after the creation of their replacement. */
-    private void orderFormers(Address address) {
-        List<Node> make = making.getOrDefault(address, List.of());
-        if (createdFirst(address)) {
-            link(removing.getOrDefault(address, List.of()), make);
+    private void orderDeposed(Address address) {
+        List<Node> createOrUpdate = createOrUpdateSteps.getOrDefault(address, List.of());
+        if (isCreateBeforeDestroy(address)) {
+            link(destroySteps.getOrDefault(address, List.of()), createOrUpdate);
         }
-        for (Address former : formers.getOrDefault(address, List.of())) {
-            List<Node> remove = removing.getOrDefault(former, List.of());
-            link(remove, make);
+        for (Address deposed : deposedAddresses.getOrDefault(address, List.of())) {
+            List<Node> destroy = destroySteps.getOrDefault(deposed, List.of());
+            link(destroy, createOrUpdate);
         }
     }
 
-    private boolean createdFirst(Address address) {
-        return planned.change(address) instanceof Change.Replace replace && replace.createFirst();
+    private boolean isCreateBeforeDestroy(Address address) {
+        return context.change(address) instanceof Change.Replace replace && replace.createBeforeDestroy();
     }
 
     /**
      * Returns whether a resource survives the replacement of this dependency, and so does not wait for the new
      * instance.
      */
-    private boolean outlives(Address address, Address need) {
-        return standing(address) && planned.change(need) instanceof Change.Replace replace && !replace.createFirst();
+    private boolean survivesReplacement(Address address, Address dependency) {
+        return isChangedInPlace(address) && context.change(dependency) instanceof Change.Replace replace && !replace.createBeforeDestroy();
     }
 
     /**
      * Returns whether a resource exists and is changed in place, which means that it still uses its previous
      * dependencies.
      */
-    private boolean standing(Address address) {
-        return switch (planned.change(address)) {
+    private boolean isChangedInPlace(Address address) {
+        return switch (context.change(address)) {
             case Change.Update _ -> true;
             case Change.Create create -> create.resumed();
             case Change.NoOp _, Change.Delete _, Change.Replace _, Change.Forget _ -> false;
@@ -225,11 +225,11 @@ final class StepGraphBuilder {
     /** Orders the first step of one chain after the last step of another. */
     private void link(List<Node> later, List<Node> earlier) {
         if (!later.isEmpty() && !earlier.isEmpty()) {
-            web.link(later.getFirst(), earlier.getLast());
+            graph.addEdgeUnchecked(later.getFirst(), earlier.getLast());
         }
     }
 
     private ResourceType type(Address address) {
-        return situation.types().of(address);
+        return inputs.types().of(address);
     }
 }

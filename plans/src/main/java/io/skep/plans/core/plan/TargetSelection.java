@@ -1,8 +1,8 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -23,69 +23,69 @@ import java.util.TreeSet;
  * any of their dependencies that would otherwise be destroyed.
  */
 final class TargetSelection {
-    private final PlanInputs situation;
+    private final PlanInputs inputs;
     private final SortedMap<Address, Change> changes;
     private final SortedSet<Address> all;
     private final SortedMap<Address, SortedSet<Address>> dependents = new TreeMap<>();
 
-    private TargetSelection(PlanInputs situation, SortedMap<Address, Change> changes) {
-        this.situation = situation;
+    private TargetSelection(PlanInputs inputs, SortedMap<Address, Change> changes) {
+        this.inputs = inputs;
         this.changes = changes;
-        this.all = situation.addresses();
-        situation.wanted().forEach((address, resource) -> resource.needs().forEach(need -> depends(address, need)));
-        situation
+        this.all = inputs.addresses();
+        inputs.desired().forEach((address, resource) -> resource.dependencies().forEach(dependency -> addDependent(address, dependency)));
+        inputs
                 .state()
                 .resources()
-                .forEach((address, recorded) -> recorded.needs().forEach(need -> depends(address, need)));
+                .forEach((address, stored) -> stored.dependencies().forEach(dependency -> addDependent(address, dependency)));
     }
 
-    private void depends(Address address, Address need) {
-        dependents.computeIfAbsent(need, _ -> new TreeSet<>()).add(address);
+    private void addDependent(Address address, Address dependency) {
+        dependents.computeIfAbsent(dependency, _ -> new TreeSet<>()).add(address);
     }
 
     /**
      * Returns the selected resources, which are all of them if the options name none. Reports an error for a pattern
      * that matches nothing.
      */
-    static SortedSet<Address> of(PlanInputs situation, SortedMap<Address, Change> changes, Diagnostics problems) {
-        SortedSet<Address> all = situation.addresses();
-        PlanOptions options = situation.options();
-        SortedSet<Address> targets = AddressMatcher.by(options.targets(), "target", all, problems);
-        SortedSet<Address> excluded = AddressMatcher.by(options.excludes(), "exclude", all, problems);
+    static SortedSet<Address> select(PlanInputs inputs, SortedMap<Address, Change> changes, Diagnostics diagnostics) {
+        SortedSet<Address> all = inputs.addresses();
+        PlanOptions options = inputs.options();
+        SortedSet<Address> targets = AddressMatcher.match(options.targets(), "target", all, diagnostics);
+        SortedSet<Address> excluded = AddressMatcher.match(options.excludes(), "exclude", all, diagnostics);
         SortedSet<Address> selected = all;
         if (!options.targets().isEmpty() && !options.excludes().isEmpty()) {
-            problems.add(Diagnostic.error(
+            diagnostics.add(Diagnostic.error(
                     "Incompatible -target and -exclude options", "-target cannot be combined with -exclude. Use only one of them."));
         } else if (!options.targets().isEmpty()) {
-            selected = new TargetSelection(situation, changes).closure(targets);
+            selected = new TargetSelection(inputs, changes).expandTargets(targets);
         } else if (!options.excludes().isEmpty()) {
-            selected = new TargetSelection(situation, changes).allBut(excluded);
+            selected = new TargetSelection(inputs, changes).allExcept(excluded);
         }
-        refuseLeftOut(AddressMatcher.by(options.replaces(), "replace", all, problems), selected, problems);
+        checkReplacementsSelected(AddressMatcher.match(options.replaces(), "replace", all, diagnostics), selected, diagnostics);
         return selected;
     }
 
-    private static void refuseLeftOut(SortedSet<Address> replaced, SortedSet<Address> selected, Diagnostics problems) {
-        for (Address each : replaced) {
-            if (!selected.contains(each)) {
-                problems.add(Diagnostic.error(
+    private static void checkReplacementsSelected(SortedSet<Address> replaced, SortedSet<Address> selected, Diagnostics diagnostics) {
+        for (Address address : replaced) {
+            if (!selected.contains(address)) {
+                diagnostics.add(Diagnostic.error(
                         "Resource to replace is not in the plan",
-                        "-replace names " + each + ", but -target or -exclude leaves it out of the plan."));
+                        "-replace names " + address + ", but -target or -exclude leaves it out of the plan."));
             }
         }
     }
 
-    private SortedSet<Address> closure(Collection<Address> targets) {
-        Deque<Address> open = new ArrayDeque<>(targets);
+    private SortedSet<Address> expandTargets(Collection<Address> targets) {
+        Deque<Address> queue = new ArrayDeque<>(targets);
         TreeSet<Address> selected = new TreeSet<>();
-        while (!open.isEmpty()) {
-            Address address = open.remove();
+        while (!queue.isEmpty()) {
+            Address address = queue.remove();
             if (all.contains(address) && selected.add(address)) {
-                situation.wanted(address).ifPresent(resource -> open.addAll(resource.needs()));
-                if (goes(address)) {
+                inputs.desired(address).ifPresent(resource -> queue.addAll(resource.dependencies()));
+                if (isRemoved(address)) {
                     dependents.getOrDefault(address, new TreeSet<>()).stream()
-                            .filter(this::goes)
-                            .forEach(open::add);
+                            .filter(this::isRemoved)
+                            .forEach(queue::add);
                 }
             }
         }
@@ -93,25 +93,25 @@ final class TargetSelection {
     }
 
     /** Selects everything but the excluded resources. Their dependencies may still be updated, but not destroyed. */
-    private SortedSet<Address> allBut(Collection<Address> excluded) {
-        Deque<Address> open = new ArrayDeque<>(excluded);
-        TreeSet<Address> left = new TreeSet<>();
-        while (!open.isEmpty()) {
-            Address address = open.remove();
-            if (left.add(address)) {
-                open.addAll(dependents.getOrDefault(address, new TreeSet<>()));
-                situation.recorded(address).map(ResourceState::needs).stream()
+    private SortedSet<Address> allExcept(Collection<Address> excluded) {
+        Deque<Address> queue = new ArrayDeque<>(excluded);
+        TreeSet<Address> omitted = new TreeSet<>();
+        while (!queue.isEmpty()) {
+            Address address = queue.remove();
+            if (omitted.add(address)) {
+                queue.addAll(dependents.getOrDefault(address, new TreeSet<>()));
+                inputs.stored(address).map(ResourceState::dependencies).stream()
                         .flatMap(Collection::stream)
-                        .filter(this::goes)
-                        .forEach(open::add);
+                        .filter(this::isRemoved)
+                        .forEach(queue::add);
             }
         }
         TreeSet<Address> selected = new TreeSet<>(all);
-        selected.removeAll(left);
+        selected.removeAll(omitted);
         return selected;
     }
 
-    private boolean goes(Address address) {
+    private boolean isRemoved(Address address) {
         return switch (changes.getOrDefault(address, new Change.NoOp(address))) {
             case Change.Delete _, Change.Replace _, Change.Forget _ -> true;
             case Change.NoOp _, Change.Create _, Change.Update _ -> false;

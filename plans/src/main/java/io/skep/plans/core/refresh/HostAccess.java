@@ -16,26 +16,26 @@ import java.util.TreeMap;
  * Connects to hosts using only the stored state, without a refresh. Meant for commands that need little and must
  * respond quickly. Thread-safe.
  *
- * @param window a context that assumes that every resource in the state exists
+ * @param readContext a context that assumes that every resource in the state exists
  */
-public record HostAccess(OperationContext setting, ReadContext window) {
+public record HostAccess(OperationContext context, ReadContext readContext) {
 
     /** Creates access to the hosts in a state. */
-    public static HostAccess of(OperationContext setting, State state) {
-        ResourceOutputs facts = new ResourceOutputs();
-        TreeMap<Address, Observed> believed = new TreeMap<>();
-        state.resources().forEach((address, recorded) -> {
-            facts.learn(address, recorded.outputs());
-            believed.put(address, new Observed.Present(recorded.spec(), recorded.outputs()));
+    public static HostAccess of(OperationContext context, State state) {
+        ResourceOutputs outputs = new ResourceOutputs();
+        TreeMap<Address, Observed> assumed = new TreeMap<>();
+        state.resources().forEach((address, stored) -> {
+            outputs.merge(address, stored.outputs());
+            assumed.put(address, new Observed.Present(stored.spec(), stored.outputs()));
         });
-        return new HostAccess(setting, new RefreshView(setting, state.ownership(state.topology()), facts, believed));
+        return new HostAccess(context, new RefreshView(context, state.ownership(state.topology()), outputs, assumed));
     }
 
     /** Returns a connection on which to run commands. Fails instead of waiting if the host does not respond. */
     public Connection connect(Address host) throws RemoteException, InterruptedException {
-        window.look(host);
-        DeferredValues resolution = new DeferredValues(setting.resolving(), window::outputs);
-        return setting.hosts()
-                .connect(host, new LocalPaths(setting.folder()).resolve(resolution.clear(window.outputs(host))));
+        readContext.connectReadOnly(host);
+        DeferredValues deferredValues = new DeferredValues(context.resolver(), readContext::outputs);
+        return context.hosts()
+                .connect(host, new LocalPaths(context.directory()).resolve(deferredValues.reveal(readContext.outputs(host))));
     }
 }

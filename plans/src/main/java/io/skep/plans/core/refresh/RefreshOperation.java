@@ -6,7 +6,7 @@ import io.skep.plans.core.diff.Drift;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
-import io.skep.plans.core.refresh.Refresher.Looked;
+import io.skep.plans.core.refresh.Refresher.Result;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import java.util.TreeMap;
@@ -14,28 +14,28 @@ import java.util.TreeSet;
 
 /** Reads the current state of every resource in the state. Does not plan, write or take the lock. */
 public final class RefreshOperation {
-    private final OperationContext setting;
+    private final OperationContext context;
 
-    public RefreshOperation(OperationContext setting) {
-        this.setting = setting;
+    public RefreshOperation(OperationContext context) {
+        this.context = context;
     }
 
     /** Runs the refresh. An unreachable resource is reported as such and does not cause a failure. */
-    public RefreshResult tell(State state) throws InterruptedException {
-        Refresher looker = new Refresher(setting);
-        Looked looked = looker.look(state, new TreeMap<>(), state.topology());
-        PlanInputs situation = new PlanInputs(
+    public RefreshResult run(State state) throws InterruptedException {
+        Refresher refresher = new Refresher(context);
+        Result refresh = refresher.refresh(state, new TreeMap<>(), state.topology());
+        PlanInputs inputs = new PlanInputs(
                 new TreeMap<>(),
                 state,
-                looked.seen(),
-                setting.types(),
+                refresh.observed(),
+                context.types(),
                 new Differ(new SecretDigest(state.lineage())),
-                setting.resolving(),
+                context.resolver(),
                 PlanOptions.of(PlanOptions.Mode.REFRESH_ONLY),
                 Directives.NONE);
         return new RefreshResult(
-                looked.seen(),
-                Drift.of(situation, new TreeSet<>(state.resources().keySet())),
-                looker.window(state, looked));
+                refresh.observed(),
+                Drift.detect(inputs, new TreeSet<>(state.resources().keySet())),
+                refresher.readContext(state, refresh));
     }
 }

@@ -22,34 +22,34 @@ import java.util.function.Consumer;
  */
 final class RefreshQueue {
     private final List<Address> order;
-    private final List<List<Integer>> laterOnes = new ArrayList<>();
-    private final Queue<IllegalStateException> bugs = new ConcurrentLinkedQueue<>();
+    private final List<List<Integer>> dependents = new ArrayList<>();
+    private final Queue<IllegalStateException> failures = new ConcurrentLinkedQueue<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
     // Guarded by the lock.
-    private final int[] waitsFor;
+    private final int[] remainingDependencies;
     private final PriorityQueue<Integer> ready = new PriorityQueue<>();
-    private int untaken;
+    private int unstarted;
 
     /** Creates the queue. Only dependencies that come earlier in the order count, so a cycle cannot block it. */
-    RefreshQueue(List<Address> order, Map<Address, SortedSet<Address>> needs) {
+    RefreshQueue(List<Address> order, Map<Address, SortedSet<Address>> dependencies) {
         this.order = order;
-        this.waitsFor = new int[order.size()];
-        this.untaken = order.size();
-        Map<Address, List<Integer>> earlier = HashMap.newHashMap(order.size());
+        this.remainingDependencies = new int[order.size()];
+        this.unstarted = order.size();
+        Map<Address, List<Integer>> dependentsByAddress = HashMap.newHashMap(order.size());
         for (int index = 0; index < order.size(); index++) {
             Address address = order.get(index);
-            for (Address need : needs.getOrDefault(address, Collections.emptySortedSet())) {
-                List<Integer> waiting = earlier.get(need);
+            for (Address dependency : dependencies.getOrDefault(address, Collections.emptySortedSet())) {
+                List<Integer> waiting = dependentsByAddress.get(dependency);
                 if (waiting != null) {
                     waiting.add(index);
-                    waitsFor[index]++;
+                    remainingDependencies[index]++;
                 }
             }
-            laterOnes.add(new ArrayList<>());
-            earlier.put(address, laterOnes.getLast());
-            if (waitsFor[index] == 0) {
+            dependents.add(new ArrayList<>());
+            dependentsByAddress.put(address, dependents.getLast());
+            if (remainingDependencies[index] == 0) {
                 ready.add(index);
             }
         }
@@ -60,34 +60,34 @@ final class RefreshQueue {
      * reads are interrupted and no more start. A read that throws is a bug, and ends the refresh with an {@link
      * IllegalStateException} that names the resource.
      */
-    void lookAtAll(int atOnce, Consumer<Address> look) throws InterruptedException {
+    void readAll(int parallelism, Consumer<Address> reader) throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
-        while (threads.size() < Math.min(atOnce, order.size())) {
-            threads.add(Thread.ofVirtual().name("look").start(() -> work(look)));
+        while (threads.size() < Math.min(parallelism, order.size())) {
+            threads.add(Thread.ofVirtual().name("look").start(() -> runWorker(reader)));
         }
         try {
             for (Thread thread : threads) {
                 thread.join();
             }
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             stop();
             threads.forEach(Thread::interrupt);
-            throw stopped;
+            throw e;
         }
-        if (!bugs.isEmpty()) {
-            throw bugs.remove();
+        if (!failures.isEmpty()) {
+            throw failures.remove();
         }
     }
 
-    private void work(Consumer<Address> look) {
+    private void runWorker(Consumer<Address> reader) {
         for (OptionalInt next = take(); next.isPresent(); next = take()) {
             Address address = order.get(next.getAsInt());
             try {
-                look.accept(address);
-                ended(next.getAsInt());
-            } catch (RuntimeException | Error bug) {
+                reader.accept(address);
+                markFinished(next.getAsInt());
+            } catch (RuntimeException | Error e) {
                 stop();
-                bugs.add(new IllegalStateException("refreshing " + address + " produced no result", bug));
+                failures.add(new IllegalStateException("refreshing " + address + " produced no result", e));
             }
         }
     }
@@ -96,7 +96,7 @@ final class RefreshQueue {
     private void stop() {
         lock.lock();
         try {
-            untaken = 0;
+            unstarted = 0;
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -108,15 +108,15 @@ final class RefreshQueue {
         try {
             // Clear any interrupt that the previous read left set. Cancellation calls stop() first, so it is not lost.
             Thread.interrupted();
-            while (untaken > 0 && ready.isEmpty()) {
+            while (unstarted > 0 && ready.isEmpty()) {
                 changed.awaitUninterruptibly();
             }
-            if (untaken == 0) {
+            if (unstarted == 0) {
                 return OptionalInt.empty();
             }
             int index = ready.remove();
-            untaken--;
-            if (untaken == 0) {
+            unstarted--;
+            if (unstarted == 0) {
                 changed.signalAll();
             } else if (!ready.isEmpty()) {
                 changed.signal();
@@ -127,12 +127,12 @@ final class RefreshQueue {
         }
     }
 
-    private void ended(int index) {
+    private void markFinished(int index) {
         lock.lock();
         try {
-            for (int later : laterOnes.get(index)) {
-                if (--waitsFor[later] == 0) {
-                    ready.add(later);
+            for (int dependent : dependents.get(index)) {
+                if (--remainingDependencies[dependent] == 0) {
+                    ready.add(dependent);
                 }
             }
         } finally {

@@ -10,11 +10,11 @@ import java.util.SortedMap;
 /**
  * The result of refreshing every resource in the state.
  *
- * @param seen the observed state of each resource
+ * @param observed the observed state of each resource
  * @param drift the differences from the stored state, each an update from the stored to the observed values or a delete
- * @param window a context for further reads
+ * @param context a context for further reads
  */
-public record RefreshResult(SortedMap<Address, Observed> seen, List<Change> drift, ReadContext window) {
+public record RefreshResult(SortedMap<Address, Observed> observed, List<Change> drift, ReadContext context) {
     public RefreshResult {
         drift = List.copyOf(drift);
     }

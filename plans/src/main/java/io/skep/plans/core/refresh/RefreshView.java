@@ -28,83 +28,83 @@ import java.util.function.Predicate;
  * map is.
  */
 public record RefreshView(
-        OperationContext setting,
+        OperationContext context,
         Ownership ownership,
-        ResourceOutputs facts,
-        Map<Address, Observed> found,
-        RefreshCache hints,
+        ResourceOutputs resourceOutputs,
+        Map<Address, Observed> observations,
+        RefreshCache cache,
         Predicate<Address> absentFromTopology)
         implements ReadContext {
 
-    public RefreshView(OperationContext setting, Ownership ownership, ResourceOutputs facts, Map<Address, Observed> found) {
-        this(setting, ownership, facts, found, new RefreshCache(), _ -> false);
+    public RefreshView(OperationContext context, Ownership ownership, ResourceOutputs resourceOutputs, Map<Address, Observed> observations) {
+        this(context, ownership, resourceOutputs, observations, new RefreshCache(), _ -> false);
     }
 
     @Override
-    public Path folder() {
-        return setting.folder();
+    public Path directory() {
+        return context.directory();
     }
 
     @Override
-    public Path ownFolder() {
-        return setting.ownFolder();
+    public Path dataDirectory() {
+        return context.dataDirectory();
     }
 
     @Override
     public Instant now() {
-        return setting.pace().now();
+        return context.pace().now();
     }
 
     @Override
-    public Observed seen(Address address) {
-        return found.getOrDefault(address, new Observed.Absent());
+    public Observed observed(Address address) {
+        return observations.getOrDefault(address, new Observed.Absent());
     }
 
     @Override
-    public boolean unwanted(Address address) {
+    public boolean isBeingRemoved(Address address) {
         return absentFromTopology.test(address);
     }
 
     @Override
     public SortedMap<Address, Entries> outputs(String kind) {
-        return facts.ofKind(kind);
+        return resourceOutputs.ofKind(kind);
     }
 
     @Override
-    public SortedSet<Address> having(String kind, String output, String text) {
-        return facts.having(kind, output, text);
+    public SortedSet<Address> findByOutput(String kind, String output, String text) {
+        return resourceOutputs.findByOutput(kind, output, text);
     }
 
     @Override
     public Entries outputs(Address address) {
-        return facts.of(address);
+        return resourceOutputs.get(address);
     }
 
     @Override
-    public Optional<RegistryCredentials> login(String server) throws RemoteException, InterruptedException {
-        return setting.logins().login(server);
+    public Optional<RegistryCredentials> registryCredentials(String server) throws RemoteException, InterruptedException {
+        return context.credentials().find(server);
     }
 
     @Override
-    public ReadOnlyConnection look(Address host) throws RemoteException, InterruptedException {
-        if (seen(host).stopped()) {
+    public ReadOnlyConnection connectReadOnly(Address host) throws RemoteException, InterruptedException {
+        if (observed(host).isStopped()) {
             throw new RemoteException(host.label() + " is stopped or has lost its address", true);
         }
-        return setting.hosts().look(host, route(host, resolution()));
+        return context.hosts().look(host, connectionOutputs(host, deferredValues()));
     }
 
     /** Returns a host's outputs as a connection needs them: with its jump hosts, its secrets and absolute paths. */
-    public Entries route(Address host, DeferredValues resolution) throws RemoteException {
-        LocalPaths paths = new LocalPaths(folder());
-        Entries outputs = resolution.clear(new JumpResolver(facts::of).to(host));
+    public Entries connectionOutputs(Address host, DeferredValues deferredValues) throws RemoteException {
+        LocalPaths paths = new LocalPaths(directory());
+        Entries outputs = deferredValues.reveal(new JumpResolver(resourceOutputs::get).resolve(host));
         Optional<Path> missing = paths.missingGeneratedKey(outputs);
         if (missing.isPresent()) {
-            throw new RemoteException(host.label() + ": " + GeneratedKeys.missing(missing.get()), false);
+            throw new RemoteException(host.label() + ": " + GeneratedKeys.missingKeyMessage(missing.get()), false);
         }
         return paths.resolve(outputs);
     }
 
-    public DeferredValues resolution() {
-        return new DeferredValues(setting.resolving(), facts::of);
+    public DeferredValues deferredValues() {
+        return new DeferredValues(context.resolver(), resourceOutputs::get);
     }
 }

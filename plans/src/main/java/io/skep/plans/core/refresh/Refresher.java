@@ -34,7 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * read that fails unexpectedly counts as unreachable, never as absent.
  */
 public final class Refresher {
-    private final OperationContext setting;
+    private final OperationContext context;
 
     /**
      * The observations and outputs that one refresh collected.
@@ -42,98 +42,98 @@ public final class Refresher {
      * @param pinned the desired attributes that were resolved to exact values; has no entry for a resource that stays
      *     as configured
      */
-    public record Looked(SortedMap<Address, Observed> seen, ResourceOutputs facts, SortedMap<Address, PinnedSpec> pinned) {
+    public record Result(SortedMap<Address, Observed> observed, ResourceOutputs outputs, SortedMap<Address, PinnedSpec> pinned) {
 
         /** Moves the observation and outputs of a resource to another address. */
         public void move(Address from, Address to) {
-            facts.learn(to, facts.of(from));
-            facts.forget(from);
-            seen.put(to, seen.getOrDefault(from, new Observed.Absent()));
-            seen.put(from, new Observed.Absent());
+            outputs.merge(to, outputs.get(from));
+            outputs.remove(from);
+            observed.put(to, observed.getOrDefault(from, new Observed.Absent()));
+            observed.put(from, new Observed.Absent());
         }
     }
 
-    public Refresher(OperationContext setting) {
-        this.setting = setting;
+    public Refresher(OperationContext context) {
+        this.context = context;
     }
 
     /**
      * Reads all resources and waits for the reads to finish. Interrupting the caller interrupts the reads. Throws
      * {@code UserError} before reading anything if the topology's name differs from the state's.
      */
-    public Looked look(State state, SortedMap<Address, Resource> wanted, String topology) throws InterruptedException {
-        return new Round(state, wanted, state.ownership(topology), new TreeMap<>(), true, false).look();
+    public Result refresh(State state, SortedMap<Address, Resource> desired, String topology) throws InterruptedException {
+        return new Run(state, desired, state.ownership(topology), new TreeMap<>(), true, false).refresh();
     }
 
     /**
      * Refreshes for a plan: also reads the resources to import, and pins desired attributes to exact values.
      *
      * @param imports the import IDs, keyed by target address
-     * @param looks whether to read the resources that are in the state; if not, their stored values are trusted
+     * @param readStored whether to read the resources that are in the state; if not, their stored values are trusted
      */
-    public Looked look(
+    public Result refresh(
             State state,
-            SortedMap<Address, Resource> wanted,
+            SortedMap<Address, Resource> desired,
             String topology,
             SortedMap<Address, String> imports,
-            boolean looks)
+            boolean readStored)
             throws InterruptedException {
-        return new Round(state, wanted, state.ownership(topology), imports, looks, true).look();
+        return new Run(state, desired, state.ownership(topology), imports, readStored, true).refresh();
     }
 
     /** Returns a context for further reads, based on the results of a refresh. */
-    public ReadContext window(State state, Looked looked) {
-        return new RefreshView(setting, state.ownership(state.topology()), looked.facts(), looked.seen());
+    public ReadContext readContext(State state, Result result) {
+        return new RefreshView(context, state.ownership(state.topology()), result.outputs(), result.observed());
     }
 
-    private final class Round {
+    private final class Run {
         private final State state;
-        private final SortedMap<Address, Resource> wanted;
+        private final SortedMap<Address, Resource> desired;
         private final SortedMap<Address, String> imports;
-        private final boolean looks;
-        private final boolean pins;
+        private final boolean readStored;
+        private final boolean pinSpecs;
         private final Map<Address, PinnedSpec> pinned = new ConcurrentHashMap<>();
-        private final Map<Address, Observed> seen = new ConcurrentHashMap<>();
-        private final ResourceOutputs facts = new ResourceOutputs();
-        private final RefreshView sight;
+        private final Map<Address, Observed> observed = new ConcurrentHashMap<>();
+        private final ResourceOutputs outputs = new ResourceOutputs();
+        private final RefreshView view;
 
-        Round(
+        Run(
                 State state,
-                SortedMap<Address, Resource> wanted,
+                SortedMap<Address, Resource> desired,
                 Ownership ownership,
                 SortedMap<Address, String> imports,
-                boolean looks,
-                boolean pins) {
+                boolean readStored,
+                boolean pinSpecs) {
             this.state = state;
-            this.wanted = wanted;
+            this.desired = desired;
             this.imports = imports;
-            this.looks = looks;
-            this.pins = pins;
-            this.sight = new RefreshView(
-                    setting,
+            this.readStored = readStored;
+            this.pinSpecs = pinSpecs;
+            this.view = new RefreshView(
+                    context,
                     ownership,
-                    facts,
-                    seen,
+                    outputs,
+                    observed,
                     new RefreshCache(),
-                    address -> pins && !wanted.isEmpty() && !wanted.containsKey(address));
+                    address -> pinSpecs && !desired.isEmpty() && !desired.containsKey(address));
         }
 
-        Looked look() throws InterruptedException {
-            state.resources().forEach((address, recorded) -> facts.learn(address, recorded.outputs()));
-            SortedMap<Address, SortedSet<Address>> needs = needs();
-            List<Address> order = DependencyOrder.order(needs).order();
-            if (setting.parallelism() == 1) {
-                inTurn(order);
+        Result refresh() throws InterruptedException {
+            state.resources().forEach((address, stored) -> outputs.merge(address, stored.outputs()));
+            SortedMap<Address, SortedSet<Address>> dependencies = dependencies();
+            List<Address> order = DependencyOrder.order(dependencies).order();
+            if (context.parallelism() == 1) {
+                readSequentially(order);
             } else {
-                new RefreshQueue(order, needs).lookAtAll(setting.parallelism(), this::lookAt);
+                new RefreshQueue(order, dependencies).readAll(context.parallelism(), this::readAndStore);
             }
-            return new Looked(answers(needs.keySet()), facts, new TreeMap<>(pinned));
+            return new Result(collectObservations(dependencies.keySet()), outputs, new TreeMap<>(pinned));
         }
 
         /** Reads on the calling thread in a fixed order, which keeps a simulated fleet deterministic. */
-        private void inTurn(List<Address> order) throws InterruptedException {
+        private void readSequentially(List<Address> order) throws InterruptedException {
             for (Address address : order) {
-                if (!lookAt(address) || Thread.interrupted()) {
+                if (!readAndStore(address) || Thread.interrupted()) {
                     throw new InterruptedException("the refresh was interrupted");
                 }
             }
@@ -143,101 +143,101 @@ public final class Refresher {
          * Returns the observation of every address. Throws if one is missing, because that resource would be treated as
          * absent and created twice.
          */
-        private SortedMap<Address, Observed> answers(Set<Address> asked) {
-            TreeMap<Address, Observed> answers = new TreeMap<>();
-            for (Address address : asked) {
-                Observed found = seen.get(address);
-                if (found == null) {
+        private SortedMap<Address, Observed> collectObservations(Set<Address> addresses) {
+            TreeMap<Address, Observed> observations = new TreeMap<>();
+            for (Address address : addresses) {
+                Observed observation = observed.get(address);
+                if (observation == null) {
                     throw new IllegalStateException("refreshing " + address + " produced no result");
                 }
-                answers.put(address, found);
+                observations.put(address, observation);
             }
-            return answers;
+            return observations;
         }
 
         /** Reads one resource and stores the result. Returns false if the read was interrupted. */
-        private boolean lookAt(Address address) {
+        private boolean readAndStore(Address address) {
             try {
-                note(address, timed(address));
+                store(address, readWithEvents(address));
                 return true;
-            } catch (InterruptedException stopped) {
-                note(address, new Observed.Unreachable("the refresh was interrupted"));
+            } catch (InterruptedException e) {
+                store(address, new Observed.Unreachable("the refresh was interrupted"));
                 return false;
             }
         }
 
-        private Observed timed(Address address) throws InterruptedException {
-            Instant start = setting.pace().now();
-            setting.listener().on(new Event.LookStarted(address));
+        private Observed readWithEvents(Address address) throws InterruptedException {
+            Instant start = context.pace().now();
+            context.listener().onEvent(new Event.RefreshStarted(address));
             try {
-                Optional<Resource> resource = Optional.ofNullable(wanted.get(address));
+                Optional<Resource> resource = Optional.ofNullable(desired.get(address));
                 RefreshTarget target = target(address, resource);
-                Observed found = seen(address, target);
-                if (pins && resource.isPresent()) {
-                    pin(resource.get(), target, found);
+                Observed observation = read(address, target);
+                if (pinSpecs && resource.isPresent()) {
+                    pin(resource.get(), target, observation);
                 }
-                return found;
-            } catch (RuntimeException | Error failed) {
-                return new Observed.Unreachable("refreshing " + address + " failed: " + FailureMessage.of(failed));
+                return observation;
+            } catch (RuntimeException | Error e) {
+                return new Observed.Unreachable("refreshing " + address + " failed: " + FailureMessage.of(e));
             } finally {
-                setting.listener()
-                        .on(new Event.LookEnded(
-                                address, Duration.between(start, setting.pace().now())));
+                context.listener()
+                        .onEvent(new Event.RefreshFinished(
+                                address, Duration.between(start, context.pace().now())));
             }
         }
 
-        private Observed seen(Address address, RefreshTarget target) throws InterruptedException {
-            ResourceType type = setting.types().of(address);
-            if (target.recorded().isPresent()) {
-                return looks
-                        ? type.look(sight, target)
-                        : new Observed.Present(target.recorded().get(), target.outputs());
+        private Observed read(Address address, RefreshTarget target) throws InterruptedException {
+            ResourceType type = context.types().of(address);
+            if (target.stored().isPresent()) {
+                return readStored
+                        ? type.read(view, target)
+                        : new Observed.Present(target.stored().get(), target.outputs());
             }
             String id = imports.get(address);
             return id == null
-                    ? type.look(sight, target)
-                    : type.adopt(sight, target, id)
+                    ? type.read(view, target)
+                    : type.readForImport(view, target, id)
                             .orElseGet(() ->
                                     new Observed.Foreign("resources of type " + type.kind() + " do not support import"));
         }
 
-        private void pin(Resource resource, RefreshTarget target, Observed found) throws InterruptedException {
-            Resource known = resource.with(sight.resolution().known(resource.spec()));
-            PinnedSpec exactly = setting.types().of(resource.address()).pinned(sight, known, target, found);
-            if (!exactly.equals(PinnedSpec.NOTHING)) {
-                pinned.put(resource.address(), exactly);
+        private void pin(Resource resource, RefreshTarget target, Observed observation) throws InterruptedException {
+            Resource resolved = resource.withSpec(view.deferredValues().resolveKnown(resource.spec()));
+            PinnedSpec pinnedSpec = context.types().of(resource.address()).pin(view, resolved, target, observation);
+            if (!pinnedSpec.equals(PinnedSpec.NONE)) {
+                pinned.put(resource.address(), pinnedSpec);
             }
         }
 
-        private void note(Address address, Observed found) {
-            switch (found) {
-                case Observed.Present(var _, Entries outputs) -> facts.learn(address, outputs);
-                case Observed.Absent _ -> facts.forget(address);
+        private void store(Address address, Observed observation) {
+            switch (observation) {
+                case Observed.Present(var _, Entries outputs) -> this.outputs.merge(address, outputs);
+                case Observed.Absent _ -> outputs.remove(address);
                 case Observed.Unreachable _, Observed.Foreign _ -> {}
             }
-            seen.put(address, found);
+            observed.put(address, observation);
         }
 
         private RefreshTarget target(Address address, Optional<Resource> resource) {
-            Optional<ResourceState> recorded = Optional.ofNullable(state.resources().get(address));
+            Optional<ResourceState> stored = Optional.ofNullable(state.resources().get(address));
             return new RefreshTarget(
                     address.current(),
-                    resource.map(Resource::spec).map(sight.resolution()::known),
-                    recorded.map(ResourceState::spec),
-                    recorded.map(ResourceState::outputs).orElse(Entries.NONE));
+                    resource.map(Resource::spec).map(view.deferredValues()::resolveKnown),
+                    stored.map(ResourceState::spec),
+                    stored.map(ResourceState::outputs).orElse(Entries.NONE));
         }
 
-        private SortedMap<Address, SortedSet<Address>> needs() {
-            TreeMap<Address, SortedSet<Address>> needs = new TreeMap<>();
-            wanted.forEach((address, resource) -> needs.put(address, resource.needs()));
-            state.resources().forEach((address, recorded) -> needs.merge(address, recorded.needs(), Round::both));
-            return needs;
+        private SortedMap<Address, SortedSet<Address>> dependencies() {
+            TreeMap<Address, SortedSet<Address>> dependencies = new TreeMap<>();
+            desired.forEach((address, resource) -> dependencies.put(address, resource.dependencies()));
+            state.resources().forEach((address, stored) -> dependencies.merge(address, stored.dependencies(), Run::union));
+            return dependencies;
         }
 
-        private static SortedSet<Address> both(SortedSet<Address> some, SortedSet<Address> others) {
-            TreeSet<Address> both = new TreeSet<>(some);
-            both.addAll(others);
-            return both;
+        private static SortedSet<Address> union(SortedSet<Address> first, SortedSet<Address> second) {
+            TreeSet<Address> union = new TreeSet<>(first);
+            union.addAll(second);
+            return union;
         }
     }
 }

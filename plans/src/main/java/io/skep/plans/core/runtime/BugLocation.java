@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 
 /** Formats where in skep's code an unexpected exception was thrown, for a bug report. */
 public final class BugLocation {
-    private static final int FRAMES = 4;
+    private static final int MAX_FRAMES = 4;
 
     private BugLocation() {}
 
@@ -13,10 +13,10 @@ public final class BugLocation {
      * Returns the innermost of skep's own stack frames as {@code  (at Class.method:line, called from ...)}, or an empty
      * string if there are none.
      */
-    public static String place(RuntimeException bug) {
+    public static String describe(RuntimeException bug) {
         return Arrays.stream(bug.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith("io.skep."))
-                .limit(FRAMES)
+                .limit(MAX_FRAMES)
                 .map(frame ->
                         frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
                                 + frame.getMethodName() + ":" + frame.getLineNumber())

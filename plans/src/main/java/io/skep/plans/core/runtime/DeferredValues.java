@@ -23,69 +23,69 @@ import java.util.function.UnaryOperator;
 
 /** Resolves unknown and secret values, at any depth of nesting. Thread-safe. */
 public final class DeferredValues {
-    private final ValueResolver resolving;
+    private final ValueResolver resolver;
     private final Function<Address, Entries> outputs;
-    private final Consumer<Value> revealed;
+    private final Consumer<Value> onReveal;
 
     /**
      * Creates an instance that resolves against {@code outputs}, which returns a resource's latest outputs or {@link
      * Entries#NONE}.
      */
-    public DeferredValues(ValueResolver resolving, Function<Address, Entries> outputs) {
-        this(resolving, outputs, _ -> {});
+    public DeferredValues(ValueResolver resolver, Function<Address, Entries> outputs) {
+        this(resolver, outputs, _ -> {});
     }
 
     /** Creates an instance that also passes every secret that it reveals to {@code onReveal}. */
-    public DeferredValues(ValueResolver resolving, Function<Address, Entries> outputs, Consumer<Value> revealed) {
-        this.resolving = resolving;
+    public DeferredValues(ValueResolver resolver, Function<Address, Entries> outputs, Consumer<Value> onReveal) {
+        this.resolver = resolver;
         this.outputs = outputs;
-        this.revealed = revealed;
+        this.onReveal = onReveal;
     }
 
     /** Resolves every unknown value that can already be computed. The others stay unknown, and secrets stay secret. */
-    public Value known(Value value) {
+    public Value resolveKnown(Value value) {
         return switch (value) {
             case Later(Value.Source source, var _) ->
-                resolving.resolve(source, this::output).orElse(value);
-            case Secret(Value inner, Value.Source source) -> new Secret(bare(known(inner)), source);
-            case Items _, Entries _ -> within(value, this::known);
+                resolver.resolve(source, this::output).orElse(value);
+            case Secret(Value inner, Value.Source source) -> new Secret(unwrap(resolveKnown(inner)), source);
+            case Items _, Entries _ -> mapChildren(value, this::resolveKnown);
             case Masked _, Text _, Numeric _, Bool _, Nothing _, Unique _ -> value;
         };
     }
 
-    /** Applies {@link #known(Value)} to each entry. */
-    public Entries known(Entries entries) {
-        return mapped(entries, this::known);
+    /** Applies {@link #resolveKnown(Value)} to each entry. */
+    public Entries resolveKnown(Entries entries) {
+        return mapEntries(entries, this::resolveKnown);
     }
 
     /** Resolves every value and reveals every secret. Throws {@link UserError} if a value cannot be computed yet. */
-    public Entries clear(Entries entries) {
-        return mapped(entries, this::clear);
+    public Entries reveal(Entries entries) {
+        return mapEntries(entries, this::reveal);
     }
 
-    /** Resolves and reveals a single value, like {@link #clear(Entries)}. */
-    public Value clear(Value value) {
+    /** Resolves and reveals a single value, like {@link #reveal(Entries)}. */
+    public Value reveal(Value value) {
         return switch (value) {
-            case Later(Value.Source source, var _) -> clear(computed(source));
-            case Masked(var _, Value.Source source) -> revealed(computed(source));
-            case Secret secret -> revealed(secret);
-            case Items _, Entries _, Text _, Numeric _, Bool _, Nothing _, Unique _ -> within(value, this::clear);
+            case Later(Value.Source source, var _) -> reveal(compute(source));
+            case Masked(var _, Value.Source source) -> revealSecret(compute(source));
+            case Secret secret -> revealSecret(secret);
+            case Items _, Entries _, Text _, Numeric _, Bool _, Nothing _, Unique _ -> mapChildren(value, this::reveal);
         };
     }
 
     /** Returns the value behind a masked secret, or empty if it cannot be computed yet. */
-    Optional<Value> find(Masked masked) {
-        return resolving.resolve(masked.source(), this::output);
+    Optional<Value> tryUnmask(Masked masked) {
+        return resolver.resolve(masked.source(), this::output);
     }
 
-    private Value revealed(Value secret) {
-        Value inner = clear(bare(secret));
-        revealed.accept(inner);
+    private Value revealSecret(Value secret) {
+        Value inner = reveal(unwrap(secret));
+        onReveal.accept(inner);
         return inner;
     }
 
-    private Value computed(Value.Source source) {
-        return resolving
+    private Value compute(Value.Source source) {
+        return resolver
                 .resolve(source, this::output)
                 .orElseThrow(() -> new UserError("The value of " + source.expression() + " is unknown, because the resource that it refers to has no such output." + " Run `skep plan` and `skep apply` again."));
     }
@@ -95,15 +95,15 @@ public final class DeferredValues {
         return value instanceof Nothing ? Optional.empty() : Optional.of(value);
     }
 
-    private static Value bare(Value value) {
+    private static Value unwrap(Value value) {
         return value instanceof Secret(Value inner, var _) ? inner : value;
     }
 
-    private static Value within(Value value, UnaryOperator<Value> each) {
+    private static Value mapChildren(Value value, UnaryOperator<Value> mapper) {
         return switch (value) {
             case Items(var items) ->
-                items.isEmpty() ? value : new Items(items.stream().map(each).toList());
-            case Entries entries -> mapped(entries, each);
+                items.isEmpty() ? value : new Items(items.stream().map(mapper).toList());
+            case Entries entries -> mapEntries(entries, mapper);
             case Masked _, Secret _, Later _, Text _, Numeric _, Bool _, Nothing _, Unique _ -> value;
         };
     }
@@ -112,15 +112,15 @@ public final class DeferredValues {
      * Applies a function to each entry. Avoids a copy if nothing changes, because most entries hold no unknown or
      * secret values.
      */
-    private static Entries mapped(Entries entries, UnaryOperator<Value> each) {
+    private static Entries mapEntries(Entries entries, UnaryOperator<Value> mapper) {
         if (entries.entries().isEmpty()) {
             return entries;
         }
         TreeMap<String, Value> changed = new TreeMap<>();
         entries.entries().forEach((key, value) -> {
-            Value now = each.apply(value);
-            if (!now.equals(value)) {
-                changed.put(key, now);
+            Value mapped = mapper.apply(value);
+            if (!mapped.equals(value)) {
+                changed.put(key, mapped);
             }
         });
         return changed.isEmpty() ? entries : entries.overlaidWith(new Entries(changed));

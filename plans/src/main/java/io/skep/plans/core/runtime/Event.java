@@ -8,26 +8,26 @@ import java.time.Duration;
 public sealed interface Event {
 
     /** skep started to read a resource. */
-    record LookStarted(Address address) implements Event {}
+    record RefreshStarted(Address address) implements Event {}
 
     /** skep finished reading a resource. */
-    record LookEnded(Address address, Duration took) implements Event {}
+    record RefreshFinished(Address address, Duration elapsed) implements Event {}
 
     /** A step started. */
     record StepStarted(String id, Step step) implements Event {}
 
     /** A step reported a line of progress. */
-    record StepLine(String id, Step step, String line) implements Event {}
+    record StepProgress(String id, Step step, String line) implements Event {}
 
     /** A step completed successfully. */
-    record StepDone(String id, Step step, Duration took) implements Event {}
+    record StepCompleted(String id, Step step, Duration elapsed) implements Event {}
 
     /** A step failed. {@code error} is a message for the user. */
-    record StepFailed(String id, Step step, String error, Duration took) implements Event {}
+    record StepFailed(String id, Step step, String error, Duration elapsed) implements Event {}
 
     /** The planned change to a resource is complete. {@code symbol} is the symbol of that change. */
-    record Settled(Address address, String sign) implements Event {}
+    record ChangeCompleted(Address address, String symbol) implements Event {}
 
     /** The user requested a stop. The running steps finish, and no new step starts. */
-    record Stopping(int running) implements Event {}
+    record Stopping(int runningSteps) implements Event {}
 }

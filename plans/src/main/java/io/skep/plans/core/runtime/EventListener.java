@@ -4,5 +4,5 @@ package io.skep.plans.core.runtime;
 @FunctionalInterface
 public interface EventListener {
 
-    void on(Event event);
+    void onEvent(Event event);
 }

@@ -17,50 +17,50 @@ import java.util.function.Supplier;
 /**
  * The dependencies and settings that every operation needs. Created once, by the composition root.
  *
- * @param folder the topology's directory
- * @param ownFolder the directory for skep's own files for this topology
+ * @param directory the topology's directory
+ * @param dataDirectory the directory for skep's own files for this topology
  * @param rules the order rules, in the order in which they are applied
- * @param logins the registry credentials stored on this machine
+ * @param credentials the registry credentials stored on this machine
  * @param environment looks up the environment variables with which skep was started
- * @param lineages generates the UUID of a new state
+ * @param lineageGenerator generates the UUID of a new state
  * @param parallelism the maximum number of concurrent reads or steps
- * @param patience how long to wait for the state lock
+ * @param lockTimeout how long to wait for the state lock
  */
 public record OperationContext(
-        Path folder,
-        Path ownFolder,
+        Path directory,
+        Path dataDirectory,
         ResourceTypes types,
         List<OrderRule> rules,
         StateStore store,
         Hosts hosts,
-        CredentialStore logins,
+        CredentialStore credentials,
         Function<String, Optional<String>> environment,
-        ValueResolver resolving,
+        ValueResolver resolver,
         EventListener listener,
         Pace pace,
-        Supplier<String> lineages,
+        Supplier<String> lineageGenerator,
         int parallelism,
-        Duration patience) {
+        Duration lockTimeout) {
     public OperationContext {
         rules = List.copyOf(rules);
     }
 
     /** Returns a copy with another state store and data directory. */
-    public OperationContext keptIn(StateStore other, Path otherFolder) {
+    public OperationContext withStore(StateStore newStore, Path newDataDirectory) {
         return new OperationContext(
-                folder,
-                otherFolder,
+                directory,
+                newDataDirectory,
                 types,
                 rules,
-                other,
+                newStore,
                 hosts,
-                logins,
+                credentials,
                 environment,
-                resolving,
+                resolver,
                 listener,
                 pace,
-                lineages,
+                lineageGenerator,
                 parallelism,
-                patience);
+                lockTimeout);
     }
 }

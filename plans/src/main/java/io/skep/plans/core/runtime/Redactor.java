@@ -16,9 +16,9 @@ import java.util.concurrent.ConcurrentSkipListSet;
  * lines. Very short secrets are not redacted, because they also occur in ordinary words. Thread-safe.
  */
 public final class Redactor {
-    private static final int SHORTEST = 4;
-    private static final int SHORTEST_LINE = 8;
-    private static final String COVER = "(sensitive value)";
+    private static final int MIN_SECRET_LENGTH = 4;
+    private static final int MIN_LINE_LENGTH = 8;
+    private static final String PLACEHOLDER = "(sensitive value)";
 
     /**
      * Sorted longest first, so that redacting a secret contained in another does not leave the rest of the longer one
@@ -28,13 +28,13 @@ public final class Redactor {
             Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
     /** Registers every string in a value as a secret to redact. */
-    public void learn(Value secret) {
+    public void register(Value secret) {
         switch (secret) {
-            case Text(String text) -> learn(text);
-            case Items(var items) -> items.forEach(this::learn);
-            case Unique(var members) -> members.forEach(this::learn);
-            case Entries(var entries) -> entries.values().forEach(this::learn);
-            case Value.Secret(Value inner, var _) -> learn(inner);
+            case Text(String text) -> register(text);
+            case Items(var items) -> items.forEach(this::register);
+            case Unique(var members) -> members.forEach(this::register);
+            case Entries(var entries) -> entries.values().forEach(this::register);
+            case Value.Secret(Value inner, var _) -> register(inner);
             case Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _, Value.Masked _ -> {}
         }
     }
@@ -43,52 +43,52 @@ public final class Redactor {
      * Registers only the secrets within a value. A secret that cannot be computed yet is skipped, because it has not
      * reached any host.
      */
-    public void learnSecretsIn(Value value, DeferredValues resolution) {
+    public void registerSecretsIn(Value value, DeferredValues deferredValues) {
         switch (value) {
-            case Items(var items) -> items.forEach(item -> learnSecretsIn(item, resolution));
-            case Entries(var entries) -> entries.values().forEach(entry -> learnSecretsIn(entry, resolution));
-            case Value.Secret _ -> learn(resolution.known(value));
-            case Value.Masked masked -> resolution.find(masked).ifPresent(this::learn);
+            case Items(var items) -> items.forEach(item -> registerSecretsIn(item, deferredValues));
+            case Entries(var entries) -> entries.values().forEach(entry -> registerSecretsIn(entry, deferredValues));
+            case Value.Secret _ -> register(deferredValues.resolveKnown(value));
+            case Value.Masked masked -> deferredValues.tryUnmask(masked).ifPresent(this::register);
             case Text _, Unique _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _ -> {}
         }
     }
 
-    private void learn(String text) {
-        if (text.length() >= SHORTEST) {
+    private void register(String text) {
+        if (text.length() >= MIN_SECRET_LENGTH) {
             secrets.add(text);
         }
         // Output arrives line by line, so a multi-line key would never match as a whole.
-        text.lines().filter(line -> line.length() >= SHORTEST_LINE).forEach(secrets::add);
+        text.lines().filter(line -> line.length() >= MIN_LINE_LENGTH).forEach(secrets::add);
     }
 
     /** Returns the text with every registered secret replaced by a placeholder. */
-    public String covered(String text) {
-        String covered = text;
+    public String redact(String text) {
+        String redacted = text;
         for (String secret : secrets) {
-            covered = covered.replace(secret, COVER);
+            redacted = redacted.replace(secret, PLACEHOLDER);
         }
-        return covered;
+        return redacted;
     }
 
     /** Returns the entries with every registered secret replaced by a placeholder. */
-    public Entries covered(Entries entries) {
+    public Entries redact(Entries entries) {
         if (secrets.isEmpty()) {
             return entries;
         }
-        TreeMap<String, Value> covered = new TreeMap<>();
-        entries.entries().forEach((key, value) -> covered.put(covered(key), covered(value)));
-        return new Entries(covered);
+        TreeMap<String, Value> redacted = new TreeMap<>();
+        entries.entries().forEach((key, value) -> redacted.put(redact(key), redact(value)));
+        return new Entries(redacted);
     }
 
-    private Value covered(Value value) {
+    private Value redact(Value value) {
         return switch (value) {
-            case Text(String text) -> new Text(covered(text));
-            case Items(var items) -> new Items(items.stream().map(this::covered).toList());
-            case Entries entries -> covered(entries);
+            case Text(String text) -> new Text(redact(text));
+            case Items(var items) -> new Items(items.stream().map(this::redact).toList());
+            case Entries entries -> redact(entries);
             case Unique(var members) -> {
-                TreeSet<String> covered = new TreeSet<>();
-                members.forEach(each -> covered.add(covered(each)));
-                yield new Unique(covered);
+                TreeSet<String> redacted = new TreeSet<>();
+                members.forEach(member -> redacted.add(redact(member)));
+                yield new Unique(redacted);
             }
             case Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _, Value.Secret _, Value.Masked _ -> value;
         };

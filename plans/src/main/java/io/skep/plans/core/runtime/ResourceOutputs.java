@@ -15,17 +15,17 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class ResourceOutputs {
     private final ConcurrentSkipListMap<Address, Entries> outputs = new ConcurrentSkipListMap<>();
     /** The results of earlier queries, kept up to date as outputs change. Guarded by {@code this}. */
-    private final Map<Trait, SortedSet<Address>> having = new TreeMap<>();
+    private final Map<Query, SortedSet<Address>> queryResults = new TreeMap<>();
 
     /** Selects the resources of a kind whose named output equals a given text. */
-    private record Trait(String kind, String output, String text) implements Comparable<Trait> {
-        boolean fits(Address address, Entries outputs) {
+    private record Query(String kind, String output, String text) implements Comparable<Query> {
+        boolean matches(Address address, Entries outputs) {
             return address.kind().equals(kind)
                     && Values.textOf(outputs, output).filter(text::equals).isPresent();
         }
 
         @Override
-        public int compareTo(Trait other) {
+        public int compareTo(Query other) {
             int byKind = kind.compareTo(other.kind);
             int byOutput = byKind != 0 ? byKind : output.compareTo(other.output);
             return byOutput != 0 ? byOutput : text.compareTo(other.text);
@@ -33,7 +33,7 @@ public final class ResourceOutputs {
     }
 
     /** Returns the outputs of a resource, which are empty if nothing is known about it. */
-    public Entries of(Address address) {
+    public Entries get(Address address) {
         return outputs.getOrDefault(address, Entries.NONE);
     }
 
@@ -49,28 +49,28 @@ public final class ResourceOutputs {
      * Returns the resources of a kind whose named output equals {@code text}. Repeating a query takes time proportional
      * to the size of its result.
      */
-    public synchronized SortedSet<Address> having(String kind, String output, String text) {
-        Trait trait = new Trait(kind, output, text);
-        SortedSet<Address> known = having.get(trait);
-        if (known == null) {
+    public synchronized SortedSet<Address> findByOutput(String kind, String output, String text) {
+        Query query = new Query(kind, output, text);
+        SortedSet<Address> cached = queryResults.get(query);
+        if (cached == null) {
             TreeSet<Address> found = new TreeSet<>();
             ofKind(kind).forEach((address, entries) -> {
-                if (trait.fits(address, entries)) {
+                if (query.matches(address, entries)) {
                     found.add(address);
                 }
             });
-            having.put(trait, found);
-            known = found;
+            queryResults.put(query, found);
+            cached = found;
         }
-        return new TreeSet<>(known);
+        return new TreeSet<>(cached);
     }
 
     /** Merges new outputs into those of a resource. A null value removes an output. */
-    public synchronized void learn(Address address, Entries more) {
-        Entries now = of(address).learned(more);
-        outputs.put(address, now);
-        having.forEach((trait, addresses) -> {
-            if (trait.fits(address, now)) {
+    public synchronized void merge(Address address, Entries newOutputs) {
+        Entries merged = get(address).learned(newOutputs);
+        outputs.put(address, merged);
+        queryResults.forEach((query, addresses) -> {
+            if (query.matches(address, merged)) {
                 addresses.add(address);
             } else {
                 addresses.remove(address);
@@ -79,8 +79,8 @@ public final class ResourceOutputs {
     }
 
     /** Discards all outputs of a resource. */
-    public synchronized void forget(Address address) {
+    public synchronized void remove(Address address) {
         outputs.remove(address);
-        having.values().forEach(addresses -> addresses.remove(address));
+        queryResults.values().forEach(addresses -> addresses.remove(address));
     }
 }

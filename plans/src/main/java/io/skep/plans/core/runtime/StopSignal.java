@@ -9,33 +9,33 @@ import java.util.Set;
  * request interrupts every step. May be called from any thread, including a signal handler.
  */
 public final class StopSignal {
-    private final Set<Thread> waiting = new HashSet<>();
-    private int asked;
-    private Runnable wake = () -> {};
+    private final Set<Thread> waitingThreads = new HashSet<>();
+    private int requestCount;
+    private Runnable listener = () -> {};
 
     /** Registers one more stop request. */
-    public void ask() {
-        Runnable told;
+    public void request() {
+        Runnable currentListener;
         synchronized (this) {
-            asked++;
-            waiting.forEach(Thread::interrupt);
-            told = wake;
+            requestCount++;
+            waitingThreads.forEach(Thread::interrupt);
+            currentListener = listener;
         }
-        told.run();
+        currentListener.run();
     }
 
     /** Returns the number of stop requests so far. */
-    public synchronized int asked() {
-        return asked;
+    public synchronized int requestCount() {
+        return requestCount;
     }
 
     /** Sets the callback that runs after each stop request. */
-    public synchronized void wakes(Runnable acting) {
-        wake = acting;
+    public synchronized void onRequest(Runnable callback) {
+        listener = callback;
     }
 
     /** Work that is safe to interrupt at any point. */
-    public interface Wait<T> {
+    public interface InterruptibleTask<T> {
         T run() throws RemoteException, InterruptedException;
     }
 
@@ -43,19 +43,19 @@ public final class StopSignal {
      * Runs the task and interrupts it at the first stop request. The interrupt is cleared before returning, because it
      * would otherwise close the journal's file channel.
      */
-    public <T> T interrupting(Wait<T> wait) throws RemoteException, InterruptedException {
+    public <T> T runInterruptibly(InterruptibleTask<T> task) throws RemoteException, InterruptedException {
         synchronized (this) {
-            if (asked > 0) {
+            if (requestCount > 0) {
                 throw new InterruptedException("stopped");
             }
-            waiting.add(Thread.currentThread());
+            waitingThreads.add(Thread.currentThread());
         }
         try {
-            return wait.run();
+            return task.run();
         } finally {
             synchronized (this) {
-                waiting.remove(Thread.currentThread());
-                if (asked > 0) {
+                waitingThreads.remove(Thread.currentThread());
+                if (requestCount > 0) {
                     Thread.interrupted();
                 }
             }

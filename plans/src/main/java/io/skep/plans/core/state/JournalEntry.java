@@ -1,5 +1,6 @@
 package io.skep.plans.core.state;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -36,7 +37,7 @@ public sealed interface JournalEntry {
     record Failed(String step, Address address, String error) implements JournalEntry {}
 
     /** A resource reached its planned state. */
-    record Settled(ResourceState recorded) implements JournalEntry {}
+    record Settled(@JsonProperty("recorded") ResourceState resourceState) implements JournalEntry {}
 
     /** A resource was destroyed or is no longer managed. */
     record Gone(Address address) implements JournalEntry {}

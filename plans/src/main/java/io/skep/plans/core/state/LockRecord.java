@@ -1,5 +1,6 @@
 package io.skep.plans.core.state;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -17,7 +18,7 @@ import java.time.Instant;
  * @param started the start time of the process as the system reports it, in epoch milliseconds; 0 if unknown
  * @param since when the lock was acquired
  * @param leaseMillis how long after its last heartbeat the holder may be presumed dead
- * @param gate the number of the associated process lock, which increases when the lock is force-unlocked
+ * @param processLockNumber the number of the associated process lock, which increases when the lock is force-unlocked
  */
 public record LockRecord(
         int format,
@@ -32,13 +33,13 @@ public record LockRecord(
         long started,
         Instant since,
         long leaseMillis,
-        long gate) {
+        @JsonProperty("gate") long processLockNumber) {
 
     /** The format version that skep writes. */
     public static final int FORMAT = 1;
 
     /** Returns how long the lock stays valid without a heartbeat. */
-    public Duration leaseLength() {
+    public Duration leaseDuration() {
         return Duration.ofMillis(leaseMillis);
     }
 

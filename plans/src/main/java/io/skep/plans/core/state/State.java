@@ -32,29 +32,29 @@ public record State(
     }
 
     /** Returns the state of a resource, or empty if it is not in the state. */
-    public Optional<ResourceState> recorded(Address address) {
+    public Optional<ResourceState> resource(Address address) {
         return Optional.ofNullable(resources.get(address));
     }
 
     /** Returns a copy with one resource added or replaced. */
-    public State with(ResourceState recorded) {
-        TreeMap<Address, ResourceState> more = new TreeMap<>(resources);
-        more.put(recorded.address(), recorded);
-        return new State(lineage, serial, topology, more, outputs);
+    public State with(ResourceState resourceState) {
+        TreeMap<Address, ResourceState> updated = new TreeMap<>(resources);
+        updated.put(resourceState.address(), resourceState);
+        return new State(lineage, serial, topology, updated, outputs);
     }
 
     /** Returns a copy without one resource. */
     public State without(Address address) {
-        TreeMap<Address, ResourceState> fewer = new TreeMap<>(resources);
-        fewer.remove(address);
-        return new State(lineage, serial, topology, fewer, outputs);
+        TreeMap<Address, ResourceState> remaining = new TreeMap<>(resources);
+        remaining.remove(address);
+        return new State(lineage, serial, topology, remaining, outputs);
     }
 
     /**
      * Returns whether nothing was ever applied. The first plan creates such a state, even if the previous state was
      * lost.
      */
-    public boolean neverApplied() {
+    public boolean isNeverApplied() {
         return serial == 0 && resources.isEmpty();
     }
 

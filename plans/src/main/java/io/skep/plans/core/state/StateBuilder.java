@@ -32,19 +32,19 @@ public final class StateBuilder {
     }
 
     /** Applies one journal entry that belongs to the given serial. */
-    public void enter(long entrySerial, JournalEntry entry) {
+    public void apply(long entrySerial, JournalEntry entry) {
         switch (entry) {
             case JournalEntry.Opened opened -> {
                 serial = entrySerial;
                 topology = opened.topology();
             }
             case JournalEntry.Begun begun ->
-                begun.intent().ifPresent(intent -> resources.put(begun.address(), intended(begun.address(), intent)));
+                begun.intent().ifPresent(intent -> resources.put(begun.address(), applyIntent(begun.address(), intent)));
             case JournalEntry.Done done ->
-                resources.computeIfPresent(done.address(), (_, old) -> old.learned(done.outputs()));
-            case JournalEntry.Failed failed -> resources.computeIfPresent(failed.address(), (_, old) -> old.failed());
+                resources.computeIfPresent(done.address(), (_, prior) -> prior.mergeOutputs(done.outputs()));
+            case JournalEntry.Failed failed -> resources.computeIfPresent(failed.address(), (_, prior) -> prior.afterFailure());
             case JournalEntry.Settled settled ->
-                resources.put(settled.recorded().address(), settled.recorded());
+                resources.put(settled.resourceState().address(), settled.resourceState());
             case JournalEntry.Gone gone -> resources.remove(gone.address());
             case JournalEntry.Moved(Address from, Address to) -> move(from, to);
             case JournalEntry.Outputs values -> outputs = new TreeMap<>(values.values());
@@ -53,55 +53,55 @@ public final class StateBuilder {
     }
 
     /** Returns the current state of a resource, or empty if it is not in the state. */
-    public Optional<ResourceState> recorded(Address address) {
+    public Optional<ResourceState> resource(Address address) {
         return Optional.ofNullable(resources.get(address));
     }
 
     /** Returns an immutable copy of the current state. */
-    public State state() {
+    public State build() {
         return new State(lineage, serial, topology, resources, outputs);
     }
 
     private void move(Address from, Address to) {
         ResourceState moved = resources.remove(from);
         if (moved != null) {
-            resources.put(to, moved.at(to));
+            resources.put(to, moved.withAddress(to));
         }
-        resources.replaceAll((_, each) -> each.needs().contains(from) ? each.needing(from, to) : each);
+        resources.replaceAll((_, each) -> each.dependencies().contains(from) ? each.withMovedDependency(from, to) : each);
     }
 
-    private ResourceState intended(Address address, Intent intent) {
-        ResourceState old = resources.get(address);
-        TreeSet<Address> needs = new TreeSet<>(intent.needs());
-        if (old == null) {
-            return new ResourceState(address, intent.spec(), Entries.NONE, needs, intent.progress(), serial);
+    private ResourceState applyIntent(Address address, Intent intent) {
+        ResourceState prior = resources.get(address);
+        TreeSet<Address> needs = new TreeSet<>(intent.dependencies());
+        if (prior == null) {
+            return new ResourceState(address, intent.spec(), Entries.NONE, needs, intent.status(), serial);
         }
-        boolean same = old.progress() == intent.progress() && old.since() > 0;
-        if (intent.afresh()) {
+        boolean sameStatus = prior.status() == intent.status() && prior.pendingSerial() > 0;
+        if (intent.newInstance()) {
             return new ResourceState(
-                    address, intent.spec(), Entries.NONE, needs, intent.progress(), same ? old.since() : serial);
+                    address, intent.spec(), Entries.NONE, needs, intent.status(), sameStatus ? prior.pendingSerial() : serial);
         }
-        needs.addAll(old.needs());
+        needs.addAll(prior.dependencies());
         // During a replacement, keep the old spec while the resource is destroyed, so that the next plan still sees the
         // difference.
         return new ResourceState(
                 address,
-                intent.progress() == ResourceStatus.REMOVING ? old.spec() : laidOver(old.spec(), intent.spec()),
-                old.outputs(),
+                intent.status() == ResourceStatus.REMOVING ? prior.spec() : deepMerge(prior.spec(), intent.spec()),
+                prior.outputs(),
                 needs,
-                intent.progress(),
-                same ? old.since() : serial);
+                intent.status(),
+                sameStatus ? prior.pendingSerial() : serial);
     }
 
-    private static Entries laidOver(Entries old, Entries asked) {
-        TreeMap<String, Value> both = new TreeMap<>(old.entries());
-        asked.entries()
-                .forEach((key, value) -> both.merge(
+    private static Entries deepMerge(Entries prior, Entries overlay) {
+        TreeMap<String, Value> merged = new TreeMap<>(prior.entries());
+        overlay.entries()
+                .forEach((key, value) -> merged.merge(
                         key,
                         value,
-                        (before, after) -> before instanceof Entries outer && after instanceof Entries inner
-                                ? laidOver(outer, inner)
+                        (before, after) -> before instanceof Entries priorEntries && after instanceof Entries overlayEntries
+                                ? deepMerge(priorEntries, overlayEntries)
                                 : after));
-        return new Entries(both);
+        return new Entries(merged);
     }
 }

@@ -32,19 +32,19 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
      */
     public static StateMove of(List<Address> from, Address to, State state) {
         TreeMap<Address, Address> moves = new TreeMap<>();
-        for (Address old : from) {
-            if (!old.kind().equals(to.kind())) {
-                throw new UserError("Cannot move " + old + " to " + to + ": the resource kinds " + old.kind() + " and " + to.kind() + " differ. Nothing was changed.");
+        for (Address source : from) {
+            if (!source.kind().equals(to.kind())) {
+                throw new UserError("Cannot move " + source + " to " + to + ": the resource kinds " + source.kind() + " and " + to.kind() + " differ. Nothing was changed.");
             }
-            boolean several = from.size() > 1;
-            if (several && to.key().isPresent()) {
+            boolean multipleInstances = from.size() > 1;
+            if (multipleInstances && to.key().isPresent()) {
                 throw new UserError("Cannot move " + from.size() + " instances to the single instance " + to + ". Omit the brackets so that each instance keeps its key. Nothing was changed.");
             }
-            Address now = several ? new Address(to.module(), to.kind(), to.name(), old.key()) : to;
-            moves.put(old, now);
-            standingOn(old, state).forEach(each -> moves.put(each, now.as(each.kind())));
+            Address target = multipleInstances ? new Address(to.module(), to.kind(), to.name(), source.key()) : to;
+            moves.put(source, target);
+            dependentsFromSameBlock(source, state).forEach(each -> moves.put(each, target.as(each.kind())));
         }
-        return new StateMove(moves, moved(moves, state));
+        return new StateMove(moves, applyMoves(moves, state));
     }
 
     /**
@@ -56,11 +56,11 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
      */
     public static StateMove ofModule(Address from, Address to, State state) {
         TreeMap<Address, Address> moves = new TreeMap<>();
-        for (Address old : state.resources().keySet()) {
-            if (old.isBelow(from.toString())) {
+        for (Address source : state.resources().keySet()) {
+            if (source.isBelow(from.toString())) {
                 moves.put(
-                        old,
-                        old.moved(from, to)
+                        source,
+                        source.moved(from, to)
                                 .orElseThrow(
                                         () -> new UserError(
                                                 "Cannot move all instances of " + from + " to the single instance " + to + ". Name one instance, or omit the brackets so that each keeps its key. Nothing was changed.")));
@@ -69,46 +69,46 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
         if (moves.isEmpty()) {
             throw new UserError("The state has no resources in " + from + ". Run `skep state list` to see all resources.");
         }
-        return new StateMove(moves, moved(moves, state));
+        return new StateMove(moves, applyMoves(moves, state));
     }
 
-    private static SortedSet<Address> standingOn(Address old, State state) {
-        SortedSet<Address> standing = new TreeSet<>(List.of(old));
-        boolean more = true;
-        while (more) {
-            more = state.resources().values().stream()
-                    .filter(each -> each.needs().stream().anyMatch(need -> standing.contains(need)))
+    private static SortedSet<Address> dependentsFromSameBlock(Address source, State state) {
+        SortedSet<Address> dependents = new TreeSet<>(List.of(source));
+        boolean added = true;
+        while (added) {
+            added = state.resources().values().stream()
+                    .filter(each -> each.dependencies().stream().anyMatch(dependency -> dependents.contains(dependency)))
                     .map(ResourceState::address)
-                    .filter(each -> each.as(old.kind()).equals(old))
+                    .filter(each -> each.as(source.kind()).equals(source))
                     .toList()
                     .stream()
-                    .anyMatch(each -> standing.add(each));
+                    .anyMatch(each -> dependents.add(each));
         }
-        standing.remove(old);
-        return standing;
+        dependents.remove(source);
+        return dependents;
     }
 
-    private static State moved(SortedMap<Address, Address> moves, State state) {
+    private static State applyMoves(SortedMap<Address, Address> moves, State state) {
         SortedMap<Address, ResourceState> resources = new TreeMap<>(state.resources());
-        moves.keySet().forEach(old -> resources.remove(old));
-        moves.forEach((old, now) -> {
-            if (resources.containsKey(now)) {
-                throw new UserError(now + " is already in the state. Nothing was changed." + " Remove it with `skep state rm` first, or move it to another address.");
+        moves.keySet().forEach(source -> resources.remove(source));
+        moves.forEach((source, target) -> {
+            if (resources.containsKey(target)) {
+                throw new UserError(target + " is already in the state. Nothing was changed." + " Remove it with `skep state rm` first, or move it to another address.");
             }
-            state.recorded(old).ifPresent(recorded -> resources.put(now, at(now, recorded)));
+            state.resource(source).ifPresent(resourceState -> resources.put(target, withAddress(target, resourceState)));
         });
-        resources.replaceAll((_, recorded) -> withNeeds(moves, recorded));
+        resources.replaceAll((_, resourceState) -> withMovedDependencies(moves, resourceState));
         return new State(state.lineage(), state.serial(), state.topology(), resources, state.outputs());
     }
 
-    private static ResourceState at(Address now, ResourceState old) {
-        return new ResourceState(now, old.spec(), old.outputs(), old.needs(), old.progress(), old.since());
+    private static ResourceState withAddress(Address target, ResourceState source) {
+        return new ResourceState(target, source.spec(), source.outputs(), source.dependencies(), source.status(), source.pendingSerial());
     }
 
-    private static ResourceState withNeeds(SortedMap<Address, Address> moves, ResourceState old) {
-        SortedSet<Address> needs = old.needs().stream()
-                .map(need -> moves.getOrDefault(need, need))
+    private static ResourceState withMovedDependencies(SortedMap<Address, Address> moves, ResourceState source) {
+        SortedSet<Address> dependencies = source.dependencies().stream()
+                .map(dependency -> moves.getOrDefault(dependency, dependency))
                 .collect(Collectors.toCollection(TreeSet::new));
-        return new ResourceState(old.address(), old.spec(), old.outputs(), needs, old.progress(), old.since());
+        return new ResourceState(source.address(), source.spec(), source.outputs(), dependencies, source.status(), source.pendingSerial());
     }
 }

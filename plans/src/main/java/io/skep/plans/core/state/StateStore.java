@@ -23,19 +23,19 @@ public interface StateStore {
     Optional<State> load();
 
     /** Returns warnings for the user about problems that the last {@link #load} repaired. Usually empty. */
-    default List<String> remarks() {
+    default List<String> warnings() {
         return List.of();
     }
 
     /** Creates, durably stores and returns an empty state. No state may exist yet. */
-    State begin(String topology, String lineage);
+    State create(String topology, String lineage);
 
     /**
      * Opens the journal of a new apply, with the next serial. Fails if the stored state is no longer the given one.
      *
-     * @param plan the checksum of the plan to apply, as stored in its plan file
+     * @param planChecksum the checksum of the plan to apply, as stored in its plan file
      */
-    Journal open(State state, String topology, String plan);
+    Journal openJournal(State state, String topology, String planChecksum);
 
     /**
      * Replaces the state outside an apply, as {@code state rm} does, and returns it with the next serial. Fails if the
@@ -47,8 +47,8 @@ public interface StateStore {
      * Acquires the state lock.
      *
      * @param operation the operation that needs the lock, such as {@code apply}
-     * @param patience how long to wait for the lock
+     * @param timeout how long to wait for the lock
      * @throws io.skep.plans.failure.StateLockedException if the lock is still held after the timeout
      */
-    StateLock lock(String operation, Duration patience) throws InterruptedException;
+    StateLock lock(String operation, Duration timeout) throws InterruptedException;
 }

@@ -15,13 +15,13 @@ import java.util.SortedSet;
 public interface Backend {
 
     /** Returns the location for messages, such as a directory or a URL. It never contains a password. */
-    String place();
+    String location();
 
     /** Returns the names of all objects. Objects that are added or removed concurrently may or may not be included. */
     SortedSet<String> names();
 
     /** Returns whether an object exists now. The result is never cached or stale. */
-    boolean has(String name);
+    boolean exists(String name);
 
     /** Returns the current content of an object, or empty if it does not exist. */
     Optional<byte[]> read(String name);
@@ -30,10 +30,10 @@ public interface Backend {
      * Creates an object, or returns false if it already exists. Readers see either nothing or the complete object, and
      * at most one concurrent caller succeeds. The object survives a power failure once this method returns.
      */
-    boolean keep(String name, byte[] content);
+    boolean create(String name, byte[] content);
 
-    /** Creates an object like {@link #keep}, except that it need not survive a power failure. Used for lock records. */
-    boolean claim(String name, byte[] content);
+    /** Creates an object like {@link #create}, except that it need not survive a power failure. Used for lock records. */
+    boolean createNonDurable(String name, byte[] content);
 
     /**
      * Creates or replaces an object. Readers see either the old or the new content. It need not survive a power
@@ -59,17 +59,17 @@ public interface Backend {
 
     /** Releases a lock that {@link #serverLock} returned. */
     default void release(ServerLock lock) {
-        throw new IllegalStateException(place() + " has no server lock");
+        throw new IllegalStateException(location() + " has no server lock");
     }
 
     /** Creates an appendable object, or returns empty if the name exists. Readers see everything appended so far. */
-    Optional<Appender> begin(String name);
+    Optional<Appender> createAppendable(String name);
 
     /**
      * Tries to acquire an exclusive lock that is released when the process ends for any reason. Returns empty if the
      * lock is already held. A backend without such locks always succeeds.
      */
-    Optional<Gate> pass(String name);
+    Optional<ProcessLock> tryProcessLock(String name);
 
     /** Appends to one object. */
     interface Appender extends AutoCloseable {
@@ -85,7 +85,7 @@ public interface Backend {
     }
 
     /** An acquired process lock, which is released by closing it or when the process ends. */
-    interface Gate extends AutoCloseable {
+    interface ProcessLock extends AutoCloseable {
 
         @Override
         void close();

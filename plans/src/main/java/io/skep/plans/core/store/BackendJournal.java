@@ -13,18 +13,18 @@ import java.util.function.Consumer;
  */
 final class BackendJournal implements Journal {
     private final long serial;
-    private final JournalCodec.Writer lines;
+    private final JournalCodec.Writer writer;
     private final Backend.Appender appender;
     private final LockFence fence;
-    private final Consumer<State> snapshots;
+    private final Consumer<State> snapshotWriter;
 
     BackendJournal(
-            long serial, JournalCodec.Writer lines, Backend.Appender appender, LockFence fence, Consumer<State> snapshots) {
+            long serial, JournalCodec.Writer writer, Backend.Appender appender, LockFence fence, Consumer<State> snapshotWriter) {
         this.serial = serial;
-        this.lines = lines;
+        this.writer = writer;
         this.appender = appender;
         this.fence = fence;
-        this.snapshots = snapshots;
+        this.snapshotWriter = snapshotWriter;
     }
 
     @Override
@@ -34,16 +34,16 @@ final class BackendJournal implements Journal {
 
     @Override
     public synchronized void append(List<JournalEntry> entries) {
-        fence.mustHold();
-        appender.append(lines.lines(entries));
-        fence.mustHold();
+        fence.checkHeld();
+        appender.append(writer.encode(entries));
+        fence.checkHeld();
     }
 
     @Override
     public synchronized void close(State state) {
         appender.close();
-        fence.mustHold();
-        snapshots.accept(state);
-        fence.mustHold();
+        fence.checkHeld();
+        snapshotWriter.accept(state);
+        fence.checkHeld();
     }
 }

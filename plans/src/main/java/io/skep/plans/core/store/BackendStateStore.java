@@ -27,43 +27,43 @@ import java.util.TreeMap;
  * serial. The process may be killed between any two writes without harm. Only the newest generations are retained.
  */
 public class BackendStateStore implements StateStore {
-    private final Backend shelf;
-    private final StateCodec texts;
+    private final Backend backend;
+    private final StateCodec codec;
     private final Pace pace;
-    private final int generations;
+    private final int retainedGenerations;
     private final Leases leases;
-    private Optional<HeldLock> held = Optional.empty();
-    private List<String> remarks = List.of();
+    private Optional<HeldLock> heldLock = Optional.empty();
+    private List<String> warnings = List.of();
     private Runnable changeListener = () -> {};
     private Optional<SharedKeys> keys = Optional.empty();
 
     /**
      * Creates a store.
      *
-     * @param generations the number of snapshots to retain; at least one is retained
+     * @param retainedGenerations the number of snapshots to retain; at least one is retained
      * @param lease how long the lock stays valid without a heartbeat
      */
-    public BackendStateStore(Backend shelf, StateCodec texts, Pace pace, int generations, Duration lease) {
-        this.shelf = shelf;
-        this.texts = texts;
+    public BackendStateStore(Backend backend, StateCodec codec, Pace pace, int retainedGenerations, Duration lease) {
+        this.backend = backend;
+        this.codec = codec;
         this.pace = pace;
-        this.generations = Math.max(1, generations);
-        this.leases = new Leases(shelf, texts, pace, lease);
+        this.retainedGenerations = Math.max(1, retainedGenerations);
+        this.leases = new Leases(backend, codec, pace, lease);
     }
 
     @Override
     public final Optional<State> load() {
-        StateLoader reading = new StateLoader(shelf, texts, this::earlier);
-        Optional<State> state = reading.state();
-        List<String> all = new ArrayList<>(reading.remarks());
-        state.ifPresent(found -> keys.ifPresent(shared -> all.addAll(shared.loaded(found, held.map(lock -> lock)))));
-        remarks = List.copyOf(all);
+        StateLoader loader = new StateLoader(backend, codec, this::loadLegacy);
+        Optional<State> state = loader.load();
+        List<String> allWarnings = new ArrayList<>(loader.warnings());
+        state.ifPresent(found -> keys.ifPresent(shared -> allWarnings.addAll(shared.syncAfterLoad(found, heldLock.map(lock -> lock)))));
+        warnings = List.copyOf(allWarnings);
         return state;
     }
 
     /** Stores the generated keys in a directory together with this state, if the state is encrypted. */
-    public final BackendStateStore sharingKeys(KeyDirectory directory, StateEncryption encryption, KeyUsage usage) {
-        keys = Optional.of(new SharedKeys(shelf, encryption, directory, usage));
+    public final BackendStateStore withSharedKeys(KeyDirectory directory, StateEncryption encryption, KeyUsage usage) {
+        keys = Optional.of(new SharedKeys(backend, encryption, directory, usage));
         return this;
     }
 
@@ -73,71 +73,71 @@ public class BackendStateStore implements StateStore {
     }
 
     @Override
-    public List<String> remarks() {
-        return remarks;
+    public List<String> warnings() {
+        return warnings;
     }
 
     /** Returns the state if {@link #load} succeeds, and otherwise whatever is still readable. */
     public final SalvageResult salvage() {
         try {
             Optional<State> state = load();
-            return new SalvageResult(state, state.isPresent() && remarks.isEmpty(), remarks);
-        } catch (NewerFormatException newer) {
-            throw newer;
+            return new SalvageResult(state, state.isPresent() && warnings.isEmpty(), warnings);
+        } catch (NewerFormatException e) {
+            throw e;
         } catch (UserError damaged) {
-            SalvageResult salvaged = new StateSalvager(shelf, texts).salvaged();
-            salvaged.state().ifPresent(state -> keys.ifPresent(shared -> shared.salvaged(state)));
-            SalvageResult earlier = salvaged.state().isPresent() ? salvaged : earlierSalvaged();
-            return earlier.state().isPresent() ? earlier : salvaged;
+            SalvageResult salvaged = new StateSalvager(backend, codec).salvage();
+            salvaged.state().ifPresent(state -> keys.ifPresent(shared -> shared.restoreAfterSalvage(state)));
+            SalvageResult legacy = salvaged.state().isPresent() ? salvaged : salvageLegacy();
+            return legacy.state().isPresent() ? legacy : salvaged;
         }
     }
 
     /** Returns what is still readable of a state in a legacy layout. */
-    protected SalvageResult earlierSalvaged() {
-        return SalvageResult.NOTHING;
+    protected SalvageResult salvageLegacy() {
+        return SalvageResult.EMPTY;
     }
 
     /** Loads a state in a legacy layout. Called only if the backend has no snapshots or journals. */
-    protected Optional<State> earlier() {
+    protected Optional<State> loadLegacy() {
         return Optional.empty();
     }
 
     @Override
-    public State begin(String topology, String lineage) {
+    public State create(String topology, String lineage) {
         if (load().isPresent()) {
-            throw new IllegalStateException("a state already exists in " + shelf.place());
+            throw new IllegalStateException("a state already exists in " + backend.location());
         }
         State state = new State(lineage, 0, topology, new TreeMap<>(), new TreeMap<>());
-        fence().mustHold();
-        snapshot(state);
+        fence().checkHeld();
+        writeSnapshot(state);
         return state;
     }
 
     @Override
-    public Journal open(State state, String topology, String plan) {
-        mustStillBe(state);
-        fence().mustHold();
-        keys.ifPresent(shared -> shared.rewrite(state, fence()));
-        fold(state);
+    public Journal openJournal(State state, String topology, String planChecksum) {
+        requireUnchanged(state);
+        fence().checkHeld();
+        keys.ifPresent(shared -> shared.reencrypt(state, fence()));
+        checkpoint(state);
         long serial = state.serial() + 1;
-        Backend.Appender appender = newJournal(serial).orElseThrow(BackendStateStore::changedMeanwhile);
+        Backend.Appender appender = createJournal(serial).orElseThrow(BackendStateStore::concurrentChangeError);
         BackendJournal journal = new BackendJournal(
-                serial, texts.journal(state.lineage()).writer(serial), appender, fence(), this::snapshot);
-        journal.append(List.of(opened(state.lineage(), topology, plan)));
+                serial, codec.journal(state.lineage()).writer(serial), appender, fence(), this::writeSnapshot);
+        journal.append(List.of(openedEntry(state.lineage(), topology, planChecksum)));
         changeListener.run();
-        return keys.map(shared -> shared.uploading(journal, state, fence())).orElse(journal);
+        return keys.map(shared -> shared.withKeyUpload(journal, state, fence())).orElse(journal);
     }
 
     @Override
     public final State replace(State before, State after) {
-        Journal journal = open(before, after.topology(), "");
+        Journal journal = openJournal(before, after.topology(), "");
         List<JournalEntry> entries = new ArrayList<>();
         before.resources().keySet().stream()
-                .filter(address -> after.recorded(address).isEmpty())
+                .filter(address -> after.resource(address).isEmpty())
                 .forEach(address -> entries.add(new JournalEntry.Gone(address)));
         after.resources().values().stream()
-                .filter(recorded -> !before.recorded(recorded.address()).equals(Optional.of(recorded)))
-                .forEach(recorded -> entries.add(new JournalEntry.Settled(recorded)));
+                .filter(resourceState -> !before.resource(resourceState.address()).equals(Optional.of(resourceState)))
+                .forEach(resourceState -> entries.add(new JournalEntry.Settled(resourceState)));
         entries.add(new JournalEntry.Outputs(after.outputs()));
         entries.add(new JournalEntry.Closed("complete"));
         journal.append(entries);
@@ -148,13 +148,13 @@ public class BackendStateStore implements StateStore {
     }
 
     @Override
-    public StateLock lock(String operation, Duration patience) throws InterruptedException {
-        HeldLock taken = leases.take(operation, patience);
-        held = Optional.of(taken);
+    public StateLock lock(String operation, Duration timeout) throws InterruptedException {
+        HeldLock acquired = leases.acquire(operation, timeout);
+        heldLock = Optional.of(acquired);
         return () -> {
-            held = Optional.empty();
-            keys.ifPresent(SharedKeys::released);
-            taken.close();
+            heldLock = Optional.empty();
+            keys.ifPresent(SharedKeys::stopUploading);
+            acquired.close();
         };
     }
 
@@ -171,13 +171,13 @@ public class BackendStateStore implements StateStore {
      *
      * @param check runs under the lock, and prevents the deletion by throwing
      */
-    public final void delete(String operation, Duration patience, Runnable check) throws InterruptedException {
-        HeldLock lock = leases.take(operation, patience);
+    public final void delete(String operation, Duration timeout, Runnable check) throws InterruptedException {
+        HeldLock lock = leases.acquire(operation, timeout);
         try {
             check.run();
-        } catch (RuntimeException refused) {
+        } catch (RuntimeException e) {
             try (lock) {
-                throw refused;
+                throw e;
             }
         }
         changeListener.run();
@@ -187,7 +187,7 @@ public class BackendStateStore implements StateStore {
     /** Deletes the state even if another run holds its lock. */
     public final void deleteWithoutLock() {
         changeListener.run();
-        shelf.clear();
+        backend.clear();
     }
 
     /** Returns the leases, to inspect or force-unlock the lock. */
@@ -196,13 +196,13 @@ public class BackendStateStore implements StateStore {
     }
 
     /** Returns the codec that this store serializes with. */
-    public final StateCodec texts() {
-        return texts;
+    public final StateCodec codec() {
+        return codec;
     }
 
     /** Returns the retained history of the state. */
     public final Generations generations() {
-        return new Generations(shelf, texts);
+        return new Generations(backend, codec);
     }
 
     /**
@@ -210,18 +210,18 @@ public class BackendStateStore implements StateStore {
      * ones. The caller must hold the lock and have the user's confirmation.
      */
     public State supersede(State state) {
-        fence().mustHold();
-        long serial = Math.max(generations().newest().orElse(-1L) + 1, state.serial() + 1);
+        fence().checkHeld();
+        long serial = Math.max(generations().latestSerial().orElse(-1L) + 1, state.serial() + 1);
         State next = new State(state.lineage(), serial, state.topology(), state.resources(), state.outputs());
-        keys.ifPresent(shared -> shared.rewrite(next, fence()));
-        snapshot(next);
+        keys.ifPresent(shared -> shared.reencrypt(next, fence()));
+        writeSnapshot(next);
         changeListener.run();
-        try (Backend.Appender note = shelf.begin(ObjectName.JOURNAL.of(serial)).orElseThrow(BackendStateStore::changedMeanwhile)) {
-            note.append(texts.journal(next.lineage())
+        try (Backend.Appender appender = backend.createAppendable(ObjectName.JOURNAL.of(serial)).orElseThrow(BackendStateStore::concurrentChangeError)) {
+            appender.append(codec.journal(next.lineage())
                     .writer(serial)
-                    .lines(List.of(opened(next.lineage(), next.topology(), ""), new JournalEntry.Closed("complete"))));
+                    .encode(List.of(openedEntry(next.lineage(), next.topology(), ""), new JournalEntry.Closed("complete"))));
         }
-        fence().mustHold();
+        fence().checkHeld();
         return next;
     }
 
@@ -229,18 +229,18 @@ public class BackendStateStore implements StateStore {
      * Creates the journal for a serial. A run that was killed during its first entry leaves a journal without entries.
      * The lock holder may replace such a journal, because no other process is writing it.
      */
-    private Optional<Backend.Appender> newJournal(long serial) {
+    private Optional<Backend.Appender> createJournal(long serial) {
         String name = ObjectName.JOURNAL.of(serial);
-        Optional<Backend.Appender> begun = shelf.begin(name);
-        if (begun.isPresent() || held.isEmpty()) {
-            return begun;
+        Optional<Backend.Appender> created = backend.createAppendable(name);
+        if (created.isPresent() || heldLock.isEmpty()) {
+            return created;
         }
-        boolean saysNothing = shelf.read(name)
-                .map(bytes -> texts.journal("").read(bytes, name).lines().isEmpty())
+        boolean hasNoEntries = backend.read(name)
+                .map(bytes -> codec.journal("").read(bytes, name).lines().isEmpty())
                 .orElse(true);
-        if (saysNothing) {
-            shelf.remove(name);
-            return shelf.begin(name);
+        if (hasNoEntries) {
+            backend.remove(name);
+            return backend.createAppendable(name);
         }
         return Optional.empty();
     }
@@ -250,95 +250,95 @@ public class BackendStateStore implements StateStore {
      *
      * @throws io.skep.plans.failure.UserError if a generation is damaged
      */
-    public final void reseal() {
-        fence().mustHold();
-        SortedSet<String> names = shelf.names();
+    public final void reencrypt() {
+        fence().checkHeld();
+        SortedSet<String> names = backend.names();
         for (long serial : ObjectName.SNAPSHOT.numbersIn(names)) {
             String name = ObjectName.SNAPSHOT.of(serial);
-            shelf.read(name).ifPresent(bytes -> shelf.rewrite(name, texts.snapshot(texts.snapshot(bytes, name))));
+            backend.read(name).ifPresent(bytes -> backend.rewrite(name, codec.snapshot(codec.snapshot(bytes, name))));
         }
         for (long serial : ObjectName.JOURNAL.numbersIn(names)) {
             String name = ObjectName.JOURNAL.of(serial);
-            shelf.read(name).ifPresent(bytes -> shelf.rewrite(name, resealed(serial, bytes, name)));
+            backend.read(name).ifPresent(bytes -> backend.rewrite(name, reencryptJournal(serial, bytes, name)));
         }
     }
 
-    private byte[] resealed(long serial, byte[] bytes, String name) {
-        List<JournalCodec.Line> lines = texts.journal("").read(bytes, name).lines();
+    private byte[] reencryptJournal(long serial, byte[] bytes, String name) {
+        List<JournalCodec.Line> lines = codec.journal("").read(bytes, name).lines();
         String lineage = lines.stream()
                 .map(JournalCodec.Line::entry)
                 .filter(JournalEntry.Opened.class::isInstance)
                 .map(entry -> ((JournalEntry.Opened) entry).lineage())
                 .findFirst()
                 .orElse("");
-        return texts.journal(lineage)
+        return codec.journal(lineage)
                 .writer(serial)
-                .lines(lines.stream().map(JournalCodec.Line::entry).toList());
+                .encode(lines.stream().map(JournalCodec.Line::entry).toList());
     }
 
     /** Returns the location of the state, for messages. */
-    public final String place() {
-        return shelf.place();
+    public final String location() {
+        return backend.location();
     }
 
-    private JournalEntry opened(String lineage, String topology, String plan) {
+    private JournalEntry openedEntry(String lineage, String topology, String planChecksum) {
         return new JournalEntry.Opened(
                 lineage,
                 topology,
-                held.map(HeldLock::operation).orElse("apply"),
-                plan,
+                heldLock.map(HeldLock::operation).orElse("apply"),
+                planChecksum,
                 ProcessHandle.current().pid(),
                 pace.now());
     }
 
     private LockFence fence() {
-        return held.<LockFence>map(lock -> lock).orElse(LockFence.NONE);
+        return heldLock.<LockFence>map(lock -> lock).orElse(LockFence.NONE);
     }
 
     /**
      * Writes the snapshot that a killed run did not write. Also replaces that run's journal with a copy, because its
      * writer may only be suspended and could still append to it.
      */
-    private void fold(State state) {
-        SortedSet<String> names = shelf.names();
+    private void checkpoint(State state) {
+        SortedSet<String> names = backend.names();
         SortedSet<Long> snapshots = ObjectName.SNAPSHOT.numbersIn(names);
         if (snapshots.isEmpty() || snapshots.last() < state.serial()) {
-            snapshot(state);
+            writeSnapshot(state);
             String journal = ObjectName.JOURNAL.of(state.serial());
-            shelf.read(journal).ifPresent(bytes -> shelf.put(journal, bytes));
+            backend.read(journal).ifPresent(bytes -> backend.put(journal, bytes));
         }
     }
 
-    private void snapshot(State state) {
-        if (!shelf.keep(ObjectName.SNAPSHOT.of(state.serial()), texts.snapshot(state))) {
-            throw changedMeanwhile();
+    private void writeSnapshot(State state) {
+        if (!backend.create(ObjectName.SNAPSHOT.of(state.serial()), codec.snapshot(state))) {
+            throw concurrentChangeError();
         }
-        forgetOldGenerations();
+        pruneGenerations();
     }
 
-    private void forgetOldGenerations() {
-        SortedSet<String> names = shelf.names();
+    private void pruneGenerations() {
+        SortedSet<String> names = backend.names();
         SortedSet<Long> snapshots = ObjectName.SNAPSHOT.numbersIn(names);
-        if (snapshots.size() <= generations) {
+        if (snapshots.size() <= retainedGenerations) {
             return;
         }
-        long oldest = new ArrayList<>(snapshots).get(snapshots.size() - generations);
-        for (long old : snapshots.headSet(oldest)) {
-            shelf.remove(ObjectName.SNAPSHOT.of(old));
+        long oldest = new ArrayList<>(snapshots).get(snapshots.size() - retainedGenerations);
+        for (long expired : snapshots.headSet(oldest)) {
+            backend.remove(ObjectName.SNAPSHOT.of(expired));
         }
-        for (long old : ObjectName.JOURNAL.numbersIn(names).headSet(oldest)) {
-            shelf.remove(ObjectName.JOURNAL.of(old));
-        }
-    }
-
-    private void mustStillBe(State state) {
-        State now = load().orElseThrow(BackendStateStore::changedMeanwhile);
-        if (now.serial() != state.serial() || !now.lineage().equals(state.lineage())) {
-            throw changedMeanwhile();
+        for (long expired : ObjectName.JOURNAL.numbersIn(names).headSet(oldest)) {
+            backend.remove(ObjectName.JOURNAL.of(expired));
         }
     }
 
-    private static StateLockedException changedMeanwhile() {
+    private void requireUnchanged(State state) {
+        State current = load().orElseThrow(BackendStateStore::concurrentChangeError);
+        if (current.serial() != state.serial() || !current.lineage().equals(state.lineage())) {
+            throw concurrentChangeError();
+        }
+    }
+
+    private static StateLockedException concurrentChangeError() {
         return new StateLockedException("Another process changed the state. Nothing was written. Run `skep plan` again.");
     }
 }

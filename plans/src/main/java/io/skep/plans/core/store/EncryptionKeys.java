@@ -1,7 +1,5 @@
 package io.skep.plans.core.store;
 
-import java.util.stream.Stream;
-import io.skep.plans.text.UserFiles;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.StateSettings.Encryption;
 import io.skep.plans.core.encryption.KeyProgram;
@@ -9,24 +7,26 @@ import io.skep.plans.core.encryption.KeySource;
 import io.skep.plans.core.encryption.Passphrase;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Resolves the encryption keys of a state from the topology's {@code encryption} block and the environment. */
 public final class EncryptionKeys {
-    private static final int SECONDS = 60;
+    private static final int KEY_PROGRAM_TIMEOUT_SECONDS = 60;
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-    private final Path folder;
+    private final Path directory;
     private final Map<String, String> environment;
 
     /** Creates a resolver. Passphrase files and key programs are resolved against the topology's directory. */
-    public EncryptionKeys(Path folder, Map<String, String> environment) {
-        this.folder = folder;
+    public EncryptionKeys(Path directory, Map<String, String> environment) {
+        this.directory = directory;
         this.environment = Map.copyOf(environment);
     }
 
@@ -34,11 +34,11 @@ public final class EncryptionKeys {
      * Returns the encryption to use. A key in the topology takes precedence over {@code SKEP_STATE_PASSPHRASE} and
      * {@code SKEP_STATE_PASSPHRASE_FILE}.
      */
-    public StateEncryption sealing(Encryption encryption) {
-        List<KeySource> current = encryption.key().map(this::sources).orElseGet(this::fromEnvironment);
+    public StateEncryption resolve(Encryption encryption) {
+        List<KeySource> current = encryption.key().map(this::keySources).orElseGet(this::fromEnvironment);
         Optional<KeySource> key = current.stream().findFirst();
         List<KeySource> fallbacks = Stream.concat(
-                        current.stream().skip(1), encryption.fallbacks().stream().flatMap(each -> sources(each).stream()))
+                        current.stream().skip(1), encryption.fallbacks().stream().flatMap(each -> keySources(each).stream()))
                 .toList();
         if (key.isEmpty() && encryption.enforced()) {
             throw new UserError("The topology enforces state encryption, but no key is configured. Set" + " SKEP_STATE_PASSPHRASE or SKEP_STATE_PASSPHRASE_FILE, or add a key to the encryption block.");
@@ -52,14 +52,14 @@ public final class EncryptionKeys {
                 .map(text -> List.<KeySource>of(new Passphrase(text)))
                 .or(() -> Optional.ofNullable(environment.get("SKEP_STATE_PASSPHRASE_FILE"))
                         .filter(file -> !file.isEmpty())
-                        .map(this::inFile)).orElse(List.of());
+                        .map(this::fromFile)).orElse(List.of());
     }
 
-    private List<KeySource> sources(StateSettings.Key key) {
+    private List<KeySource> keySources(StateSettings.Key key) {
         return switch (key) {
             case StateSettings.Key.Passphrase passphrase -> List.of(new Passphrase(passphrase.text()));
-            case StateSettings.Key.PassphraseFile(String file) -> inFile(file);
-            case StateSettings.Key.Program(List<String> words) -> List.of(new KeyProgram(words, folder, SECONDS));
+            case StateSettings.Key.PassphraseFile(String file) -> fromFile(file);
+            case StateSettings.Key.Program(List<String> command) -> List.of(new KeyProgram(command, directory, KEY_PROGRAM_TIMEOUT_SECONDS));
         };
     }
 
@@ -68,17 +68,17 @@ public final class EncryptionKeys {
      * mark as part of the passphrase, so that variant is added as a fallback. It is the only key if the passphrase is
      * too short without the mark.
      */
-    private List<KeySource> inFile(String file) {
+    private List<KeySource> fromFile(String file) {
         try {
-            byte[] bytes = UserFiles.bytes(folder.resolve(file));
+            byte[] bytes = UserFiles.readBytes(directory.resolve(file));
             String text = UserFiles.decode(bytes).replaceFirst("\\R\\z", "");
             if (!new String(bytes, StandardCharsets.UTF_8).startsWith(BYTE_ORDER_MARK)) {
                 return List.of(new Passphrase(text));
             }
             KeySource withMark = new Passphrase(BYTE_ORDER_MARK + text);
             return Passphrase.isLongEnough(text) ? List.of(new Passphrase(text), withMark) : List.of(withMark);
-        } catch (IOException failed) {
-            throw new UserError("Cannot read the state passphrase from " + folder.resolve(file) + ".", failed);
+        } catch (IOException e) {
+            throw new UserError("Cannot read the state passphrase from " + directory.resolve(file) + ".", e);
         }
     }
 }

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 
 /** The retained history of a state, one generation per serial, for inspection and rollback. */
 public final class Generations {
-    private final Backend shelf;
-    private final StateCodec texts;
+    private final Backend backend;
+    private final StateCodec codec;
 
     /**
      * What is retained of one serial.
@@ -25,13 +25,13 @@ public final class Generations {
     public record Generation(
             long serial, Optional<JournalEntry.Opened> opened, Optional<String> outcome, Optional<State> state) {}
 
-    Generations(Backend shelf, StateCodec texts) {
-        this.shelf = shelf;
-        this.texts = texts;
+    Generations(Backend backend, StateCodec codec) {
+        this.backend = backend;
+        this.codec = codec;
     }
 
     /** Returns the highest serial that has a snapshot or a journal. */
-    public Optional<Long> newest() {
+    public Optional<Long> latestSerial() {
         SortedSet<Long> serials = serials();
         return serials.isEmpty() ? Optional.empty() : Optional.of(serials.last());
     }
@@ -40,7 +40,7 @@ public final class Generations {
     public List<Generation> list() {
         List<Generation> list = new ArrayList<>();
         for (long serial : serials()) {
-            List<JournalEntry> entries = entries(serial);
+            List<JournalEntry> entries = readJournal(serial);
             Optional<JournalEntry.Opened> opened = entries.stream()
                     .filter(JournalEntry.Opened.class::isInstance)
                     .map(JournalEntry.Opened.class::cast)
@@ -49,7 +49,7 @@ public final class Generations {
                     .filter(JournalEntry.Closed.class::isInstance)
                     .map(entry -> ((JournalEntry.Closed) entry).outcome())
                     .findFirst();
-            list.add(new Generation(serial, opened, outcome, readable(serial)));
+            list.add(new Generation(serial, opened, outcome, tryReadSnapshot(serial)));
         }
         return list;
     }
@@ -59,38 +59,38 @@ public final class Generations {
      *
      * @throws UserError if its snapshot is missing or damaged
      */
-    public State at(long serial) {
-        byte[] bytes = shelf.read(ObjectName.SNAPSHOT.of(serial))
-                .orElseThrow(() -> new UserError("There is no generation " + serial + " in " + shelf.place() + ". Run `skep state generations` to list them."));
-        return texts.snapshot(bytes, shelf.place() + "/" + ObjectName.SNAPSHOT.of(serial));
+    public State stateAt(long serial) {
+        byte[] bytes = backend.read(ObjectName.SNAPSHOT.of(serial))
+                .orElseThrow(() -> new UserError("There is no generation " + serial + " in " + backend.location() + ". Run `skep state generations` to list them."));
+        return codec.snapshot(bytes, backend.location() + "/" + ObjectName.SNAPSHOT.of(serial));
     }
 
-    private List<JournalEntry> entries(long serial) {
+    private List<JournalEntry> readJournal(long serial) {
         try {
-            return shelf
+            return backend
                     .read(ObjectName.JOURNAL.of(serial))
-                    .map(bytes -> texts.journal("")
-                            .passingOverDamage(bytes, ObjectName.JOURNAL.of(serial))
+                    .map(bytes -> codec.journal("")
+                            .readSkippingDamage(bytes, ObjectName.JOURNAL.of(serial))
                             .lines())
                     .orElse(List.of())
                     .stream()
                     .map(JournalCodec.Line::entry)
                     .toList();
-        } catch (UserError unreadable) {
+        } catch (UserError e) {
             return List.of();
         }
     }
 
-    private Optional<State> readable(long serial) {
+    private Optional<State> tryReadSnapshot(long serial) {
         try {
-            return shelf.read(ObjectName.SNAPSHOT.of(serial)).map(bytes -> texts.snapshot(bytes, ObjectName.SNAPSHOT.of(serial)));
-        } catch (UserError damaged) {
+            return backend.read(ObjectName.SNAPSHOT.of(serial)).map(bytes -> codec.snapshot(bytes, ObjectName.SNAPSHOT.of(serial)));
+        } catch (UserError e) {
             return Optional.empty();
         }
     }
 
     private SortedSet<Long> serials() {
-        SortedSet<String> names = shelf.names();
+        SortedSet<String> names = backend.names();
         SortedSet<Long> serials = new TreeSet<>(ObjectName.SNAPSHOT.numbersIn(names));
         serials.addAll(ObjectName.JOURNAL.numbersIn(names));
         return serials;

@@ -16,22 +16,22 @@ import java.util.concurrent.TimeUnit;
  * the lock over.
  */
 final class HeldLock implements StateLock, LockFence {
-    private static final int BEATS_IN_A_LEASE = 4;
+    private static final int HEARTBEATS_PER_LEASE = 4;
 
-    private final Backend shelf;
+    private final Backend backend;
     private final LockRecord record;
-    private final Backend.Gate gate;
+    private final Backend.ProcessLock processLock;
     private final Pace pace;
-    private final CountDownLatch ended = new CountDownLatch(1);
-    private final Thread heart;
-    private volatile Optional<RuntimeException> unheard = Optional.empty();
+    private final CountDownLatch released = new CountDownLatch(1);
+    private final Thread heartbeatThread;
+    private volatile Optional<RuntimeException> heartbeatFailure = Optional.empty();
 
-    HeldLock(Backend shelf, LockRecord record, Backend.Gate gate, Pace pace) {
-        this.shelf = shelf;
+    HeldLock(Backend backend, LockRecord record, Backend.ProcessLock processLock, Pace pace) {
+        this.backend = backend;
         this.record = record;
-        this.gate = gate;
+        this.processLock = processLock;
         this.pace = pace;
-        this.heart = Thread.ofPlatform().daemon().name("heartbeat").start(this::beat);
+        this.heartbeatThread = Thread.ofPlatform().daemon().name("heartbeat").start(this::runHeartbeatLoop);
     }
 
     String operation() {
@@ -39,19 +39,19 @@ final class HeldLock implements StateLock, LockFence {
     }
 
     @Override
-    public void mustHold() {
-        if (shelf.has(ObjectName.LOCK.of(record.token() + 1)) || !shelf.has(ObjectName.LOCK.of(record.token()))) {
-            StateLockedException lost = new StateLockedException("This run lost the lock on the state in " + shelf.place() + ": its lease expired and another run took over, or the lock was force-unlocked." + " Nothing more was written, and no more steps will start." + " Check what the other run is doing, then run `skep plan` again.");
-            unheard.ifPresent(lost::addSuppressed);
+    public void checkHeld() {
+        if (backend.exists(ObjectName.LOCK.of(record.token() + 1)) || !backend.exists(ObjectName.LOCK.of(record.token()))) {
+            StateLockedException lost = new StateLockedException("This run lost the lock on the state in " + backend.location() + ": its lease expired and another run took over, or the lock was force-unlocked." + " Nothing more was written, and no more steps will start." + " Check what the other run is doing, then run `skep plan` again.");
+            heartbeatFailure.ifPresent(lost::addSuppressed);
             throw lost;
         }
     }
 
-    private void beat() {
-        Duration pause = record.leaseLength().dividedBy(BEATS_IN_A_LEASE);
+    private void runHeartbeatLoop() {
+        Duration interval = record.leaseDuration().dividedBy(HEARTBEATS_PER_LEASE);
         try {
-            while (!ended.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
-                sayThatItIsAtWork();
+            while (!released.await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
+                writeHeartbeat();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -62,29 +62,29 @@ final class HeldLock implements StateLock, LockFence {
      * Writes a heartbeat and tolerates a failure. A briefly full disk must not abort an apply, and nothing is lost
      * unless another process takes the lock over.
      */
-    private void sayThatItIsAtWork() {
+    private void writeHeartbeat() {
         try {
-            shelf.put(ObjectName.BEAT.of(record.token()), pace.now().toString().getBytes(StandardCharsets.UTF_8));
-            unheard = Optional.empty();
-        } catch (UncheckedIOException | StateLockedException failed) {
-            unheard = Optional.of(failed);
+            backend.put(ObjectName.HEARTBEAT.of(record.token()), pace.now().toString().getBytes(StandardCharsets.UTF_8));
+            heartbeatFailure = Optional.empty();
+        } catch (UncheckedIOException | StateLockedException e) {
+            heartbeatFailure = Optional.of(e);
         }
     }
 
     @Override
     public void close() {
-        end(() -> shelf.claim(ObjectName.FREE.of(record.token()), new byte[0]));
+        stopAndRelease(() -> backend.createNonDurable(ObjectName.RELEASED.of(record.token()), new byte[0]));
     }
 
     /** Releases the lock by removing it together with every other object in the backend. */
     void closeAndClear() {
-        end(shelf::clear);
+        stopAndRelease(backend::clear);
     }
 
-    private void end(Runnable release) {
-        ended.countDown();
-        try (gate) {
-            heart.join();
+    private void stopAndRelease(Runnable release) {
+        released.countDown();
+        try (processLock) {
+            heartbeatThread.join();
             release.run();
         } catch (InterruptedException _) {
             // The process lock is still released, and the lease can be taken over once this process ends.

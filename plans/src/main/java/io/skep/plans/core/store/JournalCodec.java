@@ -28,13 +28,13 @@ import tools.jackson.databind.node.ObjectNode;
  * anywhere else is an error.
  */
 public final class JournalCodec {
-    private static final List<FormatMigration> UPGRADES = List.of(JournalCodec::withOperation);
-    private static final int FORMAT = UPGRADES.size() + 1;
-    private static final int SUM = 8;
-    private static final String FIRST = "00000000";
+    private static final List<FormatMigration> MIGRATIONS = List.of(JournalCodec::addOperationField);
+    private static final int FORMAT = MIGRATIONS.size() + 1;
+    private static final int CHECKSUM_LENGTH = 8;
+    private static final String INITIAL_CHECKSUM = "00000000";
 
-    private final StoredJson form;
-    private final StateEncryption sealing;
+    private final StoredJson storedJson;
+    private final StateEncryption encryption;
     private final String lineage;
 
     /** One entry and the serial of the apply it belongs to. */
@@ -43,14 +43,14 @@ public final class JournalCodec {
     /**
      * The parsed content of a journal.
      *
-     * @param torn whether a truncated last line was dropped
-     * @param damaged the 1-based numbers of the other unreadable lines; empty unless read with {@link
-     *     #passingOverDamage}
+     * @param truncated whether a truncated last line was dropped
+     * @param damagedLines the 1-based numbers of the other unreadable lines; empty unless read with {@link
+     *     #readSkippingDamage}
      */
-    public record Content(List<Line> lines, boolean torn, List<Integer> damaged) {
+    public record Content(List<Line> lines, boolean truncated, List<Integer> damagedLines) {
         public Content {
             lines = List.copyOf(lines);
-            damaged = List.copyOf(damaged);
+            damagedLines = List.copyOf(damagedLines);
         }
     }
 
@@ -59,9 +59,9 @@ public final class JournalCodec {
      *
      * @param lineage may be empty for reading
      */
-    public JournalCodec(StoredJson form, StateEncryption sealing, String lineage) {
-        this.form = form;
-        this.sealing = sealing;
+    public JournalCodec(StoredJson storedJson, StateEncryption encryption, String lineage) {
+        this.storedJson = storedJson;
+        this.encryption = encryption;
         this.lineage = lineage;
     }
 
@@ -70,23 +70,23 @@ public final class JournalCodec {
      */
     public final class Writer {
         private final long serial;
-        private final EncryptedLines seal;
-        private String last = FIRST;
+        private final EncryptedLines encryptor;
+        private String lastChecksum = INITIAL_CHECKSUM;
 
         private Writer(long serial) {
             this.serial = serial;
-            this.seal = new EncryptedLines(sealing, new EncryptionContext("journal", lineage, serial));
+            this.encryptor = new EncryptedLines(encryption, new EncryptionContext("journal", lineage, serial));
         }
 
         /** Returns the stored form of the next entries, each newline-terminated. */
-        public synchronized byte[] lines(List<JournalEntry> entries) {
+        public synchronized byte[] encode(List<JournalEntry> entries) {
             StringBuilder text = new StringBuilder();
             for (JournalEntry entry : entries) {
-                String json = form.text(new Line(FORMAT, serial, entry));
-                last = sum(last, json.getBytes(StandardCharsets.UTF_8));
-                text.append(last).append(' ').append(json).append('\n');
+                String json = storedJson.toJson(new Line(FORMAT, serial, entry));
+                lastChecksum = checksum(lastChecksum, json.getBytes(StandardCharsets.UTF_8));
+                text.append(lastChecksum).append(' ').append(json).append('\n');
             }
-            return seal.sealed(text.toString()).getBytes(StandardCharsets.UTF_8);
+            return encryptor.encrypt(text.toString()).getBytes(StandardCharsets.UTF_8);
         }
     }
 
@@ -102,10 +102,10 @@ public final class JournalCodec {
      * @throws UserError if the journal is damaged
      */
     public Content read(byte[] bytes, String name) {
-        Content content = content(EncryptedLines.opened(sealing, bytes, name, true), name);
-        if (!content.damaged().isEmpty()) {
+        Content content = parse(EncryptedLines.decrypt(encryption, bytes, name, true), name);
+        if (!content.damagedLines().isEmpty()) {
             throw new UserError(
-                    name + " is damaged at line " + content.damaged().getFirst() + ", and more lines follow. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
+                    name + " is damaged at line " + content.damagedLines().getFirst() + ", and more lines follow. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
         }
         return content;
     }
@@ -115,105 +115,105 @@ public final class JournalCodec {
      *
      * @throws UserError if the journal has a newer format
      */
-    public Content passingOverDamage(byte[] bytes, String name) {
-        return content(EncryptedLines.opened(sealing, bytes, name, false), name);
+    public Content readSkippingDamage(byte[] bytes, String name) {
+        return parse(EncryptedLines.decrypt(encryption, bytes, name, false), name);
     }
 
-    private Content content(byte[] bytes, String name) {
+    private Content parse(byte[] bytes, String name) {
         List<Line> lines = new ArrayList<>();
-        List<Integer> damaged = new ArrayList<>();
-        boolean torn = false;
-        String before = FIRST;
-        int number = 1;
-        for (int start = 0; start < bytes.length; number++) {
+        List<Integer> damagedLines = new ArrayList<>();
+        boolean truncated = false;
+        String previousChecksum = INITIAL_CHECKSUM;
+        int lineNumber = 1;
+        for (int start = 0; start < bytes.length; lineNumber++) {
             int end = start;
             while (end < bytes.length && bytes[end] != '\n') {
                 end++;
             }
             Optional<JsonNode> tree =
-                    end < bytes.length ? checked(bytes, start, end, before) : last(bytes, start, before);
+                    end < bytes.length ? verifyLine(bytes, start, end, previousChecksum) : verifyLastLine(bytes, start, previousChecksum);
             if (tree.isPresent()) {
-                lines.add(line(tree.get(), name, number));
-            } else if (end == bytes.length || (end + 1 == bytes.length && hasHole(bytes, start))) {
-                torn = true;
+                lines.add(parseLine(tree.get(), name, lineNumber));
+            } else if (end == bytes.length || (end + 1 == bytes.length && containsZeroByte(bytes, start))) {
+                truncated = true;
             } else {
-                damaged.add(number);
+                damagedLines.add(lineNumber);
             }
-            before = new String(bytes, start, Math.clamp(end - start, 0, SUM), StandardCharsets.ISO_8859_1);
+            previousChecksum = new String(bytes, start, Math.clamp(end - start, 0, CHECKSUM_LENGTH), StandardCharsets.ISO_8859_1);
             start = end + 1;
         }
-        return new Content(lines, torn, damaged);
+        return new Content(lines, truncated, damagedLines);
     }
 
     /** Parses a last line whose newline is missing or corrupted. It is accepted if its checksum matches. */
-    private Optional<JsonNode> last(byte[] bytes, int start, String before) {
-        return checked(bytes, start, bytes.length, before).or(() -> checked(bytes, start, bytes.length - 1, before));
+    private Optional<JsonNode> verifyLastLine(byte[] bytes, int start, String previousChecksum) {
+        return verifyLine(bytes, start, bytes.length, previousChecksum).or(() -> verifyLine(bytes, start, bytes.length - 1, previousChecksum));
     }
 
     /**
      * Returns whether the rest contains a zero byte. A power failure can leave a file with its new length but without
      * its new content.
      */
-    private static boolean hasHole(byte[] bytes, int start) {
-        for (int at = start; at < bytes.length; at++) {
-            if (bytes[at] == 0) {
+    private static boolean containsZeroByte(byte[] bytes, int start) {
+        for (int offset = start; offset < bytes.length; offset++) {
+            if (bytes[offset] == 0) {
                 return true;
             }
         }
         return false;
     }
 
-    private Line line(JsonNode tree, String name, int number) {
+    private Line parseLine(JsonNode tree, String name, int lineNumber) {
         JsonNode format = tree.path("format");
         if (!format.isIntegralNumber() || !format.canConvertToInt() || format.intValue() < 1) {
-            throw new UserError("Line " + number + " of " + name + " has no format version. Nothing was changed.");
+            throw new UserError("Line " + lineNumber + " of " + name + " has no format version. Nothing was changed.");
         } else if (format.intValue() > FORMAT) {
             throw new NewerFormatException(name + " was written by a newer skep (format " + format.intValue() + "; this version supports " + FORMAT + "). Nothing was changed. Upgrade skep.");
         }
         try {
-            FormatMigration.toNewest(tree, format.intValue(), UPGRADES);
-            return form.read(tree, Line.class);
-        } catch (JacksonException wrong) {
+            FormatMigration.migrateToLatest(tree, format.intValue(), MIGRATIONS);
+            return storedJson.read(tree, Line.class);
+        } catch (JacksonException e) {
             throw new UserError(
-                    "Cannot read line " + number + " of " + name + ": " + wrong.getOriginalMessage()
+                    "Cannot read line " + lineNumber + " of " + name + ": " + e.getOriginalMessage()
                             + ". Was it written by another version of skep?",
-                    wrong);
+                    e);
         }
     }
 
     /** Migrates from format 1, in which every journal belonged to an apply. */
-    private static void withOperation(ObjectNode line) {
+    private static void addOperationField(ObjectNode line) {
         if (line.path("entry").path("opened") instanceof ObjectNode opened) {
             opened.put("operation", "apply");
         }
         line.put("format", 2);
     }
 
-    private Optional<JsonNode> checked(byte[] bytes, int start, int end, String before) {
-        int from = start + SUM + 1;
-        if (end < from || bytes[from - 1] != ' ') {
+    private Optional<JsonNode> verifyLine(byte[] bytes, int start, int end, String previousChecksum) {
+        int jsonStart = start + CHECKSUM_LENGTH + 1;
+        if (end < jsonStart || bytes[jsonStart - 1] != ' ') {
             return Optional.empty();
         }
-        String written = new String(bytes, start, SUM, StandardCharsets.ISO_8859_1);
-        byte[] json = Arrays.copyOfRange(bytes, from, end);
-        boolean chained = written.equals(sum(before, json));
-        if (!chained && !written.equals(sum("", json))) {
+        String storedChecksum = new String(bytes, start, CHECKSUM_LENGTH, StandardCharsets.ISO_8859_1);
+        byte[] json = Arrays.copyOfRange(bytes, jsonStart, end);
+        boolean chained = storedChecksum.equals(checksum(previousChecksum, json));
+        if (!chained && !storedChecksum.equals(checksum("", json))) {
             return Optional.empty();
         }
         try {
-            JsonNode tree = form.parse(new String(json, StandardCharsets.UTF_8));
-            boolean first = tree.path("format").isIntegralNumber()
+            JsonNode tree = storedJson.parse(new String(json, StandardCharsets.UTF_8));
+            boolean isFormatOne = tree.path("format").isIntegralNumber()
                     && tree.path("format").asInt(0) == 1;
-            return chained || first ? Optional.of(tree) : Optional.empty();
-        } catch (JacksonException noJson) {
+            return chained || isFormatOne ? Optional.of(tree) : Optional.empty();
+        } catch (JacksonException e) {
             return Optional.empty();
         }
     }
 
-    private static String sum(String before, byte[] json) {
-        CRC32C sum = new CRC32C();
-        sum.update(before.getBytes(StandardCharsets.ISO_8859_1));
-        sum.update(json);
-        return HexFormat.of().toHexDigits((int) sum.getValue());
+    private static String checksum(String previousChecksum, byte[] json) {
+        CRC32C crc = new CRC32C();
+        crc.update(previousChecksum.getBytes(StandardCharsets.ISO_8859_1));
+        crc.update(json);
+        return HexFormat.of().toHexDigits((int) crc.getValue());
     }
 }

@@ -22,39 +22,39 @@ import java.util.UUID;
  * suspended.
  */
 public final class Leases {
-    private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
-    private static final int TOKENS_THAT_STAY = 4;
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+    private static final int RETAINED_TOKENS = 4;
 
-    private final Backend shelf;
-    private final StateCodec texts;
+    private final Backend backend;
+    private final StateCodec codec;
     private final Pace pace;
     private final Duration lease;
-    private final ProcessIdentity here = ProcessIdentity.now();
+    private final ProcessIdentity self = ProcessIdentity.current();
 
     private sealed interface Attempt {
-        record Taken(HeldLock lock) implements Attempt {}
+        record Acquired(HeldLock lock) implements Attempt {}
 
-        record Busy(Optional<LockHolder> holding) implements Attempt {}
+        record Busy(Optional<LockHolder> holder) implements Attempt {}
 
         /** Another process changed the lock during the attempt, which should be retried at once. */
-        record Overtaken() implements Attempt {}
+        record LostRace() implements Attempt {}
     }
 
-    Leases(Backend shelf, StateCodec texts, Pace pace, Duration lease) {
-        this.shelf = shelf;
-        this.texts = texts;
+    Leases(Backend backend, StateCodec codec, Pace pace, Duration lease) {
+        this.backend = backend;
+        this.codec = codec;
         this.pace = pace;
         this.lease = lease;
     }
 
     /** Returns the current holder of the lock, whether or not its process is alive. */
     public Optional<LockHolder> holder() {
-        return last().flatMap(this::holding).filter(holding -> !holding.free());
+        return latestToken().flatMap(this::readHolder).filter(holder -> !holder.released());
     }
 
     /** Returns the current health of a holder, as far as this machine can determine it. */
-    public LockHolder.Health health(LockHolder holding) {
-        return holding.health(here, pace.now());
+    public LockHolder.Health health(LockHolder holder) {
+        return holder.health(self, pace.now());
     }
 
     /**
@@ -62,20 +62,20 @@ public final class Leases {
      *
      * @throws StateLockedException if it is still held after the timeout
      */
-    HeldLock take(String operation, Duration patience) throws InterruptedException {
-        Instant until = pace.now().plus(patience);
+    HeldLock acquire(String operation, Duration timeout) throws InterruptedException {
+        Instant deadline = pace.now().plus(timeout);
         while (true) {
-            switch (attempt(operation, until)) {
-                case Attempt.Taken(HeldLock lock) -> {
+            switch (tryAcquire(operation, deadline)) {
+                case Attempt.Acquired(HeldLock lock) -> {
                     return lock;
                 }
-                case Attempt.Busy(Optional<LockHolder> holding) -> {
-                    if (!pace.now().isBefore(until)) {
-                        throw new StateLockedException(message(holding, patience));
+                case Attempt.Busy(Optional<LockHolder> holder) -> {
+                    if (!pace.now().isBefore(deadline)) {
+                        throw new StateLockedException(lockedMessage(holder, timeout));
                     }
-                    pace.pause(BETWEEN_TRIES);
+                    pace.pause(RETRY_INTERVAL);
                 }
-                case Attempt.Overtaken _ -> {}
+                case Attempt.LostRace _ -> {}
             }
         }
     }
@@ -87,157 +87,157 @@ public final class Leases {
      * @return the previous holder
      * @throws UserError if the state is not locked, or the lock has a different ID
      */
-    public LockHolder force(String id) {
-        LockHolder holding = holder().orElseThrow(() -> new UserError(
-                "The state in " + shelf.place() + " is not locked. There is nothing to unlock."));
-        if (!holding.record().id().equals(id)) {
-            throw new UserError("The lock on the state in " + shelf.place() + " has the ID " + holding.record().id() + ", not " + id + ". It is held for " + holding.record() + ". Run `skep lock show` for details.");
+    public LockHolder forceUnlock(String id) {
+        LockHolder holder = holder().orElseThrow(() -> new UserError(
+                "The state in " + backend.location() + " is not locked. There is nothing to unlock."));
+        if (!holder.record().id().equals(id)) {
+            throw new UserError("The lock on the state in " + backend.location() + " has the ID " + holder.record().id() + ", not " + id + ". It is held for " + holder.record() + ". Run `skep lock show` for details.");
         }
-        serverLock().filter(lock -> lock.belongsTo(holding.record())).ifPresent(shelf::release);
-        long token = holding.record().token() + 1;
-        byte[] record = texts.lock(record("force-unlock", token, token));
-        if (!shelf.claim(ObjectName.LOCK.of(token), record)) {
+        serverLock().filter(lock -> lock.belongsTo(holder.record())).ifPresent(backend::release);
+        long token = holder.record().token() + 1;
+        byte[] record = codec.lock(newRecord("force-unlock", token, token));
+        if (!backend.createNonDurable(ObjectName.LOCK.of(token), record)) {
             throw new StateLockedException(
                     "Another run has just acquired the lock. Nothing was unlocked. Run `skep lock show` for details.");
         }
-        shelf.claim(ObjectName.FREE.of(token), new byte[0]);
-        return holding;
+        backend.createNonDurable(ObjectName.RELEASED.of(token), new byte[0]);
+        return holder;
     }
 
     /** Returns the lock that the backend's server holds now, if it has one. */
     public Optional<ServerLock> serverLock() {
-        return shelf.serverLock();
+        return backend.serverLock();
     }
 
     /** Releases the server's lock. If the same process holds the lease, that is force-unlocked too. */
-    public void force(ServerLock lock) {
-        shelf.release(lock);
-        holder().map(LockHolder::record).filter(lock::belongsTo).ifPresent(lease -> force(lease.id()));
+    public void forceUnlock(ServerLock lock) {
+        backend.release(lock);
+        holder().map(LockHolder::record).filter(lock::belongsTo).ifPresent(lease -> forceUnlock(lease.id()));
     }
 
     /** Makes one attempt. Until the deadline, a held server lock counts as busy, like a held lease. */
-    private Attempt attempt(String operation, Instant until) {
+    private Attempt tryAcquire(String operation, Instant deadline) {
         try {
-            return attempt(operation);
-        } catch (StateLockedException byServer) {
-            if (!pace.now().isBefore(until)) {
-                throw byServer;
+            return tryAcquire(operation);
+        } catch (StateLockedException e) {
+            if (!pace.now().isBefore(deadline)) {
+                throw e;
             }
             return new Attempt.Busy(Optional.empty());
         }
     }
 
-    private Attempt attempt(String operation) {
-        long last = last().orElse(0L);
-        Optional<LockHolder> before = holding(last);
-        if (last > 0 && before.isEmpty()) {
-            return new Attempt.Overtaken();
+    private Attempt tryAcquire(String operation) {
+        long latestToken = latestToken().orElse(0L);
+        Optional<LockHolder> previous = readHolder(latestToken);
+        if (latestToken > 0 && previous.isEmpty()) {
+            return new Attempt.LostRace();
         }
-        long gate = before.map(holding -> holding.record().gate()).orElse(0L);
-        Optional<Backend.Gate> passed = shelf.pass(ObjectName.GATE.of(gate));
-        if (passed.isEmpty()) {
-            return new Attempt.Busy(before.filter(holding -> !holding.free()));
+        long processLockNumber = previous.map(holder -> holder.record().processLockNumber()).orElse(0L);
+        Optional<Backend.ProcessLock> processLock = backend.tryProcessLock(ObjectName.PROCESS_LOCK.of(processLockNumber));
+        if (processLock.isEmpty()) {
+            return new Attempt.Busy(previous.filter(holder -> !holder.released()));
         }
-        Optional<HeldLock> taken = Optional.empty();
+        Optional<HeldLock> acquired = Optional.empty();
         try {
-            Optional<LockHolder> now = holding(last);
-            if (last().orElse(0L) != last || now.isPresent() != before.isPresent()) {
-                return new Attempt.Overtaken();
-            } else if (now.isPresent() && !mayFollow(now.get())) {
-                return new Attempt.Busy(now);
+            Optional<LockHolder> current = readHolder(latestToken);
+            if (latestToken().orElse(0L) != latestToken || current.isPresent() != previous.isPresent()) {
+                return new Attempt.LostRace();
+            } else if (current.isPresent() && !canTakeOver(current.get())) {
+                return new Attempt.Busy(current);
             }
-            taken = claimed(record(operation, last + 1, gate), passed.get());
-            return taken.<Attempt>map(Attempt.Taken::new).orElseGet(Attempt.Overtaken::new);
+            acquired = tryCreateLease(newRecord(operation, latestToken + 1, processLockNumber), processLock.get());
+            return acquired.<Attempt>map(Attempt.Acquired::new).orElseGet(Attempt.LostRace::new);
         } finally {
-            if (taken.isEmpty()) {
-                passed.get().close();
+            if (acquired.isEmpty()) {
+                processLock.get().close();
             }
         }
     }
 
-    private boolean mayFollow(LockHolder holding) {
-        return holding.free()
-                || switch (health(holding)) {
+    private boolean canTakeOver(LockHolder holder) {
+        return holder.released()
+                || switch (health(holder)) {
                     case DEAD, SILENT -> true;
                     case AT_WORK -> false;
                 };
     }
 
-    private Optional<HeldLock> claimed(LockRecord mine, Backend.Gate gate) {
-        if (!shelf.claim(ObjectName.LOCK.of(mine.token()), texts.lock(mine))) {
+    private Optional<HeldLock> tryCreateLease(LockRecord newLease, Backend.ProcessLock processLock) {
+        if (!backend.createNonDurable(ObjectName.LOCK.of(newLease.token()), codec.lock(newLease))) {
             return Optional.empty();
         }
-        if (last().orElse(0L) != mine.token()) {
-            shelf.remove(ObjectName.LOCK.of(mine.token()));
+        if (latestToken().orElse(0L) != newLease.token()) {
+            backend.remove(ObjectName.LOCK.of(newLease.token()));
             return Optional.empty();
         }
-        forgetOldTokens(mine);
-        return Optional.of(new HeldLock(shelf, mine, gate, pace));
+        pruneOldTokens(newLease);
+        return Optional.of(new HeldLock(backend, newLease, processLock, pace));
     }
 
     /**
      * Removes the objects of old leases, lowest token first. As long as a token exists, all later ones do too, so a
      * holder can detect a takeover.
      */
-    private void forgetOldTokens(LockRecord mine) {
-        SortedSet<String> names = shelf.names();
-        for (long old : ObjectName.LOCK.numbersIn(names).headSet(mine.token() - TOKENS_THAT_STAY)) {
-            shelf.remove(ObjectName.LOCK.of(old));
+    private void pruneOldTokens(LockRecord newLease) {
+        SortedSet<String> names = backend.names();
+        for (long old : ObjectName.LOCK.numbersIn(names).headSet(newLease.token() - RETAINED_TOKENS)) {
+            backend.remove(ObjectName.LOCK.of(old));
         }
-        for (ObjectName kind : new ObjectName[] {ObjectName.BEAT, ObjectName.FREE}) {
-            kind.numbersIn(names).headSet(mine.token() - TOKENS_THAT_STAY).forEach(old -> shelf.remove(kind.of(old)));
+        for (ObjectName kind : new ObjectName[] {ObjectName.HEARTBEAT, ObjectName.RELEASED}) {
+            kind.numbersIn(names).headSet(newLease.token() - RETAINED_TOKENS).forEach(old -> backend.remove(kind.of(old)));
         }
-        ObjectName.GATE.numbersIn(names).headSet(mine.gate()).forEach(old -> shelf.remove(ObjectName.GATE.of(old)));
+        ObjectName.PROCESS_LOCK.numbersIn(names).headSet(newLease.processLockNumber()).forEach(old -> backend.remove(ObjectName.PROCESS_LOCK.of(old)));
     }
 
-    private Optional<Long> last() {
-        SortedSet<Long> tokens = ObjectName.LOCK.numbersIn(shelf.names());
+    private Optional<Long> latestToken() {
+        SortedSet<Long> tokens = ObjectName.LOCK.numbersIn(backend.names());
         return tokens.isEmpty() ? Optional.empty() : Optional.of(tokens.last());
     }
 
-    private Optional<LockHolder> holding(long token) {
-        return shelf.read(ObjectName.LOCK.of(token)).map(bytes -> {
-            LockRecord record = texts.lock(bytes, shelf.place() + "/" + ObjectName.LOCK.of(token));
-            return new LockHolder(record, heard(record), shelf.has(ObjectName.FREE.of(token)));
+    private Optional<LockHolder> readHolder(long token) {
+        return backend.read(ObjectName.LOCK.of(token)).map(bytes -> {
+            LockRecord record = codec.lock(bytes, backend.location() + "/" + ObjectName.LOCK.of(token));
+            return new LockHolder(record, lastHeartbeat(record), backend.exists(ObjectName.RELEASED.of(token)));
         });
     }
 
-    private Instant heard(LockRecord record) {
+    private Instant lastHeartbeat(LockRecord record) {
         try {
-            return shelf.read(ObjectName.BEAT.of(record.token()))
+            return backend.read(ObjectName.HEARTBEAT.of(record.token()))
                     .map(bytes -> Instant.parse(new String(bytes, StandardCharsets.UTF_8)))
                     .orElse(record.since());
-        } catch (DateTimeException torn) {
+        } catch (DateTimeException e) {
             return record.since();
         }
     }
 
-    private LockRecord record(String operation, long token, long gate) {
+    private LockRecord newRecord(String operation, long token, long processLockNumber) {
         return new LockRecord(
                 LockRecord.FORMAT,
                 UUID.randomUUID().toString(),
                 token,
                 operation,
                 System.getProperty("user.name", "?"),
-                here.machineName(),
-                here.machine(),
-                here.bootAndIds(),
-                here.pid(),
-                here.started(),
+                self.machineName(),
+                self.machine(),
+                self.bootAndNamespace(),
+                self.pid(),
+                self.started(),
                 pace.now(),
                 lease.toMillis(),
-                gate);
+                processLockNumber);
     }
 
-    private String message(Optional<LockHolder> holding, Duration patience) {
-        String who =
-                holding.map(each -> each.record().toString()).orElse("an operation by a process that has not identified itself yet");
-        String waited = patience.isZero() ? "" : " Waited " + patience.toSeconds() + "s for the lock.";
-        String silent = holding.filter(
-                        each -> each.silence(pace.now()).compareTo(each.record().leaseLength()) > 0)
+    private String lockedMessage(Optional<LockHolder> holder, Duration timeout) {
+        String holderDescription =
+                holder.map(each -> each.record().toString()).orElse("an operation by a process that has not identified itself yet");
+        String waited = timeout.isZero() ? "" : " Waited " + timeout.toSeconds() + "s for the lock.";
+        String expiredHint = holder.filter(
+                        each -> each.timeSinceHeartbeat(pace.now()).compareTo(each.record().leaseDuration()) > 0)
                 .map(each ->
-                        " The holder has sent no heartbeat for " + each.silence(pace.now()).toSeconds() + "s. If it will not resume, stop that process or run `skep force-unlock " + each.record().id() + "`.")
+                        " The holder has sent no heartbeat for " + each.timeSinceHeartbeat(pace.now()).toSeconds() + "s. If it will not resume, stop that process or run `skep force-unlock " + each.record().id() + "`.")
                 .orElse("");
-        return "The state in " + shelf.place() + " is locked for " + who + "." + waited + silent + " Try again when that operation has finished, or pass -lock-timeout=5m to wait for it.";
+        return "The state in " + backend.location() + " is locked for " + holderDescription + "." + waited + expiredHint + " Try again when that operation has finished, or pass -lock-timeout=5m to wait for it.";
     }
 }

@@ -12,5 +12,5 @@ public interface LockFence {
      *
      * @throws io.skep.plans.failure.StateLockedException if another process has taken it over
      */
-    void mustHold();
+    void checkHeld();
 }

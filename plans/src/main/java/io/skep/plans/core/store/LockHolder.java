@@ -7,10 +7,10 @@ import java.time.Instant;
 /**
  * The current or most recent holder of a state lock.
  *
- * @param heard the time of its last heartbeat
- * @param free whether it has released the lock
+ * @param lastHeartbeat the time of its last heartbeat
+ * @param released whether it has released the lock
  */
-public record LockHolder(LockRecord record, Instant heard, boolean free) {
+public record LockHolder(LockRecord record, Instant lastHeartbeat, boolean released) {
 
     /** The health of a holder, as far as this machine can determine it. */
     public enum Health {
@@ -23,15 +23,15 @@ public record LockHolder(LockRecord record, Instant heard, boolean free) {
     }
 
     /** Returns the health of the holder at the given time, as seen by the given process. */
-    public Health health(ProcessIdentity here, Instant now) {
-        if (here.knowsDead(record)) {
+    public Health health(ProcessIdentity observer, Instant now) {
+        if (observer.isKnownDead(record)) {
             return Health.DEAD;
         }
-        return silence(now).compareTo(record.leaseLength()) > 0 ? Health.SILENT : Health.AT_WORK;
+        return timeSinceHeartbeat(now).compareTo(record.leaseDuration()) > 0 ? Health.SILENT : Health.AT_WORK;
     }
 
     /** Returns the time since the last heartbeat. */
-    public Duration silence(Instant now) {
-        return Duration.between(heard, now);
+    public Duration timeSinceHeartbeat(Instant now) {
+        return Duration.between(lastHeartbeat, now);
     }
 }

@@ -19,28 +19,28 @@ public enum ObjectName {
     /** The lock record for a token. */
     LOCK("lock-", ".json"),
     /** The time of the last heartbeat for a token. */
-    BEAT("beat-", ""),
+    HEARTBEAT("beat-", ""),
     /** Marks the lock with a token as released. */
-    FREE("free-", ""),
+    RELEASED("free-", ""),
     /** The process lock. */
-    GATE("gate-", "");
+    PROCESS_LOCK("gate-", "");
 
-    private static final int DIGITS = 18;
+    private static final int MAX_DIGITS = 18;
 
-    private final String before;
-    private final String after;
+    private final String prefix;
+    private final String suffix;
     private final Pattern pattern;
 
-    ObjectName(String before, String after) {
-        this.before = before;
-        this.after = after;
+    ObjectName(String prefix, String suffix) {
+        this.prefix = prefix;
+        this.suffix = suffix;
         this.pattern =
-                Pattern.compile(Pattern.quote(before) + "(0|[1-9]\\d{0," + (DIGITS - 1) + "})" + Pattern.quote(after));
+                Pattern.compile(Pattern.quote(prefix) + "(0|[1-9]\\d{0," + (MAX_DIGITS - 1) + "})" + Pattern.quote(suffix));
     }
 
     /** Returns the name for a number, such as {@code state-5.json}. */
     public String of(long number) {
-        return before + number + after;
+        return prefix + number + suffix;
     }
 
     /** Returns the numbers of the names that match this pattern. */

@@ -19,23 +19,23 @@ import java.util.Optional;
  * @param started the start time of the process in epoch milliseconds; 0 if unknown
  */
 public record ProcessIdentity(String machineName, String machine, String boot, String ids, long pid, long started) {
-    private static final long CLOCK_IS_SET_BY_LESS = 10_000;
+    private static final long START_TIME_TOLERANCE_MILLIS = 10_000;
 
     /** Returns the identity of the current process. */
-    public static ProcessIdentity now() {
-        String name = firstLine(Path.of("/proc/sys/kernel/hostname")).orElseGet(ProcessIdentity::hostName);
+    public static ProcessIdentity current() {
+        String name = readFirstLine(Path.of("/proc/sys/kernel/hostname")).orElseGet(ProcessIdentity::hostName);
         long pid = ProcessHandle.current().pid();
         return new ProcessIdentity(
                 name,
-                firstLine(Path.of("/etc/machine-id")).orElse(name),
-                firstLine(Path.of("/proc/sys/kernel/random/boot_id")).orElse(""),
-                link(Path.of("/proc/self/ns/pid")),
+                readFirstLine(Path.of("/etc/machine-id")).orElse(name),
+                readFirstLine(Path.of("/proc/sys/kernel/random/boot_id")).orElse(""),
+                readLink(Path.of("/proc/self/ns/pid")),
                 pid,
                 started(pid).orElse(0L));
     }
 
     /** Returns the boot ID and PID namespace in the form that a lock record stores. */
-    String bootAndIds() {
+    String bootAndNamespace() {
         return boot + "/" + ids;
     }
 
@@ -43,40 +43,40 @@ public record ProcessIdentity(String machineName, String machine, String boot, S
      * Returns whether the process that acquired a lock has provably ended. Returns false if this process cannot
      * determine that.
      */
-    boolean knowsDead(LockRecord lock) {
-        return knowsDead(lock.machine(), lock.boot(), lock.pid(), lock.started());
+    boolean isKnownDead(LockRecord lock) {
+        return isKnownDead(lock.machine(), lock.boot(), lock.pid(), lock.started());
     }
 
     /** Returns whether another process has provably ended. */
-    boolean knowsDead(ProcessIdentity other) {
-        return knowsDead(other.machine, other.bootAndIds(), other.pid, other.started);
+    boolean isKnownDead(ProcessIdentity other) {
+        return isKnownDead(other.machine, other.bootAndNamespace(), other.pid, other.started);
     }
 
-    private boolean knowsDead(String itsMachine, String itsBootAndIds, long itsPid, long itsStart) {
-        if (!itsMachine.equals(machine)) {
+    private boolean isKnownDead(String otherMachine, String otherBootAndNamespace, long otherPid, long otherStartTime) {
+        if (!otherMachine.equals(machine)) {
             return false;
-        } else if (itsBootAndIds.equals(bootAndIds())) {
-            return !runs(itsPid, itsStart);
+        } else if (otherBootAndNamespace.equals(bootAndNamespace())) {
+            return !isRunning(otherPid, otherStartTime);
         }
-        String itsBoot = itsBootAndIds.substring(0, Math.max(0, itsBootAndIds.indexOf('/')));
-        return !itsBoot.isEmpty() && !boot.isEmpty() && !itsBoot.equals(boot);
+        String otherBoot = otherBootAndNamespace.substring(0, Math.max(0, otherBootAndNamespace.indexOf('/')));
+        return !otherBoot.isEmpty() && !boot.isEmpty() && !otherBoot.equals(boot);
     }
 
     /** Returns whether this process acquired the lock. */
     boolean holds(LockRecord lock) {
         return lock.machine().equals(machine)
-                && lock.boot().equals(bootAndIds())
+                && lock.boot().equals(bootAndNamespace())
                 && lock.pid() == pid
                 && lock.started() == started;
     }
 
-    private static boolean runs(long pid, long started) {
+    private static boolean isRunning(long pid, long started) {
         Optional<ProcessHandle> process = ProcessHandle.of(pid).filter(ProcessHandle::isAlive);
         if (process.isEmpty()) {
             return false;
         }
-        Optional<Long> began = started(pid);
-        return started == 0 || began.isEmpty() || Math.abs(began.get() - started) < CLOCK_IS_SET_BY_LESS;
+        Optional<Long> actualStartTime = started(pid);
+        return started == 0 || actualStartTime.isEmpty() || Math.abs(actualStartTime.get() - started) < START_TIME_TOLERANCE_MILLIS;
     }
 
     private static Optional<Long> started(long pid) {
@@ -89,12 +89,12 @@ public record ProcessIdentity(String machineName, String machine, String boot, S
     private static String hostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException nameless) {
+        } catch (UnknownHostException e) {
             return "this machine";
         }
     }
 
-    private static Optional<String> firstLine(Path file) {
+    private static Optional<String> readFirstLine(Path file) {
         try (var lines = Files.lines(file)) {
             return lines.findFirst().filter(line -> !line.isBlank());
         } catch (IOException notOnThisSystem) {
@@ -102,7 +102,7 @@ public record ProcessIdentity(String machineName, String machine, String boot, S
         }
     }
 
-    private static String link(Path file) {
+    private static String readLink(Path file) {
         try {
             return Files.readSymbolicLink(file).toString();
         } catch (IOException | UnsupportedOperationException notOnThisSystem) {

@@ -8,15 +8,15 @@ import java.util.Optional;
  * What is still readable of a state.
  *
  * @param state the salvaged state; empty if nothing is readable
- * @param whole whether nothing is missing or damaged
- * @param told the findings, as sentences for the user
+ * @param intact whether nothing is missing or damaged
+ * @param messages the findings, as sentences for the user
  */
-public record SalvageResult(Optional<State> state, boolean whole, List<String> told) {
+public record SalvageResult(Optional<State> state, boolean intact, List<String> messages) {
 
     /** The result if no state files exist. */
-    public static final SalvageResult NOTHING = new SalvageResult(Optional.empty(), false, List.of());
+    public static final SalvageResult EMPTY = new SalvageResult(Optional.empty(), false, List.of());
 
     public SalvageResult {
-        told = List.copyOf(told);
+        messages = List.copyOf(messages);
     }
 }

@@ -13,8 +13,8 @@ import java.util.Optional;
 public record ServerLock(String id, String operation, String user, String since, Optional<ProcessIdentity> process) {
 
     /** Returns whether the process that acquired this lock has provably ended. */
-    public boolean holderIsDead() {
-        return process.filter(ProcessIdentity.now()::knowsDead).isPresent();
+    public boolean isHolderDead() {
+        return process.filter(ProcessIdentity.current()::isKnownDead).isPresent();
     }
 
     /** Returns whether the holder of a lease acquired this lock. */

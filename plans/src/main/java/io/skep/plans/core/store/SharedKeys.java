@@ -29,28 +29,28 @@ import java.util.TreeMap;
  * adds files that the backend is missing. A stale or damaged checkout therefore cannot overwrite the team's keys.
  */
 public final class SharedKeys {
-    private final Backend shelf;
+    private final Backend backend;
     private final StateEncryption encryption;
     private final KeyDirectory directory;
     private final KeyUsage usage;
     private final List<String> warnings = new ArrayList<>();
-    private final List<Long> readable = new ArrayList<>();
+    private final List<Long> readableVersions = new ArrayList<>();
     private SortedMap<String, String> stored = new TreeMap<>();
-    private long newest;
+    private long latestVersion;
     private Runnable uploader = () -> {};
 
-    SharedKeys(Backend shelf, StateEncryption encryption, KeyDirectory directory, KeyUsage usage) {
-        this.shelf = shelf;
+    SharedKeys(Backend backend, StateEncryption encryption, KeyDirectory directory, KeyUsage usage) {
+        this.backend = backend;
         this.encryption = encryption;
         this.directory = directory;
         this.usage = usage;
     }
 
     /** Restores the keys after a state was read, and returns warnings. A lock holder also uploads keys that the backend is missing. */
-    synchronized List<String> loaded(State state, Optional<LockFence> lock) {
+    synchronized List<String> syncAfterLoad(State state, Optional<LockFence> lock) {
         warnings.clear();
         download(state.lineage(), lock.isPresent());
-        if (lock.isPresent() && encryption.seals()) {
+        if (lock.isPresent() && encryption.isEnabled()) {
             SortedMap<String, String> files = withLocalAdditions(state);
             if (!files.equals(stored)) {
                 save(state, files, lock.get());
@@ -60,7 +60,7 @@ public final class SharedKeys {
     }
 
     /** Restores the keys of a state that is too damaged to load. */
-    synchronized void salvaged(State state) {
+    synchronized void restoreAfterSalvage(State state) {
         download(state.lineage(), false);
     }
 
@@ -68,15 +68,15 @@ public final class SharedKeys {
      * Re-encrypts the keys with the key of the next snapshot. If encryption is off, downloads the keys and removes them
      * from the backend.
      */
-    synchronized void rewrite(State state, LockFence fence) {
+    synchronized void reencrypt(State state, LockFence fence) {
         download(state.lineage(), true);
-        if (encryption.seals()) {
+        if (encryption.isEnabled()) {
             SortedMap<String, String> files = withLocalAdditions(state);
-            if (!files.isEmpty() || !readable.isEmpty()) {
+            if (!files.isEmpty() || !readableVersions.isEmpty()) {
                 save(state, files, fence);
             }
         } else {
-            removeReadable();
+            removeReadableVersions();
         }
     }
 
@@ -84,11 +84,11 @@ public final class SharedKeys {
      * Returns a journal that protects the keys that a step wrote before it records the step: it makes git ignore them
      * and, if the state is encrypted, uploads them.
      */
-    synchronized Journal uploading(Journal journal, State state, LockFence fence) {
-        SortedMap<String, String> before = encryption.seals() ? directory.read() : new TreeMap<>();
+    synchronized Journal withKeyUpload(Journal journal, State state, LockFence fence) {
+        SortedMap<String, String> before = encryption.isEnabled() ? directory.read() : new TreeMap<>();
         Runnable upload = () -> {
             GeneratedKeys.keepOutOfGit(directory.path());
-            if (encryption.seals()) {
+            if (encryption.isEnabled()) {
                 uploadChanges(state, before, fence);
             }
         };
@@ -108,23 +108,23 @@ public final class SharedKeys {
 
             @Override
             public void close(State after) {
-                released();
+                stopUploading();
                 journal.close(after);
-                if (encryption.seals()) {
-                    dropUnused(after, fence);
+                if (encryption.isEnabled()) {
+                    removeUnused(after, fence);
                 }
             }
         };
     }
 
     /** Stops uploading. */
-    synchronized void released() {
+    synchronized void stopUploading() {
         GeneratedKeys.unregister(directory.path(), uploader);
     }
 
     /** Returns the encrypted keys of the state that was last loaded, for {@code state pull}. */
     public synchronized Optional<String> export(State state) {
-        SortedMap<String, String> files = encryption.seals() ? withLocalAdditions(state) : new TreeMap<>();
+        SortedMap<String, String> files = encryption.isEnabled() ? withLocalAdditions(state) : new TreeMap<>();
         return files.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -135,7 +135,7 @@ public final class SharedKeys {
      * Writes exported keys into the checkout, from where the next write of the state uploads them. Keys that are
      * already in the backend take precedence, because the hosts trust those regardless of the age of the pushed state.
      */
-    public synchronized void receive(String exported, String name) {
+    public synchronized void importKeys(String exported, String name) {
         KeyBundle bundle = KeyBundle.decrypt(exported.getBytes(StandardCharsets.UTF_8), name, encryption);
         download(bundle.lineage(), true);
         SortedMap<String, String> files = new TreeMap<>(bundle.files());
@@ -145,13 +145,13 @@ public final class SharedKeys {
     }
 
     private synchronized void uploadChanges(State state, SortedMap<String, String> before, LockFence fence) {
-        SortedMap<String, String> now = directory.read();
-        if (now.equals(before)) {
+        SortedMap<String, String> current = directory.read();
+        if (current.equals(before)) {
             return;
         }
         SortedMap<String, String> files = new TreeMap<>(stored);
 
-        now.forEach((name, content) -> {
+        current.forEach((name, content) -> {
             if (!content.equals(before.get(name))) {
                 files.put(name, content);
             }
@@ -160,17 +160,17 @@ public final class SharedKeys {
             save(state, files, fence);
         }
         before.clear();
-        before.putAll(now);
+        before.putAll(current);
     }
 
     /**
      * Removes keys from the backend that are missing locally and that no resource needs. A local deletion alone may be
      * a mistake.
      */
-    private synchronized void dropUnused(State state, LockFence fence) {
+    private synchronized void removeUnused(State state, LockFence fence) {
         Set<String> local = directory.read().keySet();
         SortedMap<String, String> files = new TreeMap<>(stored);
-        files.keySet().removeIf(name -> !local.contains(name) && !usage.needs(state, name));
+        files.keySet().removeIf(name -> !local.contains(name) && !usage.isInUse(state, name));
         if (!files.equals(stored)) {
             save(state, files, fence);
         }
@@ -187,50 +187,50 @@ public final class SharedKeys {
 
     private void download(String lineage, boolean locked) {
         stored = new TreeMap<>();
-        readable.clear();
-        if (!encryption.seals() && encryption.fallbacks().isEmpty()) {
+        readableVersions.clear();
+        if (!encryption.isEnabled() && encryption.fallbacks().isEmpty()) {
             return;
         }
-        Set<String> synced = directory.synced();
-        Optional<KeyBundle> bundle = read(lineage, true);
+        Set<String> synced = directory.syncedVersions();
+        Optional<KeyBundle> bundle = readLatestBundle(lineage, true);
         if (bundle.isEmpty()) {
             return;
         }
         stored = bundle.get().files();
         try {
             // Without encryption, local changes are never uploaded, so the backend's copy may be the outdated one.
-            warnings.addAll(directory.restore(bundle.get(), synced, locked && encryption.seals()));
-        } catch (UncheckedIOException unwritable) {
+            warnings.addAll(directory.restore(bundle.get(), synced, locked && encryption.isEnabled()));
+        } catch (UncheckedIOException e) {
             if (locked) {
-                throw unwritable;
+                throw e;
             }
             // Commands such as output need no keys, and work in a read-only checkout.
-            warnings.add("The keys stored with the state were not restored. " + unwritable.getMessage());
+            warnings.add("The keys stored with the state were not restored. " + e.getMessage());
         }
     }
 
     /** Reads the newest bundle of a lineage. A kill can leave older ones, and those that cannot be decrypted are never deleted. */
-    private Optional<KeyBundle> read(String lineage, boolean retry) {
-        SortedSet<Long> numbers = ObjectName.KEYS.numbersIn(shelf.names());
-        newest = numbers.isEmpty() ? 0 : numbers.last();
+    private Optional<KeyBundle> readLatestBundle(String lineage, boolean retry) {
+        SortedSet<Long> numbers = ObjectName.KEYS.numbersIn(backend.names());
+        latestVersion = numbers.isEmpty() ? 0 : numbers.last();
         Optional<KeyBundle> found = Optional.empty();
         for (long number : numbers.reversed()) {
             String name = ObjectName.KEYS.of(number);
-            Optional<byte[]> bytes = shelf.read(name);
+            Optional<byte[]> bytes = backend.read(name);
             if (bytes.isEmpty() && found.isEmpty() && retry) {
-                return read(lineage, false); // a running apply has replaced it
+                return readLatestBundle(lineage, false); // a running apply has replaced it
             }
             try {
                 Optional<KeyBundle> bundle = bytes.map(
-                                each -> KeyBundle.decrypt(each, shelf.place() + "/" + name, encryption))
+                                each -> KeyBundle.decrypt(each, backend.location() + "/" + name, encryption))
                         .filter(each -> each.lineage().equals(lineage));
-                bundle.ifPresent(_ -> readable.add(number));
+                bundle.ifPresent(_ -> readableVersions.add(number));
                 found = found.or(() -> bundle);
-            } catch (NewerFormatException newer) {
-                throw newer;
-            } catch (UserError unreadable) {
+            } catch (NewerFormatException e) {
+                throw e;
+            } catch (UserError e) {
                 if (found.isEmpty()) {
-                    warnings.add("The keys stored with the state cannot be read. " + unreadable.getMessage());
+                    warnings.add("The keys stored with the state cannot be read. " + e.getMessage());
                 }
             }
         }
@@ -239,19 +239,19 @@ public final class SharedKeys {
 
     private void save(State state, SortedMap<String, String> files, LockFence fence) {
         KeyBundle bundle = new KeyBundle(state.lineage(), files);
-        fence.mustHold();
-        if (!shelf.keep(ObjectName.KEYS.of(newest + 1), bundle.encrypt(encryption))) {
-            throw new StateLockedException("Another process changed the keys in " + shelf.place() + ". Run `skep plan` again.");
+        fence.checkHeld();
+        if (!backend.create(ObjectName.KEYS.of(latestVersion + 1), bundle.encrypt(encryption))) {
+            throw new StateLockedException("Another process changed the keys in " + backend.location() + ". Run `skep plan` again.");
         }
-        newest++;
+        latestVersion++;
         stored = bundle.files();
-        removeReadable();
-        readable.add(newest);
+        removeReadableVersions();
+        readableVersions.add(latestVersion);
         directory.markSynced(bundle);
     }
 
-    private void removeReadable() {
-        readable.reversed().forEach(number -> shelf.remove(ObjectName.KEYS.of(number)));
-        readable.clear();
+    private void removeReadableVersions() {
+        readableVersions.reversed().forEach(number -> backend.remove(ObjectName.KEYS.of(number)));
+        readableVersions.clear();
     }
 }

@@ -24,13 +24,13 @@ import tools.jackson.databind.JsonNode;
  * <p>Thread-safe.
  */
 public final class StateCodec {
-    private static final List<FormatMigration> UPGRADES = List.of(FormatMigration.SAME_CONTENT);
+    private static final List<FormatMigration> MIGRATIONS = List.of(FormatMigration.SAME_CONTENT);
     private static final ChecksummedDocument DOCUMENT = new ChecksummedDocument(
-            "state", UPGRADES, "Nothing was changed. Run `skep recover` to continue with what is still readable.");
+            "state", MIGRATIONS, "Nothing was changed. Run `skep recover` to continue with what is still readable.");
 
     private final ResourceTypes types;
-    private final StateEncryption sealing;
-    private final Map<String, StoredJson> forms = new ConcurrentHashMap<>();
+    private final StateEncryption encryption;
+    private final Map<String, StoredJson> jsonByLineage = new ConcurrentHashMap<>();
 
     /** Creates a codec without encryption for a state with these resource types. */
     public StateCodec(ResourceTypes types) {
@@ -38,20 +38,20 @@ public final class StateCodec {
     }
 
     /** Creates a codec that encrypts snapshots and journals. Lock records are never encrypted. */
-    public StateCodec(ResourceTypes types, StateEncryption sealing) {
+    public StateCodec(ResourceTypes types, StateEncryption encryption) {
         this.types = types;
-        this.sealing = sealing;
+        this.encryption = encryption;
     }
 
     /** Returns a copy without encryption, for documents that users exchange. */
-    public StateCodec inClear() {
+    public StateCodec withoutEncryption() {
         return new StateCodec(types);
     }
 
     /** Serializes a state as a snapshot. */
     public byte[] snapshot(State state) {
-        EncryptionContext place = new EncryptionContext(DOCUMENT.content(), state.lineage(), state.serial());
-        return sealing.sealed(place, DOCUMENT.write(state, form(state.lineage())));
+        EncryptionContext context = new EncryptionContext(DOCUMENT.contentKey(), state.lineage(), state.serial());
+        return encryption.encrypt(context, DOCUMENT.write(state, json(state.lineage())));
     }
 
     /**
@@ -60,18 +60,18 @@ public final class StateCodec {
      * @throws UserError naming the snapshot, if it is damaged or has a newer format
      */
     public State snapshot(byte[] bytes, String name) {
-        byte[] document = sealing.opened(DOCUMENT.content(), bytes, name);
-        return DOCUMENT.read(document, name, State.class, form(""));
+        byte[] document = encryption.decrypt(DOCUMENT.contentKey(), bytes, name);
+        return DOCUMENT.read(document, name, State.class, json(""));
     }
 
     /** Returns the codec for the journals of a lineage. */
     public JournalCodec journal(String lineage) {
-        return new JournalCodec(form(lineage), sealing, lineage);
+        return new JournalCodec(json(lineage), encryption, lineage);
     }
 
     /** Serializes a lock record. */
     public byte[] lock(LockRecord lock) {
-        return (form("").readable(lock) + "\n").getBytes(StandardCharsets.UTF_8);
+        return (json("").toPrettyJson(lock) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /**
@@ -81,20 +81,20 @@ public final class StateCodec {
      */
     public LockRecord lock(byte[] bytes, String name) {
         try {
-            JsonNode tree = form("").parse(new String(bytes, StandardCharsets.UTF_8));
+            JsonNode tree = json("").parse(new String(bytes, StandardCharsets.UTF_8));
             if (tree.path("format").asInt(0) > LockRecord.FORMAT) {
                 throw new UserError(
                         name + " was written by a newer skep, which may still be running. Upgrade skep.");
             }
-            return form("").read(tree, LockRecord.class);
-        } catch (JacksonException wrong) {
+            return json("").read(tree, LockRecord.class);
+        } catch (JacksonException e) {
             throw new UserError(
-                    name + " is damaged, so the holder of the lock is unknown: " + wrong.getOriginalMessage() + ". Make sure that no other skep process is using this state, then remove the file.",
-                    wrong);
+                    name + " is damaged, so the holder of the lock is unknown: " + e.getOriginalMessage() + ". Make sure that no other skep process is using this state, then remove the file.",
+                    e);
         }
     }
 
-    private StoredJson form(String lineage) {
-        return forms.computeIfAbsent(lineage, salt -> new StoredJson(new SecretDigest(salt), types));
+    private StoredJson json(String lineage) {
+        return jsonByLineage.computeIfAbsent(lineage, salt -> new StoredJson(new SecretDigest(salt), types));
     }
 }

@@ -15,93 +15,93 @@ import java.util.function.Supplier;
  * the loader never returns a partial state.
  */
 final class StateLoader {
-    private static final int TRIES = 5;
+    private static final int MAX_ATTEMPTS = 5;
 
-    private final Backend shelf;
-    private final StateCodec texts;
-    private final Supplier<Optional<State>> earlier;
-    private final List<String> remarks = new ArrayList<>();
+    private final Backend backend;
+    private final StateCodec codec;
+    private final Supplier<Optional<State>> legacyLoader;
+    private final List<String> warnings = new ArrayList<>();
 
-    StateLoader(Backend shelf, StateCodec texts, Supplier<Optional<State>> earlier) {
-        this.shelf = shelf;
-        this.texts = texts;
-        this.earlier = earlier;
+    StateLoader(Backend backend, StateCodec codec, Supplier<Optional<State>> legacyLoader) {
+        this.backend = backend;
+        this.codec = codec;
+        this.legacyLoader = legacyLoader;
     }
 
     /** Returns warnings for the user about problems that were repaired while loading. */
-    List<String> remarks() {
-        return List.copyOf(remarks);
+    List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
-    Optional<State> state() {
-        for (int tried = 0; tried < TRIES; tried++) {
-            SortedSet<String> names = shelf.names();
+    Optional<State> load() {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            SortedSet<String> names = backend.names();
             SortedSet<Long> snapshots = ObjectName.SNAPSHOT.numbersIn(names);
             SortedSet<Long> journals = ObjectName.JOURNAL.numbersIn(names);
             if (snapshots.isEmpty()) {
-                return withoutSnapshot(journals);
+                return loadWithoutSnapshot(journals);
             }
-            Optional<byte[]> bytes = shelf.read(ObjectName.SNAPSHOT.of(snapshots.last()));
+            Optional<byte[]> bytes = backend.read(ObjectName.SNAPSHOT.of(snapshots.last()));
             if (bytes.isPresent()) {
-                return Optional.of(replayed(snapshot(bytes.get(), snapshots.last()), journals));
+                return Optional.of(replayJournals(parseSnapshot(bytes.get(), snapshots.last()), journals));
             }
         }
-        throw new UserError("Cannot read the state in " + shelf.place() + " because other skep processes keep changing it. Try again.");
+        throw new UserError("Cannot read the state in " + backend.location() + " because other skep processes keep changing it. Try again.");
     }
 
-    private Optional<State> withoutSnapshot(SortedSet<Long> journals) {
+    private Optional<State> loadWithoutSnapshot(SortedSet<Long> journals) {
         if (!journals.isEmpty()) {
-            throw new UserError("Every snapshot in " + shelf.place() + " is missing, but " + ObjectName.JOURNAL.of(journals.last()) + " exists. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
+            throw new UserError("Every snapshot in " + backend.location() + " is missing, but " + ObjectName.JOURNAL.of(journals.last()) + " exists. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
         }
-        return earlier.get();
+        return legacyLoader.get();
     }
 
-    private State snapshot(byte[] bytes, long serial) {
-        State state = texts.snapshot(bytes, in(ObjectName.SNAPSHOT.of(serial)));
+    private State parseSnapshot(byte[] bytes, long serial) {
+        State state = codec.snapshot(bytes, locationOf(ObjectName.SNAPSHOT.of(serial)));
         if (state.serial() != serial) {
-            throw new UserError(in(ObjectName.SNAPSHOT.of(serial)) + " contains the state of serial " + state.serial() + ". It may have been copied or renamed. Nothing was changed. Run `skep recover` to continue.");
+            throw new UserError(locationOf(ObjectName.SNAPSHOT.of(serial)) + " contains the state of serial " + state.serial() + ". It may have been copied or renamed. Nothing was changed. Run `skep recover` to continue.");
         }
         return state;
     }
 
-    private State replayed(State base, SortedSet<Long> journals) {
-        StateBuilder ledger = new StateBuilder(base);
-        SortedSet<Long> after = journals.tailSet(base.serial() + 1);
+    private State replayJournals(State base, SortedSet<Long> journals) {
+        StateBuilder builder = new StateBuilder(base);
+        SortedSet<Long> laterSerials = journals.tailSet(base.serial() + 1);
         long expected = base.serial() + 1;
-        for (long serial : after) {
+        for (long serial : laterSerials) {
             if (serial != expected++) {
-                throw new UserError(in(ObjectName.JOURNAL.of(serial - 1)) + " is missing, but " + ObjectName.JOURNAL.of(serial) + " exists. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
+                throw new UserError(locationOf(ObjectName.JOURNAL.of(serial - 1)) + " is missing, but " + ObjectName.JOURNAL.of(serial) + " exists. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
             }
-            replay(serial, serial == after.last(), base, ledger);
+            replay(serial, serial == laterSerials.last(), base, builder);
         }
-        return ledger.state();
+        return builder.build();
     }
 
-    private void replay(long serial, boolean last, State base, StateBuilder ledger) {
-        String name = in(ObjectName.JOURNAL.of(serial));
-        byte[] bytes = shelf.read(ObjectName.JOURNAL.of(serial)).orElseGet(() -> new byte[0]);
-        JournalCodec.Content content = texts.journal(base.lineage()).read(bytes, name);
-        if (content.torn() && !last) {
+    private void replay(long serial, boolean isLast, State base, StateBuilder builder) {
+        String name = locationOf(ObjectName.JOURNAL.of(serial));
+        byte[] bytes = backend.read(ObjectName.JOURNAL.of(serial)).orElseGet(() -> new byte[0]);
+        JournalCodec.Content content = codec.journal(base.lineage()).read(bytes, name);
+        if (content.truncated() && !isLast) {
             throw new UserError(name + " is truncated, but a later journal exists. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
-        } else if (content.torn()) {
-            remarks.add(
+        } else if (content.truncated()) {
+            warnings.add(
                     "The last line of " + name + " was truncated when skep was killed. Nothing depended on it." + " The next plan refreshes the affected resource.");
         }
         for (JournalCodec.Line line : content.lines()) {
-            mustFit(line, serial, base, name);
-            ledger.enter(serial, line.entry());
+            requireSameState(line, serial, base, name);
+            builder.apply(serial, line.entry());
         }
     }
 
-    private static void mustFit(JournalCodec.Line line, long serial, State base, String name) {
-        boolean other = line.entry() instanceof JournalEntry.Opened opened
+    private static void requireSameState(JournalCodec.Line line, long serial, State base, String name) {
+        boolean otherLineage = line.entry() instanceof JournalEntry.Opened opened
                 && !opened.lineage().equals(base.lineage());
-        if (other || line.serial() != serial) {
+        if (otherLineage || line.serial() != serial) {
             throw new UserError(name + " belongs to a different state than the snapshot of serial " + base.serial() + ". Nothing was changed. Restore both from the same backup, or run `skep recover`.");
         }
     }
 
-    private String in(String name) {
-        return shelf.place() + "/" + name;
+    private String locationOf(String name) {
+        return backend.location() + "/" + name;
     }
 }

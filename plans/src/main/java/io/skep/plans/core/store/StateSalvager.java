@@ -17,96 +17,96 @@ import java.util.TreeSet;
  * file from a newer skep is not treated as damage and is never skipped.
  */
 final class StateSalvager {
-    private final Backend shelf;
-    private final StateCodec texts;
-    private final List<String> told = new ArrayList<>();
+    private final Backend backend;
+    private final StateCodec codec;
+    private final List<String> messages = new ArrayList<>();
 
-    StateSalvager(Backend shelf, StateCodec texts) {
-        this.shelf = shelf;
-        this.texts = texts;
+    StateSalvager(Backend backend, StateCodec codec) {
+        this.backend = backend;
+        this.codec = codec;
     }
 
-    SalvageResult salvaged() {
-        SortedSet<String> names = shelf.names();
-        Optional<State> base = newestSnapshot(ObjectName.SNAPSHOT.numbersIn(names));
+    SalvageResult salvage() {
+        SortedSet<String> names = backend.names();
+        Optional<State> base = newestIntactSnapshot(ObjectName.SNAPSHOT.numbersIn(names));
         SortedSet<Long> journals = ObjectName.JOURNAL.numbersIn(names);
         Optional<State> state = base.isPresent()
-                ? base.map(snapshot -> replayed(snapshot, journals.tailSet(snapshot.serial() + 1)))
+                ? base.map(snapshot -> replayJournals(snapshot, journals.tailSet(snapshot.serial() + 1)))
                 : fromJournals(journals);
-        return new SalvageResult(state, false, told);
+        return new SalvageResult(state, false, messages);
     }
 
-    private Optional<State> newestSnapshot(SortedSet<Long> serials) {
+    private Optional<State> newestIntactSnapshot(SortedSet<Long> serials) {
         for (long serial : new TreeSet<>(serials).descendingSet()) {
             String name = ObjectName.SNAPSHOT.of(serial);
             try {
-                Optional<State> state = shelf.read(name).map(bytes -> texts.snapshot(bytes, name));
+                Optional<State> state = backend.read(name).map(bytes -> codec.snapshot(bytes, name));
                 if (state.isPresent() && state.get().serial() == serial) {
-                    told.add("Read the snapshot " + name + ".");
+                    messages.add("Read the snapshot " + name + ".");
                     return state;
                 }
-                told.add("Skipped the snapshot " + name + ": it is missing or has a different serial.");
-            } catch (NewerFormatException newer) {
-                throw newer;
-            } catch (UserError damaged) {
-                told.add("Skipped the snapshot " + name + ": it cannot be read.");
+                messages.add("Skipped the snapshot " + name + ": it is missing or has a different serial.");
+            } catch (NewerFormatException e) {
+                throw e;
+            } catch (UserError e) {
+                messages.add("Skipped the snapshot " + name + ": it cannot be read.");
             }
         }
         return Optional.empty();
     }
 
-    private State replayed(State base, SortedSet<Long> journals) {
-        StateBuilder ledger = new StateBuilder(base);
+    private State replayJournals(State base, SortedSet<Long> journals) {
+        StateBuilder builder = new StateBuilder(base);
         long expected = base.serial() + 1;
         for (long serial : journals) {
             while (expected < serial) {
-                told.add(
+                messages.add(
                         "The journal " + ObjectName.JOURNAL.of(expected) + " is missing, so its changes are unknown.");
                 expected++;
             }
             expected = serial + 1;
-            enter(serial, content(serial), base.lineage(), ledger);
+            replay(serial, readJournal(serial), base.lineage(), builder);
         }
-        return ledger.state();
+        return builder.build();
     }
 
     /** Rebuilds the state without a snapshot, from the changes since the oldest readable journal. */
     private Optional<State> fromJournals(SortedSet<Long> journals) {
         for (long serial : journals) {
-            for (JournalCodec.Line line : content(serial).lines()) {
+            for (JournalCodec.Line line : readJournal(serial).lines()) {
                 if (line.entry() instanceof JournalEntry.Opened opened) {
-                    told.add("No snapshot can be read. Changes before " + ObjectName.JOURNAL.of(serial) + " are unknown.");
-                    State nothing = new State(
+                    messages.add("No snapshot can be read. Changes before " + ObjectName.JOURNAL.of(serial) + " are unknown.");
+                    State emptyState = new State(
                             opened.lineage(), serial - 1, opened.topology(), new TreeMap<>(), new TreeMap<>());
-                    return Optional.of(replayed(nothing, journals.tailSet(serial)));
+                    return Optional.of(replayJournals(emptyState, journals.tailSet(serial)));
                 }
             }
         }
         return Optional.empty();
     }
 
-    private JournalCodec.Content content(long serial) {
-        byte[] bytes = shelf.read(ObjectName.JOURNAL.of(serial)).orElseGet(() -> new byte[0]);
-        return texts.journal("").passingOverDamage(bytes, ObjectName.JOURNAL.of(serial));
+    private JournalCodec.Content readJournal(long serial) {
+        byte[] bytes = backend.read(ObjectName.JOURNAL.of(serial)).orElseGet(() -> new byte[0]);
+        return codec.journal("").readSkippingDamage(bytes, ObjectName.JOURNAL.of(serial));
     }
 
-    private void enter(long serial, JournalCodec.Content content, String lineage, StateBuilder ledger) {
+    private void replay(long serial, JournalCodec.Content content, String lineage, StateBuilder builder) {
         String name = ObjectName.JOURNAL.of(serial);
         for (JournalCodec.Line line : content.lines()) {
-            boolean other = line.entry() instanceof JournalEntry.Opened opened
+            boolean otherLineage = line.entry() instanceof JournalEntry.Opened opened
                     && !opened.lineage().equals(lineage);
-            if (other || line.serial() != serial) {
-                told.add("Skipped " + name + ": it belongs to a different state.");
+            if (otherLineage || line.serial() != serial) {
+                messages.add("Skipped " + name + ": it belongs to a different state.");
                 return;
             }
-            ledger.enter(serial, line.entry());
+            builder.apply(serial, line.entry());
         }
-        told.add("Read " + content.lines().size() + " lines of " + name + ".");
-        content.damaged()
+        messages.add("Read " + content.lines().size() + " lines of " + name + ".");
+        content.damagedLines()
                 .forEach(number ->
-                        told.add("Line " + number + " of " + name + " cannot be read, so its change is unknown."));
-        if (content.torn()) {
-            told.add("The last line of " + name + " was truncated. Nothing depended on it.");
+                        messages.add("Line " + number + " of " + name + " cannot be read, so its change is unknown."));
+        if (content.truncated()) {
+            messages.add("The last line of " + name + " was truncated. Nothing depended on it.");
         }
     }
 }

@@ -10,25 +10,25 @@ public final class Graphemes {
 
     private Graphemes() {}
 
-    private static final int LONGEST = 1_000_000;
+    private static final int MAX_LENGTH = 1_000_000;
 
     /**
      * Returns the grapheme clusters of the string.
      *
      * @throws OperandException if the string is too long to split
      */
-    public static List<String> of(String text) {
-        if (text.length() > LONGEST) {
-            throw OperandException.of("String too long", "Only strings of up to " + LONGEST + " characters can be split into characters.");
+    public static List<String> split(String text) {
+        if (text.length() > MAX_LENGTH) {
+            throw OperandException.of("String too long", "Only strings of up to " + MAX_LENGTH + " characters can be split into characters.");
         }
-        BreakIterator breaks = BreakIterator.getCharacterInstance(Locale.ROOT);
-        breaks.setText(text);
-        List<String> letters = new ArrayList<>();
-        int start = breaks.first();
-        for (int end = breaks.next(); end != BreakIterator.DONE; end = breaks.next()) {
-            letters.add(text.substring(start, end));
+        BreakIterator boundaries = BreakIterator.getCharacterInstance(Locale.ROOT);
+        boundaries.setText(text);
+        List<String> graphemes = new ArrayList<>();
+        int start = boundaries.first();
+        for (int end = boundaries.next(); end != BreakIterator.DONE; end = boundaries.next()) {
+            graphemes.add(text.substring(start, end));
             start = end;
         }
-        return letters;
+        return graphemes;
     }
 }

@@ -13,56 +13,56 @@ public final class JsonEncoder {
     private JsonEncoder() {}
 
     /** Returns the JSON text of a value that contains no unknown or sensitive parts. */
-    public static String of(Value value) {
-        JsonEncoder text = new JsonEncoder();
-        text.write(value);
-        return text.json.toString();
+    public static String encode(Value value) {
+        JsonEncoder encoder = new JsonEncoder();
+        encoder.write(value);
+        return encoder.json.toString();
     }
 
     private void write(Value value) {
-        ValueLimits.text(json.length());
+        ValueLimits.checkStringLength(json.length());
         switch (value) {
-            case Value.Text(String text) -> string(text);
+            case Value.Text(String text) -> writeString(text);
             case Value.Numeric number -> json.append(number.plain());
-            case Value.Bool(boolean truth) -> json.append(truth);
+            case Value.Bool(boolean bool) -> json.append(bool);
             case Value.Nothing _ -> json.append("null");
-            case Value.Items(List<Value> items) -> list(items);
+            case Value.Items(List<Value> items) -> writeList(items);
             case Value.Unique(var members) ->
-                list(members.stream().<Value>map(Value.Text::new).toList());
-            case Value.Entries(SortedMap<String, Value> entries) -> object(entries);
+                writeList(members.stream().<Value>map(Value.Text::new).toList());
+            case Value.Entries(SortedMap<String, Value> entries) -> writeObject(entries);
             case Value.Later _, Value.Secret _, Value.Masked _ ->
                 throw new IllegalArgumentException("only known, non-sensitive values can be encoded");
         }
     }
 
-    private void list(List<Value> items) {
-        String before = "[";
+    private void writeList(List<Value> items) {
+        String separator = "[";
         for (Value item : items) {
-            json.append(before);
+            json.append(separator);
             write(item);
-            before = ",";
+            separator = ",";
         }
         json.append(items.isEmpty() ? "[]" : "]");
     }
 
-    private void object(SortedMap<String, Value> entries) {
-        String before = "{";
+    private void writeObject(SortedMap<String, Value> entries) {
+        String separator = "{";
         for (Map.Entry<String, Value> entry : entries.entrySet()) {
-            json.append(before);
-            string(entry.getKey());
+            json.append(separator);
+            writeString(entry.getKey());
             json.append(':');
             write(entry.getValue());
-            before = ",";
+            separator = ",";
         }
         json.append(entries.isEmpty() ? "{}" : "}");
     }
 
     /** Writes a string literal. Like other HCL tools, it also escapes characters that could end an HTML script. */
-    private void string(String text) {
+    private void writeString(String text) {
         json.append('"');
         for (int index = 0; index < text.length(); index++) {
-            char letter = text.charAt(index);
-            switch (letter) {
+            char c = text.charAt(index);
+            switch (c) {
                 case '"' -> json.append("\\\"");
                 case '\\' -> json.append("\\\\");
                 case '\n' -> json.append("\\n");
@@ -70,8 +70,8 @@ public final class JsonEncoder {
                 case '\t' -> json.append("\\t");
                 case '\b' -> json.append("\\b");
                 case '\f' -> json.append("\\f");
-                case '<', '>', '&', '\u2028', '\u2029' -> json.append("\\u%04x".formatted((int) letter));
-                default -> json.append(letter < ' ' ? "\\u%04x".formatted((int) letter) : letter);
+                case '<', '>', '&', '\u2028', '\u2029' -> json.append("\\u%04x".formatted((int) c));
+                default -> json.append(c < ' ' ? "\\u%04x".formatted((int) c) : c);
             }
         }
         json.append('"');

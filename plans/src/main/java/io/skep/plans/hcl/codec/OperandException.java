@@ -11,14 +11,14 @@ public final class OperandException extends RuntimeException {
 
     private final String summary;
     private final String detail;
-    private final int operand;
+    private final int operandIndex;
     private final @Nullable String hint;
 
-    private OperandException(String summary, String detail, int operand, @Nullable String hint) {
+    private OperandException(String summary, String detail, int operandIndex, @Nullable String hint) {
         super(summary + "; " + detail, null, false, false);
         this.summary = summary;
         this.detail = detail;
-        this.operand = operand;
+        this.operandIndex = operandIndex;
         this.hint = hint;
     }
 
@@ -28,13 +28,13 @@ public final class OperandException extends RuntimeException {
     }
 
     /** Creates an exception about the operand at a zero-based index. */
-    public static OperandException at(int operand, String summary, String detail) {
-        return new OperandException(summary, detail, operand, null);
+    public static OperandException forOperand(int operandIndex, String summary, String detail) {
+        return new OperandException(summary, detail, operandIndex, null);
     }
 
     /** Returns a copy with a hint that suggests a correction. */
-    public OperandException withHint(@Nullable String better) {
-        return new OperandException(summary, detail, operand, better);
+    public OperandException withHint(@Nullable String newHint) {
+        return new OperandException(summary, detail, operandIndex, newHint);
     }
 
     public String summary() {
@@ -45,8 +45,8 @@ public final class OperandException extends RuntimeException {
         return detail;
     }
 
-    public int operand() {
-        return operand;
+    public int operandIndex() {
+        return operandIndex;
     }
 
     public @Nullable String hint() {

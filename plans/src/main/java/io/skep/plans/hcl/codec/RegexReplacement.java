@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
  */
 public final class RegexReplacement {
 
-    private static final java.util.regex.Pattern GROUP =
+    private static final java.util.regex.Pattern GROUP_REFERENCE =
             java.util.regex.Pattern.compile("\\$(?:(\\$)|([A-Za-z0-9_]+)|\\{([A-Za-z0-9_]+)})");
 
     private final String template;
@@ -22,23 +22,23 @@ public final class RegexReplacement {
         this.pattern = pattern;
     }
 
-    public void append(Matcher match, StringBuilder to) {
-        int done = 0;
-        for (MatchResult use : GROUP.matcher(template).results().toList()) {
-            to.append(template, done, use.start());
-            done = use.end();
-            if (use.group(1) != null) {
-                to.append('$');
+    public void append(Matcher match, StringBuilder output) {
+        int position = 0;
+        for (MatchResult reference : GROUP_REFERENCE.matcher(template).results().toList()) {
+            output.append(template, position, reference.start());
+            position = reference.end();
+            if (reference.group(1) != null) {
+                output.append('$');
             } else {
-                to.append(group(match, use.group(2) != null ? use.group(2) : use.group(3)));
+                output.append(groupText(match, reference.group(2) != null ? reference.group(2) : reference.group(3)));
             }
         }
-        to.append(template, done, template.length());
+        output.append(template, position, template.length());
     }
 
-    private String group(Matcher match, String name) {
-        boolean number = name.length() < 6 && name.chars().allMatch(letter -> letter >= '0' && letter <= '9');
-        int index = number ? Integer.parseInt(name) : pattern.namedGroups().getOrDefault(name, -1);
+    private String groupText(Matcher match, String name) {
+        boolean isNumber = name.length() < 6 && name.chars().allMatch(c -> c >= '0' && c <= '9');
+        int index = isNumber ? Integer.parseInt(name) : pattern.namedGroups().getOrDefault(name, -1);
         String text = index >= 0 && index <= pattern.groupCount() ? match.group(index) : null;
         return text == null ? "" : text;
     }

@@ -8,82 +8,82 @@ import java.util.regex.Pattern;
 /** Estimates the size of a regular expression after its counted repetitions, which may be nested, are expanded. */
 public final class RegexSize {
 
-    private static final Pattern COUNT = Pattern.compile("\\{(\\d{1,9})(?:,(\\d{0,9}))?}");
-    private static final long ENOUGH = Integer.MAX_VALUE;
+    private static final Pattern REPETITION = Pattern.compile("\\{(\\d{1,9})(?:,(\\d{0,9}))?}");
+    private static final long MAX_SIZE = Integer.MAX_VALUE;
 
     private final String pattern;
-    private final Deque<Long> around = new ArrayDeque<>();
-    private long sum;
-    private long last;
+    private final Deque<Long> enclosingSizes = new ArrayDeque<>();
+    private long totalSize;
+    private long lastTermSize;
 
     private RegexSize(String pattern) {
         this.pattern = pattern;
     }
 
-    public static long of(String pattern) {
-        return new RegexSize(pattern).size();
+    public static long estimate(String pattern) {
+        return new RegexSize(pattern).computeSize();
     }
 
-    private long size() {
-        Matcher count = COUNT.matcher(pattern);
-        int at = 0;
-        while (at < pattern.length()) {
-            char letter = pattern.charAt(at);
-            int next = at + 1;
-            switch (letter) {
+    private long computeSize() {
+        Matcher repetition = REPETITION.matcher(pattern);
+        int position = 0;
+        while (position < pattern.length()) {
+            char c = pattern.charAt(position);
+            int next = position + 1;
+            switch (c) {
                 case '\\' -> {
-                    part(1);
+                    addTerm(1);
                     next++;
                 }
                 case '[' -> {
-                    part(1);
-                    next = endOfClass(at);
+                    addTerm(1);
+                    next = endOfClass(position);
                 }
                 case '(' -> {
-                    around.push(sum);
-                    sum = 0;
+                    enclosingSizes.push(totalSize);
+                    totalSize = 0;
                 }
                 case ')' -> {
-                    long inner = sum + 1;
-                    sum = around.isEmpty() ? 0 : around.pop();
-                    part(inner);
+                    long groupSize = totalSize + 1;
+                    totalSize = enclosingSizes.isEmpty() ? 0 : enclosingSizes.pop();
+                    addTerm(groupSize);
                 }
                 case '{' -> {
-                    if (count.find(at) && count.start() == at) {
-                        repeat(count);
-                        next = count.end();
+                    if (repetition.find(position) && repetition.start() == position) {
+                        repeatLastTerm(repetition);
+                        next = repetition.end();
                     }
                 }
-                default -> part(1);
+                default -> addTerm(1);
             }
-            at = next;
+            position = next;
         }
-        return sum;
+        return totalSize;
     }
 
-    private void part(long size) {
-        last = Math.min(ENOUGH, size);
-        sum = Math.min(ENOUGH, sum + last);
+    private void addTerm(long size) {
+        lastTermSize = Math.min(MAX_SIZE, size);
+        totalSize = Math.min(MAX_SIZE, totalSize + lastTermSize);
     }
 
-    private void repeat(Matcher count) {
-        long least = Long.parseLong(count.group(1));
-        String upper = count.group(2);
-        long most = upper == null || upper.isEmpty() ? least + 1 : Long.parseLong(upper);
-        long more = Math.max(0, Math.max(least, most) - 1);
-        long grown = last * more;
-        last = Math.min(ENOUGH, last + grown);
-        sum = Math.min(ENOUGH, sum + grown);
+    private void repeatLastTerm(Matcher repetition) {
+        long min = Long.parseLong(repetition.group(1));
+        String upper = repetition.group(2);
+        long max = upper == null || upper.isEmpty() ? min + 1 : Long.parseLong(upper);
+        long extraCopies = Math.max(0, Math.max(min, max) - 1);
+        long growth = lastTermSize * extraCopies;
+        lastTermSize = Math.min(MAX_SIZE, lastTermSize + growth);
+        totalSize = Math.min(MAX_SIZE, totalSize + growth);
     }
 
     /** Returns the index after a character class. A closing bracket at the very start of the class is a literal. */
     private int endOfClass(int start) {
-        int at = start + 1;
-        at += pattern.startsWith("^", at) ? 1 : 0;
-        at += pattern.startsWith("]", at) ? 1 : 0;
-        while (at < pattern.length() && pattern.charAt(at) != ']') {
-            at += pattern.charAt(at) == '\\' ? 2 : 1;
+        int position = start + 1;
+        position += pattern.startsWith("^", position) ? 1 : 0;
+        position += pattern.startsWith("]", position) ? 1 : 0;
+        while (position < pattern.length() && pattern.charAt(position) != ']') {
+            position += pattern.charAt(position) == '\\' ? 2 : 1;
         }
-        return at + 1;
+        return position + 1;
     }
 }

@@ -17,24 +17,24 @@ public final class YamlEncoder {
 
     private YamlEncoder() {}
 
-    public static String of(Value value) {
-        YamlEncoder text = new YamlEncoder();
-        text.write(value, 0);
+    public static String encode(Value value) {
+        YamlEncoder encoder = new YamlEncoder();
+        encoder.write(value, 0);
         boolean plain = value instanceof Value.Numeric || value instanceof Value.Bool || value instanceof Value.Nothing;
-        return text.yaml.append(plain ? "...\n" : "").toString();
+        return encoder.yaml.append(plain ? "...\n" : "").toString();
     }
 
     /** Writes a value at the current position and indents its continuation lines. */
     private void write(Value value, int indent) {
-        ValueLimits.text(yaml.length());
+        ValueLimits.checkStringLength(yaml.length());
         switch (value) {
-            case Text(String text) when isBlock(text) -> block(text, indent);
-            case Items(var items) when !items.isEmpty() -> list(items, indent);
+            case Text(String text) when fitsLiteralBlock(text) -> writeLiteralBlock(text, indent);
+            case Items(var items) when !items.isEmpty() -> writeSequence(items, indent);
             case Unique(var members)
             when !members.isEmpty() ->
-                list(members.stream().<Value>map(Text::new).toList(), indent);
-            case Entries entries when !entries.entries().isEmpty() -> object(entries, indent);
-            case Text(String text) -> yaml.append(quoted(text)).append('\n');
+                writeSequence(members.stream().<Value>map(Text::new).toList(), indent);
+            case Entries entries when !entries.entries().isEmpty() -> writeMapping(entries, indent);
+            case Text(String text) -> yaml.append(quote(text)).append('\n');
             case Value.Numeric _,
                     Value.Bool _,
                     Value.Nothing _,
@@ -43,35 +43,35 @@ public final class YamlEncoder {
                     Entries _,
                     Value.Later _,
                     Value.Secret _,
-                    Value.Masked _ -> yaml.append(JsonEncoder.of(value)).append('\n');
+                    Value.Masked _ -> yaml.append(JsonEncoder.encode(value)).append('\n');
         }
     }
 
-    private void list(List<Value> items, int indent) {
-        String before = "";
+    private void writeSequence(List<Value> items, int indent) {
+        String linePrefix = "";
         for (Value item : items) {
-            yaml.append(before).append("- ");
-            if (item instanceof Text(String text) && isBlock(text)) {
-                block(text, indent);
+            yaml.append(linePrefix).append("- ");
+            if (item instanceof Text(String text) && fitsLiteralBlock(text)) {
+                writeLiteralBlock(text, indent);
             } else {
                 write(item, indent + 2);
             }
-            before = " ".repeat(indent);
+            linePrefix = " ".repeat(indent);
         }
     }
 
-    private void object(Entries entries, int indent) {
-        String[] before = {""};
+    private void writeMapping(Entries entries, int indent) {
+        String[] linePrefix = {""};
         entries.entries().forEach((key, value) -> {
-            yaml.append(before[0]).append(quoted(key)).append(':');
-            before[0] = " ".repeat(indent);
-            boolean below = (value instanceof Items(var items) && !items.isEmpty())
+            yaml.append(linePrefix[0]).append(quote(key)).append(':');
+            linePrefix[0] = " ".repeat(indent);
+            boolean isSequence = (value instanceof Items(var items) && !items.isEmpty())
                     || (value instanceof Unique(var members) && !members.isEmpty());
-            boolean object = value instanceof Entries(var inner) && !inner.isEmpty();
-            if (below) {
+            boolean isMapping = value instanceof Entries(var inner) && !inner.isEmpty();
+            if (isSequence) {
                 yaml.append('\n').append(" ".repeat(indent));
                 write(value, indent);
-            } else if (object) {
+            } else if (isMapping) {
                 yaml.append('\n').append(" ".repeat(indent + 2));
                 write(value, indent + 2);
             } else {
@@ -84,26 +84,26 @@ public final class YamlEncoder {
     /**
      * Returns whether the text has several lines and needs no escapes, so that a literal block preserves it exactly.
      */
-    private static boolean isBlock(String text) {
+    private static boolean fitsLiteralBlock(String text) {
         return text.indexOf('\n') >= 0
-                && text.codePoints().allMatch(letter -> letter == '\n' || isPrintable(letter))
+                && text.codePoints().allMatch(codePoint -> codePoint == '\n' || isPrintable(codePoint))
                 && text.lines().noneMatch(line -> line.endsWith(" "));
     }
 
-    private static boolean isPrintable(int letter) {
-        return letter >= ' '
-                && letter != 0x7f
-                && (letter < 0x80 || letter >= 0xa0)
-                && letter <= 0xffff
-                && letter != 0xfeff
-                && letter != 0x2028
-                && letter != 0x2029;
+    private static boolean isPrintable(int codePoint) {
+        return codePoint >= ' '
+                && codePoint != 0x7f
+                && (codePoint < 0x80 || codePoint >= 0xa0)
+                && codePoint <= 0xffff
+                && codePoint != 0xfeff
+                && codePoint != 0x2028
+                && codePoint != 0x2029;
     }
 
-    private void block(String text, int indent) {
-        String keep = text.endsWith("\n\n") || text.equals("\n") ? "+" : text.endsWith("\n") ? "" : "-";
-        boolean indented = text.startsWith(" ") || text.startsWith("\n");
-        yaml.append(indented ? "|2" : "|").append(keep).append('\n');
+    private void writeLiteralBlock(String text, int indent) {
+        String chompingIndicator = text.endsWith("\n\n") || text.equals("\n") ? "+" : text.endsWith("\n") ? "" : "-";
+        boolean needsIndentIndicator = text.startsWith(" ") || text.startsWith("\n");
+        yaml.append(needsIndentIndicator ? "|2" : "|").append(chompingIndicator).append('\n');
         String body = text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
         for (String line : body.split("\n", -1)) {
             yaml.append(line.isEmpty() ? "" : " ".repeat(indent + 2))
@@ -112,10 +112,10 @@ public final class YamlEncoder {
         }
     }
 
-    private static String quoted(String text) {
+    private static String quote(String text) {
         StringBuilder quoted = new StringBuilder("\"");
-        text.codePoints().forEach(letter -> {
-            switch (letter) {
+        text.codePoints().forEach(codePoint -> {
+            switch (codePoint) {
                 case '"' -> quoted.append("\\\"");
                 case '\\' -> quoted.append("\\\\");
                 case '\n' -> quoted.append("\\n");
@@ -125,11 +125,11 @@ public final class YamlEncoder {
                 case 0x2028 -> quoted.append("\\L");
                 case 0x2029 -> quoted.append("\\P");
                 default -> {
-                    if (isPrintable(letter)) {
-                        quoted.appendCodePoint(letter);
+                    if (isPrintable(codePoint)) {
+                        quoted.appendCodePoint(codePoint);
                     } else {
-                        String form = letter < 0x100 ? "\\x%02X" : letter <= 0xffff ? "\\u%04X" : "\\U%08X";
-                        quoted.append(form.formatted(letter));
+                        String escapeFormat = codePoint < 0x100 ? "\\x%02X" : codePoint <= 0xffff ? "\\u%04X" : "\\U%08X";
+                        quoted.append(escapeFormat.formatted(codePoint));
                     }
                 }
             }

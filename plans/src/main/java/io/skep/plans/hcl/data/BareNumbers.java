@@ -24,14 +24,14 @@ public final class BareNumbers {
      * Returns a YAML number as a string literal with its original spelling, if the predicate accepts that string.
      * Returns any other expression unchanged.
      */
-    public static Expression asTyped(Expression expression, Predicate<String> fits) {
-        return expression instanceof Literal.Decimal number && isYaml(number) && fits.test(number.written())
-                ? new Literal.Text(number.written(), number.range())
+    public static Expression toStringLiteral(Expression expression, Predicate<String> accepts) {
+        return expression instanceof Literal.Decimal number && isYaml(number) && accepts.test(number.sourceText())
+                ? new Literal.Text(number.sourceText(), number.range())
                 : expression;
     }
 
     /** Rewrites each item of a YAML list, passing its index to the function. Returns any other expression unchanged. */
-    public static Expression inItems(Expression expression, BiFunction<Integer, Expression, Expression> rewrite) {
+    public static Expression rewriteItems(Expression expression, BiFunction<Integer, Expression, Expression> rewrite) {
         return expression instanceof TupleConstructor list && isYaml(list)
                 ? new TupleConstructor(
                         IntStream.range(0, list.items().size())
@@ -46,7 +46,7 @@ public final class BareNumbers {
      * Rewrites each value of a YAML mapping, passing its key to the function, or an empty string if the key is
      * computed. Returns any other expression unchanged.
      */
-    public static Expression inEntries(Expression expression, BiFunction<String, Expression, Expression> rewrite) {
+    public static Expression rewriteEntries(Expression expression, BiFunction<String, Expression, Expression> rewrite) {
         if (!(expression instanceof ObjectConstructor object && isYaml(object))) {
             return expression;
         }
@@ -58,7 +58,7 @@ public final class BareNumbers {
                                         entry.key() instanceof Literal.Text key ? key.value() : "", entry.value()),
                                 entry.range()))
                         .toList(),
-                object.distinct(),
+                object.requiresUniqueKeys(),
                 object.range());
     }
 
@@ -66,22 +66,22 @@ public final class BareNumbers {
      * Warns about each number in an untyped YAML value that loses its original spelling when it is converted to a
      * string.
      */
-    public static void warn(Expression expression, Consumer<Diagnostic> report) {
+    public static void warnAboutLostSpelling(Expression expression, Consumer<Diagnostic> report) {
         if (!isYaml(expression)) {
             return;
         }
         if (expression instanceof TupleConstructor list) {
-            list.items().forEach(item -> warn(item, report));
+            list.items().forEach(item -> warnAboutLostSpelling(item, report));
         } else if (expression instanceof ObjectConstructor object) {
-            object.entries().forEach(entry -> warn(entry.value(), report));
+            object.entries().forEach(entry -> warnAboutLostSpelling(entry.value(), report));
         } else if (expression instanceof Literal.Decimal number) {
-            String plain = number.value().stripTrailingZeros().toPlainString();
-            if (!plain.equals(number.written())) {
+            String normalized = number.value().stripTrailingZeros().toPlainString();
+            if (!normalized.equals(number.sourceText())) {
                 report.accept(Diagnostic.warning(
                                 "Number loses its original spelling",
-                                number.written() + " has no declared type, so skep reads it as the number " + plain + ", even where it is used as a string.",
+                                number.sourceText() + " has no declared type, so skep reads it as the number " + normalized + ", even where it is used as a string.",
                                 number.range())
-                        .withHint("Write \"" + number.written() + "\" in quotes for a string, or " + plain
+                        .withHint("Write \"" + number.sourceText() + "\" in quotes for a string, or " + normalized
                                 + " for the number."));
             }
         }

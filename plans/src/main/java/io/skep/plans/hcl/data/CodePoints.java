@@ -11,22 +11,22 @@ public final class CodePoints {
 
     public CodePoints(String text) {
         this.length = text.length();
-        this.offsets = text.chars().anyMatch(each -> Character.isSurrogate((char) each)) ? offsets(text) : new int[0];
+        this.offsets = text.chars().anyMatch(c -> Character.isSurrogate((char) c)) ? computeOffsets(text) : new int[0];
     }
 
-    public int charOf(int codePoint) {
+    public int charOffset(int codePoint) {
         if (offsets.length == 0) {
             return Math.min(codePoint, length);
         }
         return codePoint < offsets.length ? offsets[codePoint] : length;
     }
 
-    private static int[] offsets(String text) {
+    private static int[] computeOffsets(String text) {
         int[] offsets = new int[text.codePointCount(0, text.length())];
-        int at = 0;
+        int offset = 0;
         for (int index = 0; index < offsets.length; index++) {
-            offsets[index] = at;
-            at += Character.charCount(text.codePointAt(at));
+            offsets[index] = offset;
+            offset += Character.charCount(text.codePointAt(offset));
         }
         return offsets;
     }

@@ -39,10 +39,10 @@ public final class DocumentReader {
     public Optional<Document> read(Path file, String name) {
         byte[] bytes;
         try {
-            bytes = UserFiles.bytes(file);
-        } catch (IOException problem) {
+            bytes = UserFiles.readBytes(file);
+        } catch (IOException e) {
             diagnostics.add(Diagnostic.error(
-                    "File cannot be read", "Reading " + name + " failed: " + UserFiles.reason(problem) + "."));
+                    "File cannot be read", "Reading " + name + " failed: " + UserFiles.reason(e) + "."));
             return Optional.empty();
         }
         return read(bytes, name);
@@ -60,7 +60,7 @@ public final class DocumentReader {
             return Optional.of(HclSyntax.parseHcl(source, diagnostics));
         }
         if (name.endsWith(".yaml") || name.endsWith(".yml")) {
-            return Optional.of(withBlocks(YamlReader.read(source, diagnostics)));
+            return Optional.of(convertBlocks(YamlReader.read(source, diagnostics)));
         }
         if (name.endsWith(".json")) {
             return Optional.of(readJson(source));
@@ -72,10 +72,10 @@ public final class DocumentReader {
 
     /** Parses a source file as JSON, regardless of its extension. */
     public Document readJson(SourceFile source) {
-        return withBlocks(JsonReader.read(source, diagnostics));
+        return convertBlocks(JsonReader.read(source, diagnostics));
     }
 
-    private Document withBlocks(Document document) {
+    private Document convertBlocks(Document document) {
         Body body = ObjectToBody.convert(document.body(), shapes, diagnostics);
         return new Document(document.source(), body);
     }
@@ -83,12 +83,12 @@ public final class DocumentReader {
     private Optional<String> decode(byte[] bytes, String name) {
         try {
             return Optional.of(UserFiles.decode(bytes));
-        } catch (UserFiles.NotText problem) {
-            SourceFile until = new SourceFile(name, problem.before());
+        } catch (UserFiles.InvalidEncodingException e) {
+            SourceFile validPrefix = new SourceFile(name, e.validPrefix());
             diagnostics.error(
                     "Not UTF-8",
                     "The bytes at this position are not valid UTF-8. Save the file as UTF-8.",
-                    until.range(until.text().length(), until.text().length()));
+                    validPrefix.range(validPrefix.text().length(), validPrefix.text().length()));
             return Optional.empty();
         }
     }

@@ -10,14 +10,14 @@ import tools.jackson.core.exc.StreamConstraintsException;
 final class JsonErrors {
     private JsonErrors() {}
 
-    static String explain(JacksonException problem) {
-        String message = problem.getOriginalMessage();
-        if (problem instanceof StreamConstraintsException) {
+    static String explain(JacksonException exception) {
+        String message = exception.getOriginalMessage();
+        if (exception instanceof StreamConstraintsException) {
             if (message.contains("Token count")) {
                 return "A JSON file may hold at most 500,000 names, values and brackets.";
             }
             return message.contains("nesting depth")
-                    ? "Values may be nested up to " + DataLimits.DEPTH + " levels deep."
+                    ? "Values may be nested up to " + DataLimits.MAX_DEPTH + " levels deep."
                     : "This value exceeds the maximum supported length.";
         }
         if (message.contains("end-of-input")) {
@@ -54,12 +54,12 @@ final class JsonErrors {
         return message + ".";
     }
 
-    static SourceRange place(JacksonException problem, SourceFile source) {
-        TokenStreamLocation location = problem.getLocation();
+    static SourceRange rangeOf(JacksonException exception, SourceFile source) {
+        TokenStreamLocation location = exception.getLocation();
         long offset = location == null ? 0 : location.getCharOffset();
-        int last = source.text().length();
-        int start = Math.clamp(offset, 0, last);
-        boolean endsLine = start == last || source.text().charAt(start) == '\n';
-        return source.range(start, endsLine ? start : start + 1);
+        int length = source.text().length();
+        int start = Math.clamp(offset, 0, length);
+        boolean atEndOfLine = start == length || source.text().charAt(start) == '\n';
+        return source.range(start, atEndOfLine ? start : start + 1);
     }
 }

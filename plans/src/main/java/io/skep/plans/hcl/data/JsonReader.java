@@ -29,13 +29,13 @@ import tools.jackson.core.json.JsonFactory;
 final class JsonReader {
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(DataLimits.DEPTH)
-                    .maxNumberLength(DataLimits.DIGITS)
-                    .maxTokenCount(2L * DataLimits.VALUES)
+                    .maxNestingDepth(DataLimits.MAX_DEPTH)
+                    .maxNumberLength(DataLimits.MAX_DIGITS)
+                    .maxTokenCount(2L * DataLimits.MAX_VALUES)
                     .build())
             .build();
 
-    private static final int UNICODE_ESCAPE = 6;
+    private static final int UNICODE_ESCAPE_LENGTH = 6;
 
     private final SourceFile source;
     private final Diagnostics diagnostics;
@@ -48,87 +48,87 @@ final class JsonReader {
     }
 
     static Document read(SourceFile source, Diagnostics diagnostics) {
-        SourceRange whole = source.range(0, source.text().length());
-        Body body = new Body(List.of(), List.of(), whole);
+        SourceRange fileRange = source.range(0, source.text().length());
+        Body body = new Body(List.of(), List.of(), fileRange);
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), source.text())) {
-            body = new JsonReader(source, diagnostics, parser).body(whole);
-        } catch (JacksonException problem) {
-            diagnostics.error("Invalid JSON", JsonErrors.explain(problem), JsonErrors.place(problem, source));
+            body = new JsonReader(source, diagnostics, parser).readBody(fileRange);
+        } catch (JacksonException e) {
+            diagnostics.error("Invalid JSON", JsonErrors.explain(e), JsonErrors.rangeOf(e, source));
         }
         return new Document(source, body);
     }
 
-    private Body body(SourceRange whole) {
+    private Body readBody(SourceRange fileRange) {
         if (parser.nextToken() == null) {
-            return new Body(List.of(), List.of(), whole);
+            return new Body(List.of(), List.of(), fileRange);
         }
-        Expression root = value();
+        Expression root = readValue();
         if (parser.nextToken() != null) {
-            diagnostics.error("Invalid JSON", "Unexpected content after the end of the top-level JSON value.", token(tokenStart() + 1));
+            diagnostics.error("Invalid JSON", "Unexpected content after the end of the top-level JSON value.", tokenRange(tokenStart() + 1));
         }
-        return MappingEntries.body(root, whole, diagnostics);
+        return MappingEntries.toBody(root, fileRange, diagnostics);
     }
 
-    private Expression value() {
+    private Expression readValue() {
         JsonToken token = parser.currentToken();
         return switch (token) {
-            case START_OBJECT -> object();
-            case START_ARRAY -> array();
-            case VALUE_STRING -> string();
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number();
-            case VALUE_TRUE -> new Literal.Bool(true, token(tokenStart() + 4));
-            case VALUE_FALSE -> new Literal.Bool(false, token(tokenStart() + 5));
-            case VALUE_NULL -> new Literal.Null(token(tokenStart() + 4));
+            case START_OBJECT -> readObject();
+            case START_ARRAY -> readArray();
+            case VALUE_STRING -> readString();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> readNumber();
+            case VALUE_TRUE -> new Literal.Bool(true, tokenRange(tokenStart() + 4));
+            case VALUE_FALSE -> new Literal.Bool(false, tokenRange(tokenStart() + 5));
+            case VALUE_NULL -> new Literal.Null(tokenRange(tokenStart() + 4));
             case END_OBJECT, END_ARRAY, PROPERTY_NAME, VALUE_EMBEDDED_OBJECT, NOT_AVAILABLE ->
                 throw new IllegalStateException("Unexpected token at the start of a value: " + token);
         };
     }
 
-    private Expression object() {
+    private Expression readObject() {
         int start = tokenStart();
         List<ObjectEntry> entries = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
-            Expression key = string();
+            Expression key = readString();
             parser.nextToken();
-            Expression value = value();
+            Expression value = readValue();
             entries.add(new ObjectEntry(key, value, key.range().to(value.range())));
         }
         return new ObjectConstructor(entries, true, source.range(start, tokenStart() + 1));
     }
 
-    private Expression array() {
+    private Expression readArray() {
         int start = tokenStart();
         List<Expression> items = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            items.add(value());
+            items.add(readValue());
         }
         return new TupleConstructor(items, source.range(start, tokenStart() + 1));
     }
 
-    private Expression string() {
+    private Expression readString() {
         int start = tokenStart();
         String value = parser.getString();
         int end = endOfString(start);
         SourceRange range = source.range(start, end);
-        boolean asWritten = end - start == value.length() + 2;
-        SourceFragment fragment = asWritten ? SourceFragment.of(source, start + 1, end - 1) : escaped(value, start + 1);
-        return TemplateStrings.expression(fragment, range, diagnostics);
+        boolean hasNoEscapes = end - start == value.length() + 2;
+        SourceFragment fragment = hasNoEscapes ? SourceFragment.of(source, start + 1, end - 1) : escapedFragment(value, start + 1);
+        return TemplateStrings.parse(fragment, range, diagnostics);
     }
 
     /**
      * Maps a string that contains escape sequences back to the source. Each escape sequence yields one {@code char} of
      * the value.
      */
-    private SourceFragment escaped(String value, int start) {
-        int[] places = new int[value.length() + 1];
-        int at = start;
+    private SourceFragment escapedFragment(String value, int start) {
+        int[] offsets = new int[value.length() + 1];
+        int offset = start;
         for (int index = 0; index < value.length(); index++) {
-            places[index] = at;
-            boolean escape = source.text().charAt(at) == '\\';
-            at += !escape ? 1 : source.text().charAt(at + 1) == 'u' ? UNICODE_ESCAPE : 2;
+            offsets[index] = offset;
+            boolean escape = source.text().charAt(offset) == '\\';
+            offset += !escape ? 1 : source.text().charAt(offset + 1) == 'u' ? UNICODE_ESCAPE_LENGTH : 2;
         }
-        places[value.length()] = at;
-        return new SourceFragment(value, (first, last) -> source.range(places[first], places[last]));
+        offsets[value.length()] = offset;
+        return new SourceFragment(value, (first, last) -> source.range(offsets[first], offsets[last]));
     }
 
     /**
@@ -136,29 +136,29 @@ final class JsonReader {
      * unescaped quote.
      */
     private int endOfString(int start) {
-        int at = start + 1;
-        while (source.text().charAt(at) != '"') {
-            at += source.text().charAt(at) == '\\' ? 2 : 1;
+        int offset = start + 1;
+        while (source.text().charAt(offset) != '"') {
+            offset += source.text().charAt(offset) == '\\' ? 2 : 1;
         }
-        return at + 1;
+        return offset + 1;
     }
 
-    private Expression number() {
-        String written = parser.getString();
-        SourceRange range = token(tokenStart() + written.length());
+    private Expression readNumber() {
+        String text = parser.getString();
+        SourceRange range = tokenRange(tokenStart() + text.length());
         try {
-            BigDecimal value = new BigDecimal(written);
-            if (Math.abs((long) value.scale()) <= DataLimits.DIGITS) {
-                return new Literal.Decimal(written, range);
+            BigDecimal value = new BigDecimal(text);
+            if (Math.abs((long) value.scale()) <= DataLimits.MAX_DIGITS) {
+                return new Literal.Decimal(text, range);
             }
-        } catch (NumberFormatException tooLarge) {
-            return outOfRange(range);
+        } catch (NumberFormatException e) {
+            return reportOutOfRange(range);
         }
-        return outOfRange(range);
+        return reportOutOfRange(range);
     }
 
-    private Expression outOfRange(SourceRange range) {
-        diagnostics.error("Number out of range", "The exponent must not exceed " + DataLimits.DIGITS + ".", range);
+    private Expression reportOutOfRange(SourceRange range) {
+        diagnostics.error("Number out of range", "The exponent must not exceed " + DataLimits.MAX_DIGITS + ".", range);
         return new Literal.Decimal("0", range);
     }
 
@@ -166,7 +166,7 @@ final class JsonReader {
         return (int) parser.currentTokenLocation().getCharOffset();
     }
 
-    private SourceRange token(int end) {
+    private SourceRange tokenRange(int end) {
         return source.range(tokenStart(), Math.min(end, source.text().length()));
     }
 }

@@ -18,7 +18,7 @@ import java.util.Map;
 final class MappingEntries {
     private final Diagnostics diagnostics;
     private final List<ObjectEntry> entries = new ArrayList<>();
-    private final Map<String, SourceRange> seen = new HashMap<>();
+    private final Map<String, SourceRange> keyRanges = new HashMap<>();
 
     MappingEntries(Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
@@ -26,7 +26,7 @@ final class MappingEntries {
 
     void add(Expression key, Expression value) {
         if (key instanceof Literal.Text text) {
-            SourceRange first = seen.putIfAbsent(text.value(), key.range());
+            SourceRange first = keyRanges.putIfAbsent(text.value(), key.range());
             if (first != null) {
                 diagnostics.error(
                         "Duplicate key",
@@ -38,25 +38,25 @@ final class MappingEntries {
         entries.add(new ObjectEntry(key, value, key.range().to(value.range())));
     }
 
-    ObjectConstructor object(SourceRange range) {
+    ObjectConstructor toObject(SourceRange range) {
         return new ObjectConstructor(entries, true, range);
     }
 
     /** Reports duplicate keys at any depth of a value. */
-    static void refuseDuplicates(Expression value, Diagnostics diagnostics) {
+    static void reportDuplicates(Expression value, Diagnostics diagnostics) {
         if (value instanceof ObjectConstructor object) {
             MappingEntries entries = new MappingEntries(diagnostics);
             for (ObjectEntry entry : object.entries()) {
                 entries.add(entry.key(), entry.value());
-                refuseDuplicates(entry.value(), diagnostics);
+                reportDuplicates(entry.value(), diagnostics);
             }
         } else if (value instanceof TupleConstructor list) {
-            list.items().forEach(item -> refuseDuplicates(item, diagnostics));
+            list.items().forEach(item -> reportDuplicates(item, diagnostics));
         }
     }
 
     /** Converts a document's top-level mapping, or list of mappings, to a body that contains only attributes. */
-    static Body body(Expression root, SourceRange whole, Diagnostics diagnostics) {
+    static Body toBody(Expression root, SourceRange fileRange, Diagnostics diagnostics) {
         List<AttributeSyntax> attributes = new ArrayList<>();
         switch (root) {
             case ObjectConstructor object -> addAll(object, attributes, diagnostics);
@@ -71,7 +71,7 @@ final class MappingEntries {
                         "A topology is a mapping with top-level keys such as \"host\" or \"service\".",
                         root.range());
         }
-        return new Body(attributes, List.of(), whole);
+        return new Body(attributes, List.of(), fileRange);
     }
 
     private static void addAll(ObjectConstructor object, List<AttributeSyntax> attributes, Diagnostics diagnostics) {

@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public final class ObjectToBody {
     /** The key that marks an entry of a body as a comment. */
-    private static final String COMMENT = "//";
+    private static final String COMMENT_KEY = "//";
 
     private final Diagnostics diagnostics;
 
@@ -34,21 +34,21 @@ public final class ObjectToBody {
 
     /** Returns the body with every attribute that names a block type converted to blocks, at any depth. */
     public static Body convert(Body body, BlockShapes shapes, Diagnostics diagnostics) {
-        return new ObjectToBody(diagnostics).body(body.attributes(), shapes, body.range());
+        return new ObjectToBody(diagnostics).convertBody(body.attributes(), shapes, body.range());
     }
 
-    private Body body(List<AttributeSyntax> all, BlockShapes shapes, SourceRange range) {
+    private Body convertBody(List<AttributeSyntax> entries, BlockShapes shapes, SourceRange range) {
         List<AttributeSyntax> attributes = new ArrayList<>();
         List<Block> blocks = new ArrayList<>();
-        Map<String, SourceRange> seen = new HashMap<>();
-        for (AttributeSyntax attribute : all) {
+        Map<String, SourceRange> nameRanges = new HashMap<>();
+        for (AttributeSyntax attribute : entries) {
             Optional<BlockShape> shape = shapes.shape(attribute.name());
             if (shape.isPresent()) {
-                blocks(attribute, List.of(), shape.get(), attribute.expression(), attribute.range(), blocks);
-            } else if (!attribute.name().equals(COMMENT)) {
-                SourceRange first = seen.putIfAbsent(attribute.name(), attribute.nameRange());
+                collectBlocks(attribute, List.of(), shape.get(), attribute.expression(), attribute.range(), blocks);
+            } else if (!attribute.name().equals(COMMENT_KEY)) {
+                SourceRange first = nameRanges.putIfAbsent(attribute.name(), attribute.nameRange());
                 if (first == null) {
-                    MappingEntries.refuseDuplicates(attribute.expression(), diagnostics);
+                    MappingEntries.reportDuplicates(attribute.expression(), diagnostics);
                     attributes.add(attribute);
                 } else {
                     diagnostics.error(
@@ -61,38 +61,38 @@ public final class ObjectToBody {
         return new Body(attributes, blocks, range);
     }
 
-    private void blocks(
-            AttributeSyntax type, List<Label> labels, BlockShape shape, Expression value, SourceRange range, List<Block> into) {
+    private void collectBlocks(
+            AttributeSyntax type, List<Label> labels, BlockShape shape, Expression value, SourceRange range, List<Block> result) {
         switch (value) {
             case TupleConstructor list -> {
                 for (Expression item : list.items()) {
                     if (item instanceof TupleConstructor) {
-                        refuse(type, labels, shape, item);
+                        reportInvalidBlock(type, labels, shape, item);
                     } else {
-                        blocks(type, labels, shape, item, item.range(), into);
+                        collectBlocks(type, labels, shape, item, item.range(), result);
                     }
                 }
             }
             case ObjectConstructor object
             when labels.size() < shape.labels() ->
-                attributes(object).forEach(entry -> {
-                    List<Label> more = new ArrayList<>(labels);
-                    more.add(new Label(entry.name(), entry.nameRange()));
-                    blocks(type, more, shape, entry.expression(), entry.range(), into);
+                toAttributes(object).forEach(entry -> {
+                    List<Label> extendedLabels = new ArrayList<>(labels);
+                    extendedLabels.add(new Label(entry.name(), entry.nameRange()));
+                    collectBlocks(type, extendedLabels, shape, entry.expression(), entry.range(), result);
                 });
             case ObjectConstructor object -> {
-                BlockShapes inside =
-                        shape.within().apply(labels.stream().map(Label::text).toList());
-                Body body = body(attributes(object), inside, object.range());
+                BlockShapes nestedShapes =
+                        shape.nestedShapes().apply(labels.stream().map(Label::text).toList());
+                Body body = convertBody(toAttributes(object), nestedShapes, object.range());
                 SourceRange header =
                         labels.isEmpty() ? type.nameRange() : labels.getLast().range();
-                into.add(new Block(type.name(), type.nameRange(), labels, body, header, range.to(header)));
+                result.add(new Block(type.name(), type.nameRange(), labels, body, header, range.to(header)));
             }
-            default -> refuse(type, labels, shape, value);
+            default -> reportInvalidBlock(type, labels, shape, value);
         }
     }
 
-    private List<AttributeSyntax> attributes(ObjectConstructor object) {
+    private List<AttributeSyntax> toAttributes(ObjectConstructor object) {
         List<AttributeSyntax> attributes = new ArrayList<>();
         for (ObjectEntry entry : object.entries()) {
             if (entry.key() instanceof Literal.Text name) {
@@ -107,14 +107,14 @@ public final class ObjectToBody {
         return attributes;
     }
 
-    private void refuse(AttributeSyntax type, List<Label> labels, BlockShape shape, Expression value) {
-        String what = "\"" + type.name() + "\"";
+    private void reportInvalidBlock(AttributeSyntax type, List<Label> labels, BlockShape shape, Expression value) {
+        String blockName = "\"" + type.name() + "\"";
         if (!labels.isEmpty()) {
-            what += " \"" + labels.getLast().text() + "\"";
+            blockName += " \"" + labels.getLast().text() + "\"";
         }
-        String wanted = labels.size() < shape.labels()
+        String requirement = labels.size() < shape.labels()
                 ? " needs a mapping from names to mappings here."
                 : " needs a mapping here. Write {} for an empty block.";
-        diagnostics.error("Invalid block", what + wanted, value.range());
+        diagnostics.error("Invalid block", blockName + requirement, value.range());
     }
 }

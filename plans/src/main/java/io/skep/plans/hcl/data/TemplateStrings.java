@@ -21,7 +21,7 @@ final class TemplateStrings {
      *
      * @param range the range of the string, including its quotes
      */
-    static Expression expression(SourceFragment fragment, SourceRange range, Diagnostics diagnostics) {
+    static Expression parse(SourceFragment fragment, SourceRange range, Diagnostics diagnostics) {
         String value = fragment.text();
         if (!value.contains("${") && !value.contains("%{")) {
             return new Literal.Text(value, range);

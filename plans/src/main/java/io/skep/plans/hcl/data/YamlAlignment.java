@@ -10,11 +10,11 @@ final class YamlAlignment {
     private final String source;
     private final int end;
     private final char quote;
-    private int at;
+    private int position;
 
     private YamlAlignment(String source, int start, int end, char quote) {
         this.source = source;
-        this.at = start;
+        this.position = start;
         this.end = end;
         this.quote = quote;
     }
@@ -32,52 +32,52 @@ final class YamlAlignment {
     private int @Nullable [] offsets(String value) {
         int[] offsets = new int[value.length() + 1];
         for (int index = 0; index < value.length(); index++) {
-            char letter = value.charAt(index);
+            char character = value.charAt(index);
             skipContinuations();
-            boolean escape = quote == '"' && at < end && source.charAt(at) == '\\';
-            if (escape) {
-                offsets[index] = at;
-                at = Math.min(end, at + escapeLength());
-                if (Character.isHighSurrogate(letter) && index + 1 < value.length()) {
+            boolean isEscape = quote == '"' && position < end && source.charAt(position) == '\\';
+            if (isEscape) {
+                offsets[index] = position;
+                position = Math.min(end, position + escapeLength());
+                if (Character.isHighSurrogate(character) && index + 1 < value.length()) {
                     index++;
                     offsets[index] = offsets[index - 1];
                 }
-            } else if (isSpace(letter)) {
-                offsets[index] = at;
-                boolean last = index + 1 == value.length() || !isSpace(value.charAt(index + 1));
-                at += at < end && isSpace(source.charAt(at)) ? 1 : 0;
-                if (last) {
+            } else if (isSpace(character)) {
+                offsets[index] = position;
+                boolean isLastSpace = index + 1 == value.length() || !isSpace(value.charAt(index + 1));
+                position += position < end && isSpace(source.charAt(position)) ? 1 : 0;
+                if (isLastSpace) {
                     skipSpace();
                 }
             } else {
                 skipSpace();
-                if (at >= end || source.charAt(at) != letter) {
+                if (position >= end || source.charAt(position) != character) {
                     return null;
                 }
-                offsets[index] = at;
-                at += quote == '\'' && letter == '\'' ? 2 : 1;
+                offsets[index] = position;
+                position += quote == '\'' && character == '\'' ? 2 : 1;
             }
         }
-        offsets[value.length()] = Math.min(at, end);
+        offsets[value.length()] = Math.min(position, end);
         return offsets;
     }
 
     /** Skips escaped line breaks, which join two lines and add nothing to the value. */
     private void skipContinuations() {
-        while (quote == '"' && (source.startsWith("\\\n", at) || source.startsWith("\\\r\n", at))) {
-            at++;
+        while (quote == '"' && (source.startsWith("\\\n", position) || source.startsWith("\\\r\n", position))) {
+            position++;
             skipSpace();
         }
     }
 
     private void skipSpace() {
-        while (at < end && isSpace(source.charAt(at))) {
-            at++;
+        while (position < end && isSpace(source.charAt(position))) {
+            position++;
         }
     }
 
     private int escapeLength() {
-        char kind = at + 1 < end ? source.charAt(at + 1) : ' ';
+        char kind = position + 1 < end ? source.charAt(position + 1) : ' ';
         return switch (kind) {
             case 'x' -> 4;
             case 'u' -> 6;
@@ -86,7 +86,7 @@ final class YamlAlignment {
         };
     }
 
-    private static boolean isSpace(char letter) {
-        return letter == ' ' || letter == '\t' || letter == '\n' || letter == '\r';
+    private static boolean isSpace(char character) {
+        return character == ' ' || character == '\t' || character == '\n' || character == '\r';
     }
 }

@@ -48,7 +48,7 @@ public abstract class YamlComposer<T> {
     private SourceRange documentStart;
     private int depth;
     private int size;
-    private int aliased;
+    private int aliasedValueCount;
 
     /** Creates a composer whose messages refer to the file by its {@code format}, such as "Compose". */
     protected YamlComposer(SourceFile source, Diagnostics diagnostics, String format, int maxDepth) {
@@ -99,17 +99,17 @@ public abstract class YamlComposer<T> {
 
     /** Reads the node that starts with an event. */
     protected final T readNode(Event event) {
-        int before = size++;
+        int sizeBefore = size++;
         SourceRange range = range(event);
-        if (size > DataLimits.VALUES) {
+        if (size > DataLimits.MAX_VALUES) {
             throw reject("Too many values", "A " + format + " file may contain at most 250,000 values.", range);
         }
         return switch (event) {
-            case AliasEvent alias -> resolve(alias, range);
-            case ScalarEvent scalar -> anchor(scalar, scalar(scalar, range), 1);
+            case AliasEvent alias -> resolveAlias(alias, range);
+            case ScalarEvent scalar -> registerAnchor(scalar, scalar(scalar, range), 1);
             case CollectionStartEvent start -> {
-                T collection = collection(start, range);
-                yield anchor(start, collection, size - before);
+                T collection = readCollection(start, range);
+                yield registerAnchor(start, collection, size - sizeBefore);
             }
             default -> throw new IllegalStateException("a value cannot start with " + event.getEventId());
         };
@@ -131,7 +131,7 @@ public abstract class YamlComposer<T> {
             if (!(event instanceof ScalarEvent scalar)) {
                 throw reject("Invalid key", "A key must be plain text, not a mapping, list or alias.", range(event));
             }
-            T key = anchor(scalar, key(scalar, range(scalar)), 1);
+            T key = registerAnchor(scalar, key(scalar, range(scalar)), 1);
             entries.accept(scalar, key, readNode(events.next()));
         }
         return event;
@@ -147,7 +147,7 @@ public abstract class YamlComposer<T> {
         return new YamlRejectedException();
     }
 
-    private T collection(CollectionStartEvent start, SourceRange range) {
+    private T readCollection(CollectionStartEvent start, SourceRange range) {
         depth++;
         if (depth > maxDepth) {
             throw reject("Nested too deeply", "Values may be nested up to " + maxDepth + " levels deep.", range);
@@ -157,12 +157,12 @@ public abstract class YamlComposer<T> {
         return collection;
     }
 
-    private T anchor(NodeEvent event, T node, int values) {
+    private T registerAnchor(NodeEvent event, T node, int values) {
         event.getAnchor().ifPresent(anchor -> anchors.put(anchor, new Anchored<>(node, values)));
         return node;
     }
 
-    private T resolve(AliasEvent alias, SourceRange range) {
+    private T resolveAlias(AliasEvent alias, SourceRange range) {
         Anchored<T> target = anchors.get(alias.getAlias());
         if (target == null) {
             throw reject(
@@ -170,9 +170,9 @@ public abstract class YamlComposer<T> {
                     "The anchor \"&" + alias.getAlias() + "\" must be defined on a complete value before this alias.",
                     range);
         }
-        aliased += target.size();
+        aliasedValueCount += target.size();
         size += target.size();
-        checkAliasLimit(aliased, size, range);
+        checkAliasLimit(aliasedValueCount, size, range);
         return target.node();
     }
 }

@@ -25,7 +25,7 @@ import org.snakeyaml.engine.v2.tokens.Token;
 public final class YamlInput {
 
     /** The deepest nesting that {@link #load} and {@link #compose} accept. */
-    public static final int MAX_DEPTH = DataLimits.DEPTH;
+    public static final int MAX_DEPTH = DataLimits.MAX_DEPTH;
 
     /** A document is nested more than {@link #MAX_DEPTH} levels deep. */
     public static final class NestingTooDeepException extends YamlEngineException {
@@ -48,7 +48,7 @@ public final class YamlInput {
     /** The parser copies a token once per buffer that it spans, so a small buffer makes long values quadratic. */
     private static final int MAX_BUFFER = 1 << 20;
 
-    private static final int MAX_TOKENS = 6 * DataLimits.VALUES;
+    private static final int MAX_TOKENS = 6 * DataLimits.MAX_VALUES;
     private static final Pattern FLOW_DOCUMENT = Pattern.compile("\\s*+[{\\[]");
 
     private YamlInput() {}
@@ -66,7 +66,7 @@ public final class YamlInput {
                 .setAllowDuplicateKeys(false)
                 .setAllowRecursiveKeys(false)
                 .build();
-        return new Load(settings).loadFromString(checked(text));
+        return new Load(settings).loadFromString(prepare(text));
     }
 
     /** Reads one document into nodes, keeping tags and positions. Aliases share their node, so the caller must not expand them. */
@@ -74,7 +74,7 @@ public final class YamlInput {
         LoadSettings settings = settings("", text)
                 .setMaxAliasesForCollections(Integer.MAX_VALUE)
                 .build();
-        return new Compose(settings).composeString(checked(text));
+        return new Compose(settings).composeString(prepare(text));
     }
 
     /** Returns the line of a mark, starting at 1. */
@@ -83,7 +83,7 @@ public final class YamlInput {
     }
 
     /** Returns the text to parse. The parser's composer recurses, so the depth is checked first. */
-    private static String checked(String text) {
+    private static String prepare(String text) {
         String prepared = withoutSeparatingTabs(text);
         int depth = 0;
         for (Event event : new Parse(settings("", text).build()).parseString(prepared)) {
@@ -111,9 +111,9 @@ public final class YamlInput {
         try {
             for (int count = 0; scanner.hasNext(); count++) {
                 Token token = scanner.next();
-                int start = offsets.charOf(token.getStartMark().orElseThrow().getIndex());
+                int start = offsets.charOffset(token.getStartMark().orElseThrow().getIndex());
                 if (token instanceof ScalarToken scalar) {
-                    int end = offsets.charOf(scalar.getEndMark().orElseThrow().getIndex());
+                    int end = offsets.charOffset(scalar.getEndMark().orElseThrow().getIndex());
                     boolean block = scalar.getStyle() == ScalarStyle.LITERAL || scalar.getStyle() == ScalarStyle.FOLDED;
                     int from = block ? Math.min(endOfLine(text, start), end) : start;
                     text.getChars(from, end, result, from);
@@ -123,13 +123,13 @@ public final class YamlInput {
                     case FlowMappingEnd, FlowSequenceEnd -> -1;
                     default -> 0;
                 };
-                if (depth > DataLimits.DEPTH || count > MAX_TOKENS) {
+                if (depth > DataLimits.MAX_DEPTH || count > MAX_TOKENS) {
                     // The text exceeds the reader's limits. Stop scanning so that the reader can reject it quickly.
                     text.getChars(start, text.length(), result, start);
                     break;
                 }
             }
-        } catch (YamlEngineException invalid) {
+        } catch (YamlEngineException e) {
             // The parser will fail at the same position, and its caller reports the error.
             return new String(result);
         }

@@ -16,21 +16,21 @@ final class YamlPositions {
 
     static SourceFragment fragment(ScalarEvent scalar, SourceRange range, SourceFile source) {
         String value = scalar.getValue();
-        int quote = scalar.isPlain() ? 0 : 1;
-        int start = range.start().offset() + quote;
-        int end = range.end().offset() - quote;
+        int quoteLength = scalar.isPlain() ? 0 : 1;
+        int start = range.start().offset() + quoteLength;
+        int end = range.end().offset() - quoteLength;
         if (end - start == value.length() && source.text().startsWith(value, start)) {
             return SourceFragment.of(source, start, end);
         }
         int[] offsets = scalar.getScalarStyle() == ScalarStyle.LITERAL
                 ? literalOffsets(value, range, source)
-                : aligned(scalar, start, end, source);
+                : alignedOffsets(scalar, start, end, source);
         return offsets == null
                 ? new SourceFragment(value, (first, last) -> range)
                 : new SourceFragment(value, (first, last) -> source.range(offsets[first], offsets[last]));
     }
 
-    private static int @Nullable [] aligned(ScalarEvent scalar, int start, int end, SourceFile source) {
+    private static int @Nullable [] alignedOffsets(ScalarEvent scalar, int start, int end, SourceFile source) {
         boolean folded = scalar.getScalarStyle() == ScalarStyle.FOLDED;
         int first = folded ? source.text().indexOf('\n', start) + 1 : start;
         int last = folded ? end + 1 : end;
@@ -54,20 +54,20 @@ final class YamlPositions {
     private static int @Nullable [] literalOffsets(String value, SourceRange range, SourceFile source) {
         int[] offsets = new int[value.length() + 1];
         int line = range.start().line() + 1;
-        int at = 0;
+        int position = 0;
         int lastEnd = range.start().offset();
-        while (at < value.length()) {
-            int end = value.indexOf('\n', at) < 0 ? value.length() : value.indexOf('\n', at);
-            String text = value.substring(at, end);
+        while (position < value.length()) {
+            int end = value.indexOf('\n', position) < 0 ? value.length() : value.indexOf('\n', position);
+            String text = value.substring(position, end);
             if (line > source.lineCount() || !source.line(line).endsWith(text)) {
                 return null;
             }
             int start = source.lineStart(line) + source.line(line).length() - text.length();
-            for (int index = at; index <= end; index++) {
-                offsets[index] = start + index - at;
+            for (int index = position; index <= end; index++) {
+                offsets[index] = start + index - position;
             }
             lastEnd = start + text.length();
-            at = end + 1;
+            position = end + 1;
             line++;
         }
         offsets[value.length()] = lastEnd;

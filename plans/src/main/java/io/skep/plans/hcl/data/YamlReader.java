@@ -18,30 +18,30 @@ final class YamlReader {
     private YamlReader() {}
 
     static Document read(SourceFile source, Diagnostics diagnostics) {
-        SourceRange whole = source.range(0, source.text().length());
-        Body body = new Body(List.of(), List.of(), whole);
+        SourceRange fileRange = source.range(0, source.text().length());
+        Body body = new Body(List.of(), List.of(), fileRange);
         CodePoints offsets = new CodePoints(source.text());
         YamlTree tree = null;
         try {
             tree = new YamlTree(source, offsets, diagnostics);
-            body = MappingEntries.body(tree.root(), whole, diagnostics);
-        } catch (MarkedYamlEngineException problem) {
+            body = MappingEntries.toBody(tree.root(), fileRange, diagnostics);
+        } catch (MarkedYamlEngineException e) {
             diagnostics.error(
-                    "Invalid YAML", YamlErrors.explain(problem, source), YamlErrors.place(problem, source, offsets));
-        } catch (ReaderException problem) {
-            int at = offsets.charOf(problem.getPosition());
+                    "Invalid YAML", YamlErrors.explain(e, source), YamlErrors.range(e, source, offsets));
+        } catch (ReaderException e) {
+            int offset = offsets.charOffset(e.getPosition());
             diagnostics.error(
                     "Invalid YAML",
-                    "The character U+%04X is not allowed in a YAML file.".formatted(problem.getCodePoint()),
-                    source.range(at, Math.min(at + 1, source.text().length())));
-        } catch (YamlEngineException problem) {
+                    "The character U+%04X is not allowed in a YAML file.".formatted(e.getCodePoint()),
+                    source.range(offset, Math.min(offset + 1, source.text().length())));
+        } catch (YamlEngineException e) {
             // Some parser errors carry no position, so use that of the last event.
-            int at = tree == null ? 0 : tree.reached();
+            int offset = tree == null ? 0 : tree.lastOffset();
             diagnostics.error(
                     "Invalid YAML",
                     "The YAML after this point cannot be parsed. Check the indentation and the quotes.",
-                    source.range(at, at));
-        } catch (YamlComposer.YamlRejectedException reported) {
+                    source.range(offset, offset));
+        } catch (YamlComposer.YamlRejectedException e) {
             return new Document(source, body);
         }
         return new Document(source, body);

@@ -19,8 +19,8 @@ final class YamlScalars {
     private static final Pattern OCTAL = Pattern.compile("0o[0-7]+");
     private static final Pattern HEXADECIMAL = Pattern.compile("0x[0-9a-fA-F]+");
     private static final Pattern DECIMAL = Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
-    private static final Pattern NO_NUMBER = Pattern.compile("[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
-    private static final String TAGS = "tag:yaml.org,2002:";
+    private static final Pattern NON_FINITE = Pattern.compile("[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
+    private static final String TAG_PREFIX = "tag:yaml.org,2002:";
 
     private final SourceFile source;
     private final Diagnostics diagnostics;
@@ -37,7 +37,7 @@ final class YamlScalars {
 
     Expression expression(ScalarEvent scalar, SourceRange range) {
         String tag = scalar.getTag().orElse("");
-        if ((!scalar.isPlain() && tag.isEmpty()) || tag.equals("!") || tag.equals(TAGS + "str")) {
+        if ((!scalar.isPlain() && tag.isEmpty()) || tag.equals("!") || tag.equals(TAG_PREFIX + "str")) {
             return text(scalar, range);
         }
         Expression resolved = resolve(scalar, range);
@@ -48,10 +48,10 @@ final class YamlScalars {
     }
 
     void checkTag(String tag, String actual, SourceRange range) {
-        if (!tag.equals(TAGS + actual)) {
+        if (!tag.equals(TAG_PREFIX + actual)) {
             diagnostics.error(
                     "Invalid tag",
-                    "The tag \"" + tag.replace(TAGS, "!!") + "\" is unknown or does not match this value. Tags are not needed here.",
+                    "The tag \"" + tag.replace(TAG_PREFIX, "!!") + "\" is unknown or does not match this value. Tags are not needed here.",
                     range);
         }
     }
@@ -65,57 +65,57 @@ final class YamlScalars {
             return new Literal.Bool(TRUE.matcher(value).matches(), range);
         }
         if (OCTAL.matcher(value).matches() || HEXADECIMAL.matcher(value).matches()) {
-            return whole(value, range);
+            return integer(value, range);
         }
-        if (NO_NUMBER.matcher(value).matches()) {
+        if (NON_FINITE.matcher(value).matches()) {
             diagnostics.error(
                     "Not a number", "Infinity and NaN are not supported. If this is a string, put it in quotes.", range);
         }
         return DECIMAL.matcher(value).matches() ? decimal(value, range) : text(scalar, range);
     }
 
-    private Expression decimal(String written, SourceRange range) {
-        boolean fits = written.length() <= DataLimits.DIGITS && exponentFits(written);
-        if (!fits) {
-            outOfRange(range);
+    private Expression decimal(String literal, SourceRange range) {
+        boolean inRange = literal.length() <= DataLimits.MAX_DIGITS && isExponentInRange(literal);
+        if (!inRange) {
+            reportOutOfRange(range);
         }
-        return new Literal.Decimal(fits ? written : "0", range);
+        return new Literal.Decimal(inRange ? literal : "0", range);
     }
 
-    private Expression whole(String written, SourceRange range) {
-        boolean fits = written.length() <= DataLimits.DIGITS;
-        if (!fits) {
-            outOfRange(range);
+    private Expression integer(String literal, SourceRange range) {
+        boolean inRange = literal.length() <= DataLimits.MAX_DIGITS;
+        if (!inRange) {
+            reportOutOfRange(range);
         }
-        return new Literal.Decimal(fits ? written : "0", range);
+        return new Literal.Decimal(inRange ? literal : "0", range);
     }
 
-    private void outOfRange(SourceRange range) {
+    private void reportOutOfRange(SourceRange range) {
         diagnostics.error(
                 "Number out of range",
-                "Numbers may have up to " + DataLimits.DIGITS + " digits, and exponents up to the same limit.",
+                "Numbers may have up to " + DataLimits.MAX_DIGITS + " digits, and exponents up to the same limit.",
                 range);
     }
 
-    private static boolean exponentFits(String written) {
-        int mark = Math.max(written.indexOf('e'), written.indexOf('E'));
-        if (mark < 0) {
+    private static boolean isExponentInRange(String literal) {
+        int exponentIndex = Math.max(literal.indexOf('e'), literal.indexOf('E'));
+        if (exponentIndex < 0) {
             return true;
         }
-        String exponent = written.substring(mark + 1);
-        return exponent.length() <= 5 && Math.abs(Integer.parseInt(exponent)) <= DataLimits.DIGITS;
+        String exponent = literal.substring(exponentIndex + 1);
+        return exponent.length() <= 5 && Math.abs(Integer.parseInt(exponent)) <= DataLimits.MAX_DIGITS;
     }
 
     private Expression text(ScalarEvent scalar, SourceRange range) {
-        return TemplateStrings.expression(YamlPositions.fragment(scalar, range, source), range, diagnostics);
+        return TemplateStrings.parse(YamlPositions.fragment(scalar, range, source), range, diagnostics);
     }
 
-    private static String tagOf(Expression expression, String asked) {
+    private static String tagOf(Expression expression, String explicitTag) {
         return switch (expression) {
             case Literal.Null _ -> "null";
             case Literal.Bool _ -> "bool";
             case Literal.Decimal decimal ->
-                asked.endsWith("int") && decimal.value().scale() <= 0 ? "int" : "float";
+                explicitTag.endsWith("int") && decimal.value().scale() <= 0 ? "int" : "float";
             default -> "str";
         };
     }

@@ -20,10 +20,10 @@ final class YamlTree extends YamlComposer<Expression> {
     private final CodePoints offsets;
     private final Diagnostics diagnostics;
     private final YamlScalars scalars;
-    private int reached;
+    private int lastOffset;
 
     YamlTree(SourceFile source, CodePoints offsets, Diagnostics diagnostics) {
-        super(source, diagnostics, "YAML", DataLimits.DEPTH);
+        super(source, diagnostics, "YAML", DataLimits.MAX_DEPTH);
         this.source = source;
         this.offsets = offsets;
         this.diagnostics = diagnostics;
@@ -47,8 +47,8 @@ final class YamlTree extends YamlComposer<Expression> {
     }
 
     /** Returns the offset of the last event that was read. */
-    int reached() {
-        return reached;
+    int lastOffset() {
+        return lastOffset;
     }
 
     @Override
@@ -77,7 +77,7 @@ final class YamlTree extends YamlComposer<Expression> {
             entries.add(key, value);
             values.add(value);
         });
-        return entries.object(whole(range, values, end));
+        return entries.toObject(collectionRange(range, values, end));
     }
 
     @Override
@@ -85,14 +85,14 @@ final class YamlTree extends YamlComposer<Expression> {
         start.getTag().ifPresent(tag -> scalars.checkTag(tag, "seq", range));
         List<Expression> items = new ArrayList<>();
         Event end = readItems(items::add);
-        return new TupleConstructor(items, whole(range, items, end));
+        return new TupleConstructor(items, collectionRange(range, items, end));
     }
 
     /**
      * Returns the range of a collection. A flow collection ends at its bracket. A block collection ends at its last
      * value, excluding trailing blank lines.
      */
-    private SourceRange whole(SourceRange start, List<Expression> values, Event end) {
+    private SourceRange collectionRange(SourceRange start, List<Expression> values, Event end) {
         SourceRange closing = range(end);
         if (closing.start().offset() < closing.end().offset()) {
             return start.to(closing);
@@ -102,10 +102,10 @@ final class YamlTree extends YamlComposer<Expression> {
 
     @Override
     protected void checkAliasLimit(int aliasedValues, int allValues, SourceRange range) {
-        if (aliasedValues > DataLimits.ALIASED_VALUES) {
+        if (aliasedValues > DataLimits.MAX_ALIASED_VALUES) {
             throw reject(
                     "Too many aliases",
-                    "The aliases in this file expand to more than " + DataLimits.ALIASED_VALUES + " values.",
+                    "The aliases in this file expand to more than " + DataLimits.MAX_ALIASED_VALUES + " values.",
                     range);
         }
     }
@@ -113,14 +113,14 @@ final class YamlTree extends YamlComposer<Expression> {
     @Override
     protected SourceRange range(Event event) {
         int start = event.getStartMark()
-                .map(mark -> offsets.charOf(mark.getIndex()))
+                .map(mark -> offsets.charOffset(mark.getIndex()))
                 .orElse(0);
         int end =
-                event.getEndMark().map(mark -> offsets.charOf(mark.getIndex())).orElse(start);
+                event.getEndMark().map(mark -> offsets.charOffset(mark.getIndex())).orElse(start);
         while (end > start && Character.isWhitespace(source.text().charAt(end - 1))) {
             end--;
         }
-        reached = start;
+        lastOffset = start;
         return source.range(start, end);
     }
 }

@@ -22,14 +22,14 @@ public record Diagnostic(
         @Nullable SourceRange subjectOrNull,
         List<DiagnosticValue> values,
         @Nullable String hintOrNull) {
-    private static final int MAX_QUOTING_DETAIL = 4000;
-    private static final int KEPT_AT_EACH_END = 400;
+    private static final int MAX_DETAIL_LENGTH = 4000;
+    private static final int CHARS_KEPT_AT_EACH_END = 400;
 
     public Diagnostic {
         // A diagnostic with a source range may quote an arbitrarily long name or value, so truncate it.
-        if (subjectOrNull != null && detail.length() > MAX_QUOTING_DETAIL && detail.indexOf('\n') < 0) {
-            detail = detail.substring(0, KEPT_AT_EACH_END) + " ... "
-                    + detail.substring(detail.length() - KEPT_AT_EACH_END);
+        if (subjectOrNull != null && detail.length() > MAX_DETAIL_LENGTH && detail.indexOf('\n') < 0) {
+            detail = detail.substring(0, CHARS_KEPT_AT_EACH_END) + " ... "
+                    + detail.substring(detail.length() - CHARS_KEPT_AT_EACH_END);
         }
         values = List.copyOf(values);
     }
@@ -64,7 +64,7 @@ public record Diagnostic(
      */
     public Diagnostic redacted() {
         String column = subject()
-                .map(place -> " The problem is in column " + place.start().column() + ".")
+                .map(location -> " The problem is in column " + location.start().column() + ".")
                 .orElse("");
         return new Diagnostic(
                 severity,
@@ -76,8 +76,8 @@ public record Diagnostic(
     }
 
     /** Returns a copy that shows the given values. */
-    public Diagnostic withValues(List<DiagnosticValue> shown) {
-        return new Diagnostic(severity, summary, detail, subjectOrNull, shown, hintOrNull);
+    public Diagnostic withValues(List<DiagnosticValue> newValues) {
+        return new Diagnostic(severity, summary, detail, subjectOrNull, newValues, hintOrNull);
     }
 
     /** Returns a copy with the given hint. */
@@ -96,8 +96,8 @@ public record Diagnostic(
     /** Returns {@code file:line:column: summary; detail hint}, for logs and tests. */
     @Override
     public String toString() {
-        String place = subjectOrNull == null ? "" : subjectOrNull + ": ";
-        String tail = hintOrNull == null ? "" : " " + hintOrNull;
-        return place + summary + "; " + detail + tail;
+        String location = subjectOrNull == null ? "" : subjectOrNull + ": ";
+        String hintSuffix = hintOrNull == null ? "" : " " + hintOrNull;
+        return location + summary + "; " + detail + hintSuffix;
     }
 }

@@ -13,18 +13,18 @@ import java.util.List;
  * wrapped.
  */
 public final class DiagnosticRenderer {
-    private static final int MOST_LINES = 3;
+    private static final int MAX_SNIPPET_LINES = 3;
 
     /** The length beyond which source lines are truncated. */
     public static final int MAX_LINE_LENGTH = 400;
 
     private final Sources sources;
-    private final DiagnosticStyle paint;
+    private final DiagnosticStyle style;
     private final int width;
 
-    public DiagnosticRenderer(Sources sources, DiagnosticStyle paint, int width) {
+    public DiagnosticRenderer(Sources sources, DiagnosticStyle style, int width) {
         this.sources = sources;
-        this.paint = paint;
+        this.style = style;
         this.width = width;
     }
 
@@ -36,7 +36,7 @@ public final class DiagnosticRenderer {
     /** Renders all diagnostics, separated by blank lines. */
     public String render(Iterable<Diagnostic> diagnostics) {
         List<String> rendered = new ArrayList<>();
-        diagnostics.forEach(each -> rendered.add(render(each)));
+        diagnostics.forEach(diagnostic -> rendered.add(render(diagnostic)));
         return String.join("\n", rendered);
     }
 
@@ -45,56 +45,56 @@ public final class DiagnosticRenderer {
         List<String> lines = new ArrayList<>();
         lines.add(heading(diagnostic));
         lines.add("");
-        diagnostic.subject().ifPresent(place -> snippet(place, lines));
+        diagnostic.subject().ifPresent(range -> appendSnippet(range, lines));
         for (DiagnosticValue value : diagnostic.values()) {
-            lines.add("    " + paint.paint(Part.VALUE, value.expression() + " is " + value.value()));
+            lines.add("    " + style.apply(Part.VALUE, value.expression() + " is " + value.value()));
         }
         if (diagnostic.subject().isPresent() || !diagnostic.values().isEmpty()) {
             lines.add("");
         }
-        lines.addAll(wrapped(diagnostic.detail()));
-        diagnostic.hint().ifPresent(hint -> wrapped(hint).forEach(line -> lines.add(paint.paint(Part.HINT, line))));
+        lines.addAll(wrap(diagnostic.detail()));
+        diagnostic.hint().ifPresent(hint -> wrap(hint).forEach(line -> lines.add(style.apply(Part.HINT, line))));
         return String.join("\n", lines) + "\n";
     }
 
     private String heading(Diagnostic diagnostic) {
         String summary = diagnostic.summary();
         return switch (diagnostic.severity()) {
-            case ERROR -> paint.paint(Part.ERROR_HEADING, "Error: " + summary);
-            case WARNING -> paint.paint(Part.WARNING_HEADING, "Warning: " + summary);
+            case ERROR -> style.apply(Part.ERROR_HEADING, "Error: " + summary);
+            case WARNING -> style.apply(Part.WARNING_HEADING, "Warning: " + summary);
         };
     }
 
-    private void snippet(SourceRange place, List<String> lines) {
-        String context = sources.context(place).map(block -> ", in " + block).orElse("");
-        String where = "  on " + place.file() + " line " + place.start().line() + context + ":";
-        lines.add(paint.paint(Part.PLACE, where));
-        sources.file(place.file()).ifPresent(source -> sourceLines(source, place, lines));
+    private void appendSnippet(SourceRange range, List<String> lines) {
+        String context = sources.context(range).map(block -> ", in " + block).orElse("");
+        String location = "  on " + range.file() + " line " + range.start().line() + context + ":";
+        lines.add(style.apply(Part.LOCATION, location));
+        sources.file(range.file()).ifPresent(source -> appendSourceLines(source, range, lines));
     }
 
-    private void sourceLines(SourceFile source, SourceRange place, List<String> lines) {
-        int first = Math.min(place.start().line(), source.lineCount());
-        int last = Math.min(place.end().line(), source.lineCount());
-        if (last > first && place.end().column() == 1) {
+    private void appendSourceLines(SourceFile source, SourceRange range, List<String> lines) {
+        int first = Math.min(range.start().line(), source.lineCount());
+        int last = Math.min(range.end().line(), source.lineCount());
+        if (last > first && range.end().column() == 1) {
             last--;
         }
-        for (int number = first; number <= Math.min(last, first + MOST_LINES - 1); number++) {
-            String label = "%4d: ".formatted(number);
-            if (source.line(number).length() > MAX_LINE_LENGTH) {
-                lines.add(paint.paint(Part.LINE_NUMBER, label) + excerpt(source.line(number), number, place));
+        for (int lineNumber = first; lineNumber <= Math.min(last, first + MAX_SNIPPET_LINES - 1); lineNumber++) {
+            String label = "%4d: ".formatted(lineNumber);
+            if (source.line(lineNumber).length() > MAX_LINE_LENGTH) {
+                lines.add(style.apply(Part.LINE_NUMBER, label) + excerpt(source.line(lineNumber), lineNumber, range));
                 continue;
             }
-            lines.add(paint.paint(Part.LINE_NUMBER, label) + source.line(number));
-            lines.add(" ".repeat(label.length()) + underline(source.line(number), number, place));
+            lines.add(style.apply(Part.LINE_NUMBER, label) + source.line(lineNumber));
+            lines.add(" ".repeat(label.length()) + underline(source.line(lineNumber), lineNumber, range));
         }
-        if (last >= first + MOST_LINES) {
+        if (last >= first + MAX_SNIPPET_LINES) {
             lines.add("      ...");
         }
     }
 
     /** Returns the part of an overlong line where the problem starts. */
-    private static String excerpt(String line, int number, SourceRange place) {
-        int start = number == place.start().line() ? charOf(line, place.start().column()) : 0;
+    private static String excerpt(String line, int lineNumber, SourceRange range) {
+        int start = lineNumber == range.start().line() ? charOffset(line, range.start().column()) : 0;
         int end = Math.min(line.length(), start + MAX_LINE_LENGTH);
         return (start > 0 ? "..." : "") + line.substring(start, end) + (end < line.length() ? "..." : "");
     }
@@ -103,27 +103,27 @@ public final class DiagnosticRenderer {
      * Returns the carets that underline the range. Preserves tabs and counts wide characters as two columns, so that
      * the carets line up with the source.
      */
-    private String underline(String line, int number, SourceRange place) {
-        int start = number == place.start().line()
-                ? charOf(line, place.start().column())
+    private String underline(String line, int lineNumber, SourceRange range) {
+        int start = lineNumber == range.start().line()
+                ? charOffset(line, range.start().column())
                 : line.length() - line.stripLeading().length();
-        int end = number == place.end().line() ? charOf(line, place.end().column()) : line.length();
+        int end = lineNumber == range.end().line() ? charOffset(line, range.end().column()) : line.length();
         StringBuilder margin = new StringBuilder();
-        for (char each : line.substring(0, start).toCharArray()) {
-            margin.append(each == '\t' ? "\t" : TerminalWidth.blanks(each));
+        for (char c : line.substring(0, start).toCharArray()) {
+            margin.append(c == '\t' ? "\t" : TerminalWidth.spacesFor(c));
         }
-        StringBuilder marks = new StringBuilder();
-        for (char each : line.substring(start, Math.max(start, end)).toCharArray()) {
-            marks.append(TerminalWidth.blanks(each).replace(' ', '^'));
+        StringBuilder carets = new StringBuilder();
+        for (char c : line.substring(start, Math.max(start, end)).toCharArray()) {
+            carets.append(TerminalWidth.spacesFor(c).replace(' ', '^'));
         }
-        return margin + paint.paint(Part.UNDERLINE, marks.isEmpty() ? "^" : marks.toString());
+        return margin + style.apply(Part.UNDERLINE, carets.isEmpty() ? "^" : carets.toString());
     }
 
-    private static int charOf(String line, int column) {
-        return GraphemeColumns.of(line).charOf(column);
+    private static int charOffset(String line, int column) {
+        return GraphemeColumns.of(line).charOffset(column);
     }
 
-    private List<String> wrapped(String text) {
+    private List<String> wrap(String text) {
         List<String> lines = new ArrayList<>();
         for (String paragraph : text.split("\n", -1)) {
             StringBuilder line = new StringBuilder();

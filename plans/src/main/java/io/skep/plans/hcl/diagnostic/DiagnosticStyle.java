@@ -10,7 +10,7 @@ public interface DiagnosticStyle {
     enum Part {
         ERROR_HEADING,
         WARNING_HEADING,
-        PLACE,
+        LOCATION,
         LINE_NUMBER,
         UNDERLINE,
         VALUE,
@@ -21,5 +21,5 @@ public interface DiagnosticStyle {
     DiagnosticStyle PLAIN = (part, text) -> text;
 
     /** Returns the text with the terminal control sequences for the given part. */
-    String paint(Part part, String text);
+    String apply(Part part, String text);
 }

@@ -11,10 +11,10 @@ import java.util.List;
  * every parser and evaluator, which add to it and continue as far as they can. Not thread-safe.
  */
 public final class Diagnostics implements Iterable<Diagnostic> {
-    private final List<Diagnostic> found = new ArrayList<>();
+    private final List<Diagnostic> collected = new ArrayList<>();
 
     public void add(Diagnostic diagnostic) {
-        found.add(diagnostic);
+        collected.add(diagnostic);
     }
 
     /** Adds an error at a source range. */
@@ -24,14 +24,14 @@ public final class Diagnostics implements Iterable<Diagnostic> {
 
     /** Adds all diagnostics of another collector. */
     public void addAll(Diagnostics others) {
-        found.addAll(others.found);
+        collected.addAll(others.collected);
     }
 
     /** Adds all diagnostics of another collector, sorted by their position in the file. */
-    public void addInOrderOfPlaces(Diagnostics others) {
-        others.found.stream()
-                .sorted((one, other) -> startOf(one).compareTo(startOf(other)))
-                .forEach(found::add);
+    public void addInSourceOrder(Diagnostics others) {
+        others.collected.stream()
+                .sorted((left, right) -> startOf(left).compareTo(startOf(right)))
+                .forEach(collected::add);
     }
 
     private static SourcePosition startOf(Diagnostic diagnostic) {
@@ -40,16 +40,16 @@ public final class Diagnostics implements Iterable<Diagnostic> {
 
     /** Returns whether at least one diagnostic is an error rather than a warning. */
     public boolean hasErrors() {
-        return !found.isEmpty() && found.stream().anyMatch(each -> each.severity() == Severity.ERROR);
+        return !collected.isEmpty() && collected.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR);
     }
 
     public boolean isEmpty() {
-        return found.isEmpty();
+        return collected.isEmpty();
     }
 
     /** Returns a copy of the diagnostics collected so far, in the order they were added. */
     public List<Diagnostic> list() {
-        return List.copyOf(found);
+        return List.copyOf(collected);
     }
 
     @Override

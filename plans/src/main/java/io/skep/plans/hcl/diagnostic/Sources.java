@@ -27,8 +27,8 @@ public interface Sources {
             }
 
             @Override
-            public Optional<String> context(SourceRange place) {
-                return first.context(place).or(() -> other.context(place));
+            public Optional<String> context(SourceRange range) {
+                return first.context(range).or(() -> other.context(range));
             }
         };
     }
@@ -36,7 +36,7 @@ public interface Sources {
     /**
      * Returns the title of the block that encloses a range, such as {@code host "bravo"}, or empty at the top level.
      */
-    default Optional<String> context(SourceRange place) {
+    default Optional<String> context(SourceRange range) {
         return Optional.empty();
     }
 }

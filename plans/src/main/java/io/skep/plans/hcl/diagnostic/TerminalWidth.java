@@ -7,21 +7,21 @@ package io.skep.plans.hcl.diagnostic;
 final class TerminalWidth {
     private TerminalWidth() {}
 
-    static String blanks(char each) {
-        return switch (Character.getType(each)) {
+    static String spacesFor(char c) {
+        return switch (Character.getType(c)) {
             case Character.NON_SPACING_MARK, Character.ENCLOSING_MARK, Character.FORMAT -> "";
-            default -> isWide(each) ? "  " : " ";
+            default -> isWide(c) ? "  " : " ";
         };
     }
 
     /** Returns whether the character is East Asian or full-width, approximating Unicode's East Asian Width property. */
-    private static boolean isWide(char each) {
-        return (each >= 0x1100 && each <= 0x115F)
-                || (each >= 0x2E80 && each <= 0xA4CF)
-                || (each >= 0xAC00 && each <= 0xD7A3)
-                || (each >= 0xF900 && each <= 0xFAFF)
-                || (each >= 0xFE30 && each <= 0xFE4F)
-                || (each >= 0xFF00 && each <= 0xFF60)
-                || (each >= 0xFFE0 && each <= 0xFFE6);
+    private static boolean isWide(char c) {
+        return (c >= 0x1100 && c <= 0x115F)
+                || (c >= 0x2E80 && c <= 0xA4CF)
+                || (c >= 0xAC00 && c <= 0xD7A3)
+                || (c >= 0xF900 && c <= 0xFAFF)
+                || (c >= 0xFE30 && c <= 0xFE4F)
+                || (c >= 0xFF00 && c <= 0xFF60)
+                || (c >= 0xFFE0 && c <= 0xFFE6);
     }
 }

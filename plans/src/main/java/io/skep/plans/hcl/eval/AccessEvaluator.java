@@ -2,7 +2,7 @@ package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.eval.StrictEvaluation.Look;
+import io.skep.plans.hcl.eval.StrictEvaluation.Depth;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.GetAttribute;
 import io.skep.plans.hcl.syntax.GetIndex;
@@ -22,94 +22,94 @@ import java.util.Optional;
 final class AccessEvaluator {
 
     private final Evaluator evaluator;
-    private final StrictEvaluation strictly;
+    private final StrictEvaluation strict;
 
-    AccessEvaluator(Evaluator evaluator, StrictEvaluation strictly) {
+    AccessEvaluator(Evaluator evaluator, StrictEvaluation strict) {
         this.evaluator = evaluator;
-        this.strictly = strictly;
+        this.strict = strict;
     }
 
-    Value variable(Variable variable, Scope scope) {
-        return switch (root(variable.name(), variable.range(), scope)) {
+    Value evaluateVariable(Variable variable, Scope scope) {
+        return switch (resolveRoot(variable.name(), variable.range(), scope)) {
             case Root.Plain(Value value) -> value;
             case Root.Group group -> group.whole();
         };
     }
 
-    Value splatItem(SplatItem item, Scope scope) {
-        return switch (root(ExpressionPrinter.SPLAT_ITEM, item.range(), scope)) {
+    Value evaluateSplatItem(SplatItem item, Scope scope) {
+        return switch (resolveRoot(ExpressionPrinter.SPLAT_ITEM, item.range(), scope)) {
             case Root.Plain(Value value) -> value;
             case Root.Group group -> group.whole();
         };
     }
 
-    Value attribute(GetAttribute get, Scope scope) {
-        if (get.source() instanceof Variable(String name, SourceRange range)
-                && root(name, range, scope) instanceof Root.Group group) {
-            return member(group, get, scope, Optional.empty());
+    Value evaluateAttribute(GetAttribute access, Scope scope) {
+        if (access.source() instanceof Variable(String name, SourceRange range)
+                && resolveRoot(name, range, scope) instanceof Root.Group group) {
+            return resolveMember(group, access, scope, Optional.empty());
         }
-        Value source = source(get.source(), scope, new Text(get.name()));
-        if (source instanceof Entries entries && entries.entries().containsKey(get.name())) {
-            return entries.get(get.name());
+        Value source = evaluateSource(access.source(), scope, new Text(access.name()));
+        if (source instanceof Entries entries && entries.entries().containsKey(access.name())) {
+            return entries.get(access.name());
         }
-        return strictly.apply(
-                get,
-                List.of(get.source()),
+        return strict.apply(
+                access,
+                List.of(access.source()),
                 scope,
                 List.of(source),
-                Look.TOP,
-                operands -> attribute(operands.getFirst(), get, scope));
+                Depth.SHALLOW,
+                operands -> evaluateAttribute(operands.getFirst(), access, scope));
     }
 
-    Value index(GetIndex get, Scope scope) {
-        Value key = evaluator.value(get.key(), scope);
-        Value source = source(get.source(), scope, key);
-        return strictly.apply(
-                get,
-                List.of(get.source(), get.key()),
+    Value evaluateIndex(GetIndex access, Scope scope) {
+        Value key = evaluator.evaluateOrThrow(access.key(), scope);
+        Value source = evaluateSource(access.source(), scope, key);
+        return strict.apply(
+                access,
+                List.of(access.source(), access.key()),
                 scope,
                 List.of(source, key),
-                Look.TOP,
+                Depth.SHALLOW,
                 operands -> Indexing.element(operands.get(0), operands.get(1)));
     }
 
     /** Evaluates the source of an attribute or index access. A group member is passed the key that will be read. */
-    private Value source(Expression source, Scope scope, Value element) {
-        if (source instanceof GetAttribute get
-                && get.source() instanceof Variable(String name, SourceRange range)
-                && root(name, range, scope) instanceof Root.Group group) {
-            return member(group, get, scope, Optional.of(element));
+    private Value evaluateSource(Expression source, Scope scope, Value element) {
+        if (source instanceof GetAttribute access
+                && access.source() instanceof Variable(String name, SourceRange range)
+                && resolveRoot(name, range, scope) instanceof Root.Group group) {
+            return resolveMember(group, access, scope, Optional.of(element));
         }
-        return evaluator.value(source, scope);
+        return evaluator.evaluateOrThrow(source, scope);
     }
 
-    private static Value member(Root.Group group, GetAttribute get, Scope scope, Optional<Value> element) {
-        return group.member(get.name(), element).orElseThrow(() -> missingMember(group, get.name(), get, scope));
+    private static Value resolveMember(Root.Group group, GetAttribute access, Scope scope, Optional<Value> element) {
+        return group.member(access.name(), element).orElseThrow(() -> missingMember(group, access.name(), access, scope));
     }
 
-    private static Value attribute(Value source, GetAttribute get, Scope scope) {
+    private static Value evaluateAttribute(Value source, GetAttribute access, Scope scope) {
         if (source instanceof Entries entries) {
-            if (entries.entries().containsKey(get.name())) {
-                return entries.get(get.name());
+            if (entries.entries().containsKey(access.name())) {
+                return entries.get(access.name());
             }
             Diagnostic diagnostic = Diagnostic.error(
                     "Unsupported attribute",
-                    "This object does not have an attribute named \"" + get.name() + "\".",
-                    get.nameRange());
+                    "This object does not have an attribute named \"" + access.name() + "\".",
+                    access.nameRange());
             throw EvaluationFailures.of(
-                    NameSuggester.hint(get.name(), entries.entries().keySet())
+                    NameSuggester.hint(access.name(), entries.entries().keySet())
                             .map(diagnostic::withHint)
                             .orElse(diagnostic),
-                    get,
+                    access,
                     scope);
         }
-        OperandException problem = Indexing.noAttributes(source, get.name());
-        Diagnostic diagnostic = Diagnostic.error(problem.summary(), problem.detail(), get.nameRange());
-        String hint = problem.hint();
-        throw EvaluationFailures.of(hint == null ? diagnostic : diagnostic.withHint(hint), get, scope);
+        OperandException error = Indexing.unsupportedAttribute(source, access.name());
+        Diagnostic diagnostic = Diagnostic.error(error.summary(), error.detail(), access.nameRange());
+        String hint = error.hint();
+        throw EvaluationFailures.of(hint == null ? diagnostic : diagnostic.withHint(hint), access, scope);
     }
 
-    static Root root(String name, SourceRange range, Scope scope) {
+    static Root resolveRoot(String name, SourceRange range, Scope scope) {
         return scope.find(name).orElseThrow(() -> unknownName(name, range, scope));
     }
 
@@ -120,7 +120,7 @@ final class AccessEvaluator {
     }
 
     static EvaluationFailure missingMember(Root.Group group, String name, Expression node, Scope scope) {
-        SourceRange range = node instanceof GetAttribute get ? get.nameRange() : node.range();
+        SourceRange range = node instanceof GetAttribute access ? access.nameRange() : node.range();
         Diagnostic diagnostic = Diagnostic.error("Unknown " + group.noun(), group.missing(name), range);
         return EvaluationFailures.of(
                 NameSuggester.hint(name, group.members()).map(diagnostic::withHint).orElse(diagnostic), node, scope);

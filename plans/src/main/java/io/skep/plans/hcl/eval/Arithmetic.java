@@ -17,99 +17,99 @@ import java.math.RoundingMode;
 final class Arithmetic {
 
     /** The precision of a non-terminating quotient. */
-    private static final MathContext QUOTIENT = new MathContext(100, RoundingMode.HALF_EVEN);
+    private static final MathContext QUOTIENT_PRECISION = new MathContext(100, RoundingMode.HALF_EVEN);
 
     /** The leading digits of a result that are unaffected by the rounding error of a quotient. */
-    private static final MathContext RELIABLE = new MathContext(85, RoundingMode.HALF_EVEN);
+    private static final MathContext RELIABLE_PRECISION = new MathContext(85, RoundingMode.HALF_EVEN);
 
     /** A result is treated as exact if its reliable digits, without trailing zeros, number at most this many. */
-    private static final int EXACT_DIGITS = 70;
+    private static final int MAX_EXACT_DIGITS = 70;
 
     private Arithmetic() {}
 
-    static Value unary(UnaryOperator operator, Value operand) {
+    static Value applyUnary(UnaryOperator operator, Value operand) {
         return switch (operator) {
-            case NEGATE -> new Numeric(number(operator.symbol(), operand, 0).negate());
-            case NOT -> new Bool(!truth(operator.symbol(), operand));
+            case NEGATE -> new Numeric(requireNumber(operator.symbol(), operand, 0).negate());
+            case NOT -> new Bool(!requireBool(operator.symbol(), operand));
         };
     }
 
-    static Value binary(BinaryOperator operator, Value left, Value right) {
+    static Value applyBinary(BinaryOperator operator, Value left, Value right) {
         return switch (operator) {
             case EQUAL -> new Bool(left.equals(right));
             case NOT_EQUAL -> new Bool(!left.equals(right));
             case OR, AND -> throw new IllegalArgumentException(operator.symbol() + " is a short-circuit operator");
             case GREATER, GREATER_OR_EQUAL, LESS, LESS_OR_EQUAL, ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO ->
-                numeric(operator, number(operator.symbol(), left, 0), number(operator.symbol(), right, 1));
+                applyNumeric(operator, requireNumber(operator.symbol(), left, 0), requireNumber(operator.symbol(), right, 1));
         };
     }
 
-    private static Value numeric(BinaryOperator operator, BigDecimal left, BigDecimal right) {
+    private static Value applyNumeric(BinaryOperator operator, BigDecimal left, BigDecimal right) {
         return switch (operator) {
             case GREATER -> new Bool(left.compareTo(right) > 0);
             case GREATER_OR_EQUAL -> new Bool(left.compareTo(right) >= 0);
             case LESS -> new Bool(left.compareTo(right) < 0);
             case LESS_OR_EQUAL -> new Bool(left.compareTo(right) <= 0);
-            case ADD -> fitting(corrected(left.add(right), left, right));
-            case SUBTRACT -> fitting(corrected(left.subtract(right), left, right));
-            case MULTIPLY -> fitting(corrected(left.multiply(right), left, right));
-            case DIVIDE -> fitting(corrected(left.divide(divisor(right), context(left, right)), left, right));
-            case MODULO -> fitting(left.remainder(divisor(right)));
+            case ADD -> requireWithinLimit(correctRounding(left.add(right), left, right));
+            case SUBTRACT -> requireWithinLimit(correctRounding(left.subtract(right), left, right));
+            case MULTIPLY -> requireWithinLimit(correctRounding(left.multiply(right), left, right));
+            case DIVIDE -> requireWithinLimit(correctRounding(left.divide(requireNonZero(right), divisionContext(left, right)), left, right));
+            case MODULO -> requireWithinLimit(left.remainder(requireNonZero(right)));
             case OR, AND, EQUAL, NOT_EQUAL -> throw new IllegalArgumentException(operator.symbol() + " is not numeric");
         };
     }
 
     /** Removes the error that a rounded quotient leaves in a result, so that {@code 2 / 3 * 3} is 2. */
-    private static BigDecimal corrected(BigDecimal result, BigDecimal left, BigDecimal right) {
+    private static BigDecimal correctRounding(BigDecimal result, BigDecimal left, BigDecimal right) {
         if (!isRounded(left) && !isRounded(right)) {
             return result;
         }
-        BigDecimal reliable = result.round(RELIABLE).stripTrailingZeros();
-        return reliable.precision() <= EXACT_DIGITS ? reliable : result;
+        BigDecimal reliable = result.round(RELIABLE_PRECISION).stripTrailingZeros();
+        return reliable.precision() <= MAX_EXACT_DIGITS ? reliable : result;
     }
 
     private static boolean isRounded(BigDecimal number) {
-        return number.scale() > 0 && number.precision() > RELIABLE.getPrecision();
+        return number.scale() > 0 && number.precision() > RELIABLE_PRECISION.getPrecision();
     }
 
-    private static MathContext context(BigDecimal left, BigDecimal right) {
+    private static MathContext divisionContext(BigDecimal left, BigDecimal right) {
         int digits = left.precision() + right.precision();
-        return digits <= QUOTIENT.getPrecision() ? QUOTIENT : new MathContext(digits, RoundingMode.HALF_EVEN);
+        return digits <= QUOTIENT_PRECISION.getPrecision() ? QUOTIENT_PRECISION : new MathContext(digits, RoundingMode.HALF_EVEN);
     }
 
-    private static BigDecimal divisor(BigDecimal right) {
+    private static BigDecimal requireNonZero(BigDecimal right) {
         if (right.signum() == 0) {
-            throw OperandException.at(1, "Division by zero", "A number cannot be divided by zero.");
+            throw OperandException.forOperand(1, "Division by zero", "A number cannot be divided by zero.");
         }
         return right;
     }
 
-    private static Numeric fitting(BigDecimal number) {
-        if (!Conversions.fits(number)) {
-            throw OperandException.of("Number too large", "A number can have at most " + Conversions.LARGEST_NUMBER + " digits.");
+    private static Numeric requireWithinLimit(BigDecimal number) {
+        if (!Conversions.isWithinLimit(number)) {
+            throw OperandException.of("Number too large", "A number can have at most " + Conversions.MAX_DIGITS + " digits.");
         }
         return new Numeric(number);
     }
 
-    private static BigDecimal number(String symbol, Value value, int operand) {
+    private static BigDecimal requireNumber(String symbol, Value value, int operand) {
         return Conversions.toNumber(value)
-                .orElseThrow(() -> unsuitable(symbol, value, operand, "a number"))
+                .orElseThrow(() -> invalidOperand(symbol, value, operand, "a number"))
                 .number();
     }
 
-    private static boolean truth(String symbol, Value value) {
+    private static boolean requireBool(String symbol, Value value) {
         return Conversions.toBool(value)
-                .orElseThrow(() -> unsuitable(symbol, value, 0, "true or false"))
+                .orElseThrow(() -> invalidOperand(symbol, value, 0, "true or false"))
                 .truth();
     }
 
-    private static OperandException unsuitable(String symbol, Value value, int operand, String wanted) {
-        String found = value instanceof Nothing
+    private static OperandException invalidOperand(String symbol, Value value, int operand, String expected) {
+        String actual = value instanceof Nothing
                 ? "null"
-                : ValuePrinter.kind(value) + (value instanceof Value.Text ? " that cannot be converted to " + wanted : "");
-        return OperandException.at(
+                : ValuePrinter.describeType(value) + (value instanceof Value.Text ? " that cannot be converted to " + expected : "");
+        return OperandException.forOperand(
                 operand,
                 "Invalid operand",
-                "The " + symbol + " operator requires " + wanted + ", but the operand is " + found + ".");
+                "The " + symbol + " operator requires " + expected + ", but the operand is " + actual + ".");
     }
 }

@@ -1,7 +1,7 @@
 package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.eval.StrictEvaluation.Look;
+import io.skep.plans.hcl.eval.StrictEvaluation.Depth;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.FunctionCall;
 import io.skep.plans.text.eval.Root;
@@ -27,133 +27,133 @@ import java.util.function.BiFunction;
  */
 final class CallEvaluator {
 
-    private static final String BUILT_IN = "core::";
+    private static final String CORE_PREFIX = "core::";
 
-    private static final String CHANGES =
+    private static final String NONDETERMINISTIC =
             "It returns a different result on every call, so no two plans would be the same.";
 
     /** Terraform functions that skep deliberately does not support, each with a suggested alternative. */
-    private static final Map<String, String> LEFT_OUT = Map.of(
-            "timestamp", CHANGES + " Use plantimestamp(), whose result is stored in a saved plan.",
-            "uuid", CHANGES + " Use uuidv5(\"dns\", name) to derive an ID from a name.",
-            "bcrypt", CHANGES + " Pass the precomputed hash as a sensitive variable.",
+    private static final Map<String, String> UNSUPPORTED_FUNCTIONS = Map.of(
+            "timestamp", NONDETERMINISTIC + " Use plantimestamp(), whose result is stored in a saved plan.",
+            "uuid", NONDETERMINISTIC + " Use uuidv5(\"dns\", name) to derive an ID from a name.",
+            "bcrypt", NONDETERMINISTIC + " Pass the precomputed hash as a sensitive variable.",
             "rsadecrypt", "Pass the decrypted value as a sensitive variable.",
             "ephemeralasnull", "skep has no ephemeral values, because it never stores sensitive values.");
 
     private final Evaluator evaluator;
-    private final StrictEvaluation strictly;
-    private final Map<String, BiFunction<FunctionCall, Scope, Value>> special;
+    private final StrictEvaluation strict;
+    private final Map<String, BiFunction<FunctionCall, Scope, Value>> specialForms;
 
-    CallEvaluator(Evaluator evaluator, StrictEvaluation strictly, boolean again) {
+    CallEvaluator(Evaluator evaluator, StrictEvaluation strict, boolean reevaluating) {
         this.evaluator = evaluator;
-        this.strictly = strictly;
-        TryAndCan attempts = new TryAndCan(evaluator, strictly);
-        SensitiveCalls secrets = new SensitiveCalls(evaluator, strictly, again);
-        TemplateCalls templates = new TemplateCalls(evaluator, strictly);
-        ExternalCalls outside = new ExternalCalls(evaluator, strictly);
-        this.special = Map.of(
-                "environment", outside::environment,
-                "program", outside::program,
-                "try", attempts::attempt,
-                "can", attempts::can,
-                "sensitive", secrets::sensitive,
-                "nonsensitive", secrets::open,
-                "issensitive", secrets::isSensitive,
-                "templatefile", templates::file,
-                "templatestring", templates::string);
+        this.strict = strict;
+        TryAndCan tryAndCan = new TryAndCan(evaluator, strict);
+        SensitiveCalls sensitiveCalls = new SensitiveCalls(evaluator, strict, reevaluating);
+        TemplateCalls templates = new TemplateCalls(evaluator, strict);
+        ExternalCalls externalCalls = new ExternalCalls(evaluator, strict);
+        this.specialForms = Map.of(
+                "environment", externalCalls::environment,
+                "program", externalCalls::program,
+                "try", tryAndCan::evaluateTry,
+                "can", tryAndCan::evaluateCan,
+                "sensitive", sensitiveCalls::sensitive,
+                "nonsensitive", sensitiveCalls::nonsensitive,
+                "issensitive", sensitiveCalls::isSensitive,
+                "templatefile", templates::templateFile,
+                "templatestring", templates::templateString);
     }
 
-    Value value(FunctionCall call, Scope scope) {
-        String name = name(call);
-        BiFunction<FunctionCall, Scope, Value> own = special.get(name);
-        return own == null ? ordinary(call, name, scope) : own.apply(call, scope);
+    Value evaluate(FunctionCall call, Scope scope) {
+        String name = unqualifiedName(call);
+        BiFunction<FunctionCall, Scope, Value> specialForm = specialForms.get(name);
+        return specialForm == null ? evaluateOrdinary(call, name, scope) : specialForm.apply(call, scope);
     }
 
     /** Returns the names of all callable functions. */
     SortedSet<String> names() {
         TreeSet<String> names = new TreeSet<>(evaluator.functions().names());
-        names.addAll(special.keySet());
+        names.addAll(specialForms.keySet());
         return names;
     }
 
     /** Returns the name of the called function without the {@code core::} prefix. */
-    static String name(FunctionCall call) {
-        return call.name().startsWith(BUILT_IN) ? call.name().substring(BUILT_IN.length()) : call.name();
+    static String unqualifiedName(FunctionCall call) {
+        return call.name().startsWith(CORE_PREFIX) ? call.name().substring(CORE_PREFIX.length()) : call.name();
     }
 
-    private Value ordinary(FunctionCall call, String name, Scope scope) {
+    private Value evaluateOrdinary(FunctionCall call, String name, Scope scope) {
         if (Functions.readsOutside(name)
-                && scope.find(ExpressionPrinter.of(call)).orElse(null) instanceof Root.Plain(Value remembered)) {
-            return remembered;
+                && scope.find(ExpressionPrinter.print(call)).orElse(null) instanceof Root.Plain(Value capturedResult)) {
+            return capturedResult;
         }
-        Function function = evaluator.functions().find(name).orElseThrow(() -> unknown(call));
-        List<Value> arguments = arguments(call, scope);
+        Function function = evaluator.functions().find(name).orElseThrow(() -> unknownFunction(call));
+        List<Value> arguments = evaluateArguments(call, scope);
         boolean expands = call.expandFinal() && !arguments.isEmpty();
         if (expands) {
             Value last = arguments.getLast();
-            if (OpaqueValues.isLater(last)) {
-                return strictly.later(call, scope, arguments);
+            if (OpaqueValues.isUnknown(last)) {
+                return strict.defer(call, scope, arguments);
             }
             arguments.removeLast();
-            arguments.addAll(expanded(last, call, scope));
+            arguments.addAll(expandFinalArgument(last, call, scope));
         }
-        Look look = function.looksDeep(arguments) ? Look.DEEP : Look.TOP;
-        return strictly.apply(call, call.arguments(), scope, arguments, look, function::call);
+        Depth depth = function.looksDeep(arguments) ? Depth.DEEP : Depth.SHALLOW;
+        return strict.apply(call, call.arguments(), scope, arguments, depth, function::call);
     }
 
-    private List<Value> arguments(FunctionCall call, Scope scope) {
+    private List<Value> evaluateArguments(FunctionCall call, Scope scope) {
         List<Value> values = new ArrayList<>();
         List<EvaluationFailure> failures = new ArrayList<>();
         for (Expression argument : call.arguments()) {
             try {
-                values.add(evaluator.value(argument, scope));
+                values.add(evaluator.evaluateOrThrow(argument, scope));
             } catch (EvaluationFailure failure) {
                 failures.add(failure);
             }
         }
         if (!failures.isEmpty()) {
-            throw EvaluationFailures.together(failures);
+            throw EvaluationFailures.combine(failures);
         }
         return values;
     }
 
-    private List<Value> expanded(Value last, FunctionCall call, Scope scope) {
-        Expression place = call.arguments().getLast();
+    private List<Value> expandFinalArgument(Value last, FunctionCall call, Scope scope) {
+        Expression argument = call.arguments().getLast();
         if (last instanceof Secret) {
-            return Iteration.over(evaluator, last, place, scope).stream()
+            return Iteration.over(evaluator, last, argument, scope).stream()
                     .map(Iteration::value)
                     .toList();
         }
         return Conversions.toList(last)
                 .orElseThrow(() -> EvaluationFailures.of(
                         "Invalid expanding argument",
-                        "The argument before \"...\" must be a list or set, but it is " + ValuePrinter.kind(last) + ".",
-                        place.range(),
-                        place,
+                        "The argument before \"...\" must be a list or set, but it is " + ValuePrinter.describeType(last) + ".",
+                        argument.range(),
+                        argument,
                         scope));
     }
 
-    private EvaluationFailure unknown(FunctionCall call) {
-        String name = name(call);
-        String leftOut = LEFT_OUT.get(name);
+    private EvaluationFailure unknownFunction(FunctionCall call) {
+        String name = unqualifiedName(call);
+        String advice = UNSUPPORTED_FUNCTIONS.get(name);
         Diagnostic diagnostic = Diagnostic.error(
                 "Call to unknown function",
-                leftOut == null
+                advice == null
                         ? "There is no function named \"" + name + "\"."
-                        : "The function \"" + name + "\" is intentionally not supported. " + leftOut,
+                        : "The function \"" + name + "\" is intentionally not supported. " + advice,
                 call.nameRange());
         return new EvaluationFailure(List.of(
-                leftOut != null
+                advice != null
                         ? diagnostic
                         : NameSuggester.hint(name, names()).map(diagnostic::withHint).orElse(diagnostic)));
     }
 
     /** Rejects a call that has a different number of arguments or that expands its last argument. */
-    static void count(FunctionCall call, int wanted) {
-        if (call.arguments().size() != wanted || call.expandFinal()) {
-            throw EvaluationFailures.plain(
+    static void requireArgumentCount(FunctionCall call, int expected) {
+        if (call.arguments().size() != expected || call.expandFinal()) {
+            throw EvaluationFailures.withoutValues(
                     "Wrong number of function arguments",
-                    "The function \"" + call.name() + "\" takes " + (wanted == 1 ? "1 argument" : wanted + " arguments") + ", but the call has " + call.arguments().size() + (call.expandFinal() ? " and expands the last one with \"...\"." : "."),
+                    "The function \"" + call.name() + "\" takes " + (expected == 1 ? "1 argument" : expected + " arguments") + ", but the call has " + call.arguments().size() + (call.expandFinal() ? " and expands the last one with \"...\"." : "."),
                     call.range());
         }
     }

@@ -29,19 +29,19 @@ final class Captures {
 
     private final Evaluator evaluator;
     private final Scope scope;
-    private final Branch captured = new Branch();
+    private final CaptureTree captured = new CaptureTree();
 
     private Captures(Evaluator evaluator, Scope scope) {
         this.evaluator = evaluator;
         this.scope = scope;
     }
 
-    static Source source(Evaluator evaluator, Expression node, Scope scope) {
+    static Source captureSource(Evaluator evaluator, Expression node, Scope scope) {
         Captures captures = new Captures(evaluator, scope);
-        ReferenceFinder found = ReferenceFinder.walked(node);
-        found.references().forEach(captures::capture);
-        found.readingCalls().forEach(captures::capture);
-        return new Source(ExpressionPrinter.of(node), captures.captured.entries());
+        ReferenceFinder finder = ReferenceFinder.scan(node);
+        finder.references().forEach(captures::capture);
+        finder.fileReadingCalls().forEach(captures::capture);
+        return new Source(ExpressionPrinter.print(node), captures.captured.toEntries());
     }
 
     /**
@@ -50,13 +50,13 @@ final class Captures {
      */
     private void capture(FunctionCall call) {
         try {
-            boolean open = call.arguments().stream()
-                    .map(argument -> evaluator.value(argument, scope))
-                    .noneMatch(argument -> OpaqueValues.hasLater(argument) || OpaqueValues.hasSecret(argument));
-            if (open) {
-                captured.leaf(ExpressionPrinter.of(call), evaluator.value(call, scope));
+            boolean isPlain = call.arguments().stream()
+                    .map(argument -> evaluator.evaluateOrThrow(argument, scope))
+                    .noneMatch(argument -> OpaqueValues.containsUnknown(argument) || OpaqueValues.containsSecret(argument));
+            if (isPlain) {
+                captured.putLeaf(ExpressionPrinter.print(call), evaluator.evaluateOrThrow(call, scope));
             } else {
-                call.arguments().forEach(argument -> ReferenceFinder.in(argument).forEach(this::capture));
+                call.arguments().forEach(argument -> ReferenceFinder.findAll(argument).forEach(this::capture));
             }
         } catch (EvaluationFailure _) {
             // Nothing to capture: the call is inside try or can, or in a branch that is not taken, and will be again on
@@ -66,25 +66,25 @@ final class Captures {
 
     private void capture(Reference reference) {
         try {
-            captureOrFail(reference);
+            captureOrThrow(reference);
         } catch (EvaluationFailure failure) {
-            if (!reference.tried()) {
+            if (!reference.inTry()) {
                 throw failure;
             }
             // Capture nothing, so that the try or can call fails in the same way on reevaluation.
         }
     }
 
-    private void captureOrFail(Reference reference) {
+    private void captureOrThrow(Reference reference) {
         Root root = scope.find(reference.root()).orElse(null);
         if (root == null) {
             throw AccessEvaluator.unknownName(reference.root(), reference.node().range(), scope);
         }
-        List<String> path = path(reference);
+        List<String> path = resolvePath(reference);
         switch (root) {
             case Root.Plain(Value value) -> put(captured, reference.root(), value, path);
-            case Root.Group group when path.isEmpty() -> captured.leaf(reference.root(), group.whole());
-            case Root.Group group -> member(group, reference, path);
+            case Root.Group group when path.isEmpty() -> captured.putLeaf(reference.root(), group.whole());
+            case Root.Group group -> captureMember(group, reference, path);
         }
     }
 
@@ -92,13 +92,13 @@ final class Captures {
      * Returns the keys that lead from the root name to the referenced part, up to the first computed key that is not a
      * known primitive.
      */
-    private List<String> path(Reference reference) {
+    private List<String> resolvePath(Reference reference) {
         List<String> keys = new ArrayList<>();
         for (ReferenceFinder.Step step : reference.path()) {
             Optional<String> key = switch (step) {
                 case ReferenceFinder.Step.Name(String name) -> Optional.of(name);
-                case ReferenceFinder.Step.Key(Expression computed) ->
-                    Conversions.toText(evaluator.value(computed, scope)).map(Value.Text::text);
+                case ReferenceFinder.Step.Key(Expression keyExpression) ->
+                    Conversions.toText(evaluator.evaluateOrThrow(keyExpression, scope)).map(Value.Text::text);
             };
             if (key.isEmpty()) {
                 break;
@@ -108,56 +108,56 @@ final class Captures {
         return keys;
     }
 
-    private void member(Root.Group group, Reference reference, List<String> path) {
+    private void captureMember(Root.Group group, Reference reference, List<String> path) {
         String name = path.getFirst();
         Optional<Value> element = path.size() > 1 ? Optional.of(Values.text(path.get(1))) : Optional.empty();
         Value value = group.member(name, element)
                 .orElseThrow(() -> AccessEvaluator.missingMember(group, name, reference.node(), scope));
-        Optional<Root.Definition> definition = reference.hidden() ? group.definition(name) : Optional.empty();
-        Branch branch = captured.branch(reference.root());
+        Optional<Root.Definition> definition = reference.inSensitive() ? group.definition(name) : Optional.empty();
+        CaptureTree tree = captured.subtree(reference.root());
         if (definition.isPresent() && !(value instanceof Secret)) {
-            Source source = hiddenSource(definition.get());
-            branch.leaf(name, new Secret(value, source));
+            Source source = sensitiveSource(definition.get());
+            tree.putLeaf(name, new Secret(value, source));
         } else {
-            put(branch, name, value, path.subList(1, path.size()));
+            put(tree, name, value, path.subList(1, path.size()));
         }
     }
 
     /** Returns the source of a local value that becomes sensitive. Nothing in it may be captured in plain text. */
-    private Source hiddenSource(Root.Definition definition) {
+    private Source sensitiveSource(Root.Definition definition) {
         Captures inner = new Captures(evaluator, definition.scope());
-        for (Reference reference : ReferenceFinder.in(definition.expression())) {
-            inner.capture(new Reference(reference.root(), reference.path(), true, reference.tried(), reference.node()));
+        for (Reference reference : ReferenceFinder.findAll(definition.expression())) {
+            inner.capture(new Reference(reference.root(), reference.path(), true, reference.inTry(), reference.node()));
         }
-        return new Source(ExpressionPrinter.of(definition.expression()), inner.captured.entries());
+        return new Source(ExpressionPrinter.print(definition.expression()), inner.captured.toEntries());
     }
 
-    private static void put(Branch branch, String name, Value value, List<String> path) {
+    private static void put(CaptureTree tree, String name, Value value, List<String> path) {
         if (!path.isEmpty()
                 && value instanceof Entries entries
                 && entries.entries().containsKey(path.getFirst())) {
-            put(branch.branch(name), path.getFirst(), entries.get(path.getFirst()), path.subList(1, path.size()));
+            put(tree.subtree(name), path.getFirst(), entries.get(path.getFirst()), path.subList(1, path.size()));
         } else {
-            branch.leaf(name, value);
+            tree.putLeaf(name, value);
         }
     }
 
     /** A tree of captured values by name. A whole value takes precedence over captured parts of it. */
-    private static final class Branch {
+    private static final class CaptureTree {
         private final Map<String, Value> leaves = new TreeMap<>();
-        private final Map<String, Branch> branches = new TreeMap<>();
+        private final Map<String, CaptureTree> subtrees = new TreeMap<>();
 
-        void leaf(String name, Value value) {
+        void putLeaf(String name, Value value) {
             leaves.put(name, value);
         }
 
-        Branch branch(String name) {
-            return branches.computeIfAbsent(name, _ -> new Branch());
+        CaptureTree subtree(String name) {
+            return subtrees.computeIfAbsent(name, _ -> new CaptureTree());
         }
 
-        Entries entries() {
+        Entries toEntries() {
             TreeMap<String, Value> entries = new TreeMap<>();
-            branches.forEach((name, branch) -> entries.put(name, branch.entries()));
+            subtrees.forEach((name, tree) -> entries.put(name, tree.toEntries()));
             entries.putAll(leaves);
             return new Entries(entries);
         }

@@ -1,6 +1,6 @@
 package io.skep.plans.hcl.eval;
 
-import io.skep.plans.hcl.eval.ObjectBuilder.Twice;
+import io.skep.plans.hcl.eval.ObjectBuilder.DuplicateKeys;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.ForObject;
 import io.skep.plans.hcl.syntax.ForTuple;
@@ -27,141 +27,141 @@ import org.jspecify.annotations.Nullable;
 final class CollectionEvaluator {
 
     private final Evaluator evaluator;
-    private final StrictEvaluation strictly;
+    private final StrictEvaluation strict;
 
-    CollectionEvaluator(Evaluator evaluator, StrictEvaluation strictly) {
+    CollectionEvaluator(Evaluator evaluator, StrictEvaluation strict) {
         this.evaluator = evaluator;
-        this.strictly = strictly;
+        this.strict = strict;
     }
 
-    Value tuple(TupleConstructor tuple, Scope scope) {
+    Value evaluateTuple(TupleConstructor tuple, Scope scope) {
         List<EvaluationFailure> failures = new ArrayList<>();
         List<Value> items = new ArrayList<>();
         for (Expression item : tuple.items()) {
             try {
-                items.add(evaluator.value(item, scope));
+                items.add(evaluator.evaluateOrThrow(item, scope));
             } catch (EvaluationFailure failure) {
                 failures.add(failure);
             }
         }
         if (!failures.isEmpty()) {
-            throw EvaluationFailures.together(failures);
+            throw EvaluationFailures.combine(failures);
         }
-        return made(new Items(items), tuple);
+        return chargeBudget(new Items(items), tuple);
     }
 
-    Value object(ObjectConstructor object, Scope scope) {
+    Value evaluateObject(ObjectConstructor object, Scope scope) {
         List<EvaluationFailure> failures = new ArrayList<>();
-        ObjectBuilder built = new ObjectBuilder(object.distinct() ? Twice.REFUSED : Twice.LAST_COUNTS);
+        ObjectBuilder builder = new ObjectBuilder(object.requiresUniqueKeys() ? DuplicateKeys.REJECT : DuplicateKeys.LAST_WINS);
         for (ObjectEntry entry : object.entries()) {
             try {
-                Value key = evaluator.value(entry.key(), scope);
-                built.put(key, evaluator.value(entry.value(), scope), entry.key(), scope);
+                Value key = evaluator.evaluateOrThrow(entry.key(), scope);
+                builder.put(key, evaluator.evaluateOrThrow(entry.value(), scope), entry.key(), scope);
             } catch (EvaluationFailure failure) {
                 failures.add(failure);
             }
         }
         if (!failures.isEmpty()) {
-            throw EvaluationFailures.together(failures);
+            throw EvaluationFailures.combine(failures);
         }
-        return finished(object, scope, built.result(), built.keysLater(), built.keysSecret(), built.seen());
+        return finish(object, scope, builder.build(), builder.hasUnknownKey(), builder.hasSensitiveKey(), builder.keysAndValues());
     }
 
-    Value forTuple(ForTuple loop, Scope scope) {
-        Value collection = evaluator.value(loop.collection(), scope);
-        if (OpaqueValues.isLater(collection)) {
-            return strictly.later(loop, scope, List.of(collection));
+    Value evaluateForTuple(ForTuple loop, Scope scope) {
+        Value collection = evaluator.evaluateOrThrow(loop.collection(), scope);
+        if (OpaqueValues.isUnknown(collection)) {
+            return strict.defer(loop, scope, List.of(collection));
         }
         boolean secret = collection instanceof Secret;
         List<Value> items = new ArrayList<>();
-        for (Iteration turn : Iteration.over(evaluator, collection, loop.collection(), scope)) {
-            Scope inner = turn.scope(scope, loop.keyVariable(), loop.valueVariable());
-            Value wanted = condition(loop.condition(), inner);
-            secret |= wanted instanceof Secret;
-            if (holds(wanted)) {
-                items.add(evaluator.value(loop.value(), inner));
+        for (Iteration iteration : Iteration.over(evaluator, collection, loop.collection(), scope)) {
+            Scope loopScope = iteration.bodyScope(scope, loop.keyVariable(), loop.valueVariable());
+            Value include = evaluateCondition(loop.condition(), loopScope);
+            secret |= include instanceof Secret;
+            if (isTrue(include)) {
+                items.add(evaluator.evaluateOrThrow(loop.value(), loopScope));
             }
         }
-        return finished(loop, scope, new Items(items), false, secret, items);
+        return finish(loop, scope, new Items(items), false, secret, items);
     }
 
-    Value forObject(ForObject loop, Scope scope) {
-        Value collection = evaluator.value(loop.collection(), scope);
-        if (OpaqueValues.isLater(collection)) {
-            return strictly.later(loop, scope, List.of(collection));
+    Value evaluateForObject(ForObject loop, Scope scope) {
+        Value collection = evaluator.evaluateOrThrow(loop.collection(), scope);
+        if (OpaqueValues.isUnknown(collection)) {
+            return strict.defer(loop, scope, List.of(collection));
         }
         boolean secret = collection instanceof Secret;
-        ObjectBuilder built = new ObjectBuilder(Twice.REFUSED_UNLESS_GROUPED);
+        ObjectBuilder builder = new ObjectBuilder(DuplicateKeys.REJECT_UNLESS_GROUPED);
         TreeMap<String, List<Value>> groups = new TreeMap<>();
-        for (Iteration turn : Iteration.over(evaluator, collection, loop.collection(), scope)) {
-            Scope inner = turn.scope(scope, loop.keyVariable(), loop.valueVariable());
-            Value wanted = condition(loop.condition(), inner);
-            secret |= wanted instanceof Secret;
-            if (holds(wanted)) {
-                Value key = evaluator.value(loop.key(), inner);
-                Value value = evaluator.value(loop.value(), inner);
+        for (Iteration iteration : Iteration.over(evaluator, collection, loop.collection(), scope)) {
+            Scope loopScope = iteration.bodyScope(scope, loop.keyVariable(), loop.valueVariable());
+            Value include = evaluateCondition(loop.condition(), loopScope);
+            secret |= include instanceof Secret;
+            if (isTrue(include)) {
+                Value key = evaluator.evaluateOrThrow(loop.key(), loopScope);
+                Value value = evaluator.evaluateOrThrow(loop.value(), loopScope);
                 if (loop.grouping()) {
-                    value = built.grouped(key, value, groups);
+                    value = builder.addToGroup(key, value, groups);
                 }
-                built.put(key, value, loop.key(), inner);
+                builder.put(key, value, loop.key(), loopScope);
             }
         }
-        return finished(loop, scope, built.result(), built.keysLater(), secret || built.keysSecret(), built.seen());
+        return finish(loop, scope, builder.build(), builder.hasUnknownKey(), secret || builder.hasSensitiveKey(), builder.keysAndValues());
     }
 
-    Value splat(Expression node, Expression sourceExpression, Expression each, Scope scope) {
-        Value source = evaluator.value(sourceExpression, scope);
-        if (OpaqueValues.isLater(source)) {
-            return strictly.later(node, scope, List.of(source));
+    Value evaluateSplat(Expression node, Expression sourceExpression, Expression each, Scope scope) {
+        Value source = evaluator.evaluateOrThrow(sourceExpression, scope);
+        if (OpaqueValues.isUnknown(source)) {
+            return strict.defer(node, scope, List.of(source));
         }
-        Value shape = source instanceof Secret secret ? secret.inner() : source;
-        if (shape instanceof Nothing) {
-            return finished(node, scope, new Items(List.of()), false, source instanceof Secret, List.of());
+        Value unwrapped = source instanceof Secret secret ? secret.inner() : source;
+        if (unwrapped instanceof Nothing) {
+            return finish(node, scope, new Items(List.of()), false, source instanceof Secret, List.of());
         }
-        boolean single = !(shape instanceof Items || shape instanceof Unique);
-        List<Iteration> turns = single
+        boolean isSingleValue = !(unwrapped instanceof Items || unwrapped instanceof Unique);
+        List<Iteration> iterations = isSingleValue
                 ? List.of(new Iteration(Value.NOTHING, source))
                 : Iteration.over(evaluator, source, sourceExpression, scope);
         List<Value> items = new ArrayList<>();
-        for (Iteration turn : turns) {
-            items.add(evaluator.value(each, turn.scope(scope, null, ExpressionPrinter.SPLAT_ITEM)));
+        for (Iteration iteration : iterations) {
+            items.add(evaluator.evaluateOrThrow(each, iteration.bodyScope(scope, null, ExpressionPrinter.SPLAT_ITEM)));
         }
-        return finished(node, scope, new Items(items), false, source instanceof Secret && !single, items);
+        return finish(node, scope, new Items(items), false, source instanceof Secret && !isSingleValue, items);
     }
 
-    private Value finished(
-            Expression node, Scope scope, Value result, boolean later, boolean secret, List<Value> parts) {
-        made(result, node);
-        if (later || (secret && OpaqueValues.hasLater(result))) {
-            return strictly.later(node, scope, parts);
+    private Value finish(
+            Expression node, Scope scope, Value result, boolean unknown, boolean secret, List<Value> parts) {
+        chargeBudget(result, node);
+        if (unknown || (secret && OpaqueValues.containsUnknown(result))) {
+            return strict.defer(node, scope, parts);
         }
-        return secret ? strictly.secret(node, scope, result) : result;
+        return secret ? strict.wrapSensitive(node, scope, result) : result;
     }
 
-    private Value made(Value value, Expression node) {
-        evaluator.budget().made(value, node.range());
+    private Value chargeBudget(Value value, Expression node) {
+        evaluator.budget().chargeValue(value, node.range());
         return value;
     }
 
     /** Evaluates the condition of a for expression, which must be known. A sensitive result stays wrapped. */
-    private Value condition(@Nullable Expression condition, Scope scope) {
+    private Value evaluateCondition(@Nullable Expression condition, Scope scope) {
         if (condition == null) {
             return new Value.Bool(true);
         }
-        Value value = evaluator.value(condition, scope);
-        if (OpaqueValues.hasLater(value)) {
+        Value value = evaluator.evaluateOrThrow(condition, scope);
+        if (OpaqueValues.containsUnknown(value)) {
             throw EvaluationFailures.of(
                     "Condition known only after apply",
-                    "The elements of a collection must be known at plan time, but this condition depends on " + UnknownDescription.text(value) + ".",
+                    "The elements of a collection must be known at plan time, but this condition depends on " + UnknownDescription.describe(value) + ".",
                     condition.range(),
                     condition,
                     scope);
         }
-        OperatorEvaluator.truth(OpaqueValues.revealed(value), condition, scope);
+        OperatorEvaluator.requireBool(OpaqueValues.reveal(value), condition, scope);
         return value;
     }
 
-    private static boolean holds(Value condition) {
-        return Conversions.toBool(OpaqueValues.revealed(condition)).map(Value.Bool::truth).orElse(false);
+    private static boolean isTrue(Value condition) {
+        return Conversions.toBool(OpaqueValues.reveal(condition)).map(Value.Bool::truth).orElse(false);
     }
 }

@@ -11,58 +11,58 @@ import java.util.List;
 final class EvaluationBudget {
 
     /** Amounts to a few seconds of work. */
-    private static final long MOST_STEPS = 10_000_000;
+    private static final long MAX_STEPS = 10_000_000;
 
     /** The maximum number of elements in a list or object, including nested elements. */
-    private static final int MOST_PARTS = 1_000_000;
+    private static final int MAX_NESTED_ELEMENTS = 1_000_000;
 
-    private static final int LETTERS_PER_STEP = 8;
+    private static final int CHARS_PER_STEP = 8;
 
-    private long left = MOST_STEPS;
+    private long remainingSteps = MAX_STEPS;
 
-    void renew() {
-        left = MOST_STEPS;
+    void reset() {
+        remainingSteps = MAX_STEPS;
     }
 
     /** Charges one evaluation step. */
-    void step(SourceRange place) {
-        spend(1, place);
+    void chargeStep(SourceRange range) {
+        charge(1, range);
     }
 
     /** Charges for a newly created value in proportion to its size. */
-    void made(Value value, SourceRange place) {
+    void chargeValue(Value value, SourceRange range) {
         switch (value) {
-            case Value.Text(String text) -> spend(text.length() / LETTERS_PER_STEP, place);
+            case Value.Text(String text) -> charge(text.length() / CHARS_PER_STEP, range);
             case Value.Items _, Value.Entries _ -> {
-                int parts = parts(value, MOST_PARTS);
-                if (parts > MOST_PARTS) {
-                    throw EvaluationFailures.plain(
+                int count = countElements(value, MAX_NESTED_ELEMENTS);
+                if (count > MAX_NESTED_ELEMENTS) {
+                    throw EvaluationFailures.withoutValues(
                             "Collection too large",
-                            "A list or object can have at most " + MOST_PARTS + " elements, including nested elements.",
-                            place);
+                            "A list or object can have at most " + MAX_NESTED_ELEMENTS + " elements, including nested elements.",
+                            range);
                 }
-                spend(parts, place);
+                charge(count, range);
             }
-            case Value.Unique(var members) -> spend(members.size(), place);
-            case Value.Secret secret -> made(secret.inner(), place);
+            case Value.Unique(var members) -> charge(members.size(), range);
+            case Value.Secret secret -> chargeValue(secret.inner(), range);
             case Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _, Value.Masked _ -> {}
         }
     }
 
-    private void spend(long steps, SourceRange place) {
-        left -= steps;
-        if (left < 0) {
-            throw EvaluationFailures.plain(
+    private void charge(long steps, SourceRange range) {
+        remainingSteps -= steps;
+        if (remainingSteps < 0) {
+            throw EvaluationFailures.withoutValues(
                     "Expression too costly",
-                    "Evaluating this expression and the values it refers to takes more than " + MOST_STEPS + " steps.",
-                    place);
+                    "Evaluating this expression and the values it refers to takes more than " + MAX_STEPS + " steps.",
+                    range);
         }
     }
 
     /** Counts a value and its nested elements, stopping once the count exceeds the limit. */
-    private static int parts(Value value, int limit) {
-        int parts = 1;
-        Iterable<Value> inner = switch (value) {
+    private static int countElements(Value value, int limit) {
+        int count = 1;
+        Iterable<Value> children = switch (value) {
             case Value.Items(var items) -> items;
             case Value.Entries(var entries) -> entries.values();
             case Value.Secret secret -> List.of(secret.inner());
@@ -74,12 +74,12 @@ final class EvaluationBudget {
                     Value.Later _,
                     Value.Masked _ -> List.of();
         };
-        for (Value part : inner) {
-            parts += parts(part, limit - parts);
-            if (parts > limit) {
+        for (Value child : children) {
+            count += countElements(child, limit - count);
+            if (count > limit) {
                 break;
             }
         }
-        return parts;
+        return count;
     }
 }

@@ -24,7 +24,7 @@ public final class EvaluationFailure extends RuntimeException {
     }
 
     /** Creates a failure without diagnostics, for an error that was already reported. */
-    public static EvaluationFailure reported() {
+    public static EvaluationFailure alreadyReported() {
         return new EvaluationFailure(List.of());
     }
 

@@ -18,52 +18,52 @@ import java.util.Optional;
 /** Creates evaluation failures, optionally annotated with the values that the failed expression refers to. */
 final class EvaluationFailures {
 
-    private static final int MOST_VALUES = 6;
+    private static final int MAX_SHOWN_VALUES = 6;
 
     private EvaluationFailures() {}
 
-    static EvaluationFailure plain(String summary, String detail, SourceRange subject) {
+    static EvaluationFailure withoutValues(String summary, String detail, SourceRange subject) {
         return new EvaluationFailure(List.of(Diagnostic.error(summary, detail, subject)));
     }
 
     /** Creates a failure that shows the values the expression read from the scope. */
     static EvaluationFailure of(String summary, String detail, SourceRange subject, Expression node, Scope scope) {
         return new EvaluationFailure(
-                List.of(Diagnostic.error(summary, detail, subject).withValues(shown(node, scope))));
+                List.of(Diagnostic.error(summary, detail, subject).withValues(referencedValues(node, scope))));
     }
 
     static EvaluationFailure of(Diagnostic diagnostic, Expression node, Scope scope) {
-        return new EvaluationFailure(List.of(diagnostic.withValues(shown(node, scope))));
+        return new EvaluationFailure(List.of(diagnostic.withValues(referencedValues(node, scope))));
     }
 
     /** Combines the diagnostics of several failures into one failure. */
-    static EvaluationFailure together(List<EvaluationFailure> failures) {
+    static EvaluationFailure combine(List<EvaluationFailure> failures) {
         return new EvaluationFailure(failures.stream()
                 .flatMap(failure -> failure.diagnostics().stream())
                 .toList());
     }
 
-    static List<DiagnosticValue> shown(Expression node, Scope scope) {
-        Map<String, DiagnosticValue> shown = new LinkedHashMap<>();
-        for (ReferenceFinder.Reference reference : ReferenceFinder.in(node)) {
-            String text = ExpressionPrinter.of(reference.node());
-            if (shown.size() < MOST_VALUES && !shown.containsKey(text)) {
-                value(reference, scope)
-                        .ifPresent(value -> shown.put(text, new DiagnosticValue(text, ValuePrinter.brief(value))));
+    static List<DiagnosticValue> referencedValues(Expression node, Scope scope) {
+        Map<String, DiagnosticValue> values = new LinkedHashMap<>();
+        for (ReferenceFinder.Reference reference : ReferenceFinder.findAll(node)) {
+            String text = ExpressionPrinter.print(reference.node());
+            if (values.size() < MAX_SHOWN_VALUES && !values.containsKey(text)) {
+                resolve(reference, scope)
+                        .ifPresent(value -> values.put(text, new DiagnosticValue(text, ValuePrinter.summarize(value))));
             }
         }
-        return new ArrayList<>(shown.values());
+        return new ArrayList<>(values.values());
     }
 
-    private static Optional<Value> value(ReferenceFinder.Reference reference, Scope scope) {
+    private static Optional<Value> resolve(ReferenceFinder.Reference reference, Scope scope) {
         Optional<Root> root = scope.find(reference.root());
         try {
             return switch (root.orElse(null)) {
-                case Root.Plain(Value value) -> follow(value, reference.names());
+                case Root.Plain(Value value) -> followPath(value, reference.names());
                 case Root.Group group
                 when !reference.names().isEmpty() ->
                     group.member(reference.names().getFirst(), Optional.empty())
-                            .flatMap(value -> follow(
+                            .flatMap(value -> followPath(
                                     value,
                                     reference
                                             .names()
@@ -77,14 +77,14 @@ final class EvaluationFailures {
         }
     }
 
-    private static Optional<Value> follow(Value value, List<String> path) {
-        Value at = value;
+    private static Optional<Value> followPath(Value value, List<String> path) {
+        Value current = value;
         for (String step : path) {
-            if (!(at instanceof Entries entries) || !entries.entries().containsKey(step)) {
-                return at instanceof Entries ? Optional.empty() : Optional.of(at);
+            if (!(current instanceof Entries entries) || !entries.entries().containsKey(step)) {
+                return current instanceof Entries ? Optional.empty() : Optional.of(current);
             }
-            at = entries.get(step);
+            current = entries.get(step);
         }
-        return Optional.of(at);
+        return Optional.of(current);
     }
 }

@@ -42,15 +42,15 @@ import java.util.SortedSet;
  */
 public final class Evaluator {
 
-    private static final int DEEPEST = 600;
+    private static final int MAX_DEPTH = 600;
 
     private final Functions functions;
     private final EvaluationBudget budget = new EvaluationBudget();
-    private final StrictEvaluation strictly = new StrictEvaluation(this);
-    private final OperatorEvaluator operators = new OperatorEvaluator(this, strictly);
-    private final AccessEvaluator access = new AccessEvaluator(this, strictly);
-    private final TemplateEvaluator templates = new TemplateEvaluator(this, strictly);
-    private final CollectionEvaluator collections = new CollectionEvaluator(this, strictly);
+    private final StrictEvaluation strict = new StrictEvaluation(this);
+    private final OperatorEvaluator operators = new OperatorEvaluator(this, strict);
+    private final AccessEvaluator access = new AccessEvaluator(this, strict);
+    private final TemplateEvaluator templates = new TemplateEvaluator(this, strict);
+    private final CollectionEvaluator collections = new CollectionEvaluator(this, strict);
     private final CallEvaluator calls;
     private int depth;
 
@@ -58,16 +58,16 @@ public final class Evaluator {
         this(functions, false);
     }
 
-    private Evaluator(Functions functions, boolean again) {
+    private Evaluator(Functions functions, boolean reevaluating) {
         this.functions = functions;
-        this.calls = new CallEvaluator(this, strictly, again);
+        this.calls = new CallEvaluator(this, strict, reevaluating);
     }
 
     /**
      * Creates an evaluator that recomputes values from their sources. It skips the checks that were made when the
      * values were first computed.
      */
-    public static Evaluator again(Functions functions) {
+    public static Evaluator forReevaluation(Functions functions) {
         return new Evaluator(functions, true);
     }
 
@@ -79,7 +79,7 @@ public final class Evaluator {
     /** Evaluates an expression. On failure, adds the errors to the diagnostics and returns empty. */
     public Optional<Value> evaluate(Expression expression, Scope scope, Diagnostics diagnostics) {
         try {
-            return Optional.of(value(expression, scope));
+            return Optional.of(evaluateOrThrow(expression, scope));
         } catch (EvaluationFailure failure) {
             failure.diagnostics().forEach(diagnostics::add);
             return Optional.empty();
@@ -91,38 +91,38 @@ public final class Evaluator {
      *
      * @throws EvaluationFailure if the expression cannot be evaluated
      */
-    public Value value(Expression expression, Scope scope) {
-        if (depth >= DEEPEST) {
-            throw EvaluationFailures.plain(
+    public Value evaluateOrThrow(Expression expression, Scope scope) {
+        if (depth >= MAX_DEPTH) {
+            throw EvaluationFailures.withoutValues(
                     "Expression too deep",
-                    "An expression and the values it refers to can be nested at most " + DEEPEST + " levels deep.",
+                    "An expression and the values it refers to can be nested at most " + MAX_DEPTH + " levels deep.",
                     expression.range());
         }
         if (depth == 0) {
-            budget.renew();
+            budget.reset();
         }
-        budget.step(expression.range());
+        budget.chargeStep(expression.range());
         depth++;
         try {
             return switch (expression) {
-                case Literal literal -> literal(literal);
-                case Variable variable -> access.variable(variable, scope);
-                case SplatItem item -> access.splatItem(item, scope);
-                case GetAttribute get -> access.attribute(get, scope);
-                case GetIndex get -> access.index(get, scope);
-                case AttributeSplat splat -> collections.splat(splat, splat.source(), splat.each(), scope);
-                case FullSplat splat -> collections.splat(splat, splat.source(), splat.each(), scope);
-                case Template template -> templates.value(template, scope);
-                case TemplateWrap wrap -> value(wrap.inner(), scope);
-                case FunctionCall call -> calls.value(call, scope);
-                case Unary unary -> operators.unary(unary, scope);
-                case Binary binary -> operators.binary(binary, scope);
-                case Conditional choice -> operators.conditional(choice, scope);
-                case TupleConstructor tuple -> collections.tuple(tuple, scope);
-                case ObjectConstructor object -> collections.object(object, scope);
-                case ForTuple loop -> collections.forTuple(loop, scope);
-                case ForObject loop -> collections.forObject(loop, scope);
-                case Parentheses parentheses -> value(parentheses.inner(), scope);
+                case Literal literal -> evaluateLiteral(literal);
+                case Variable variable -> access.evaluateVariable(variable, scope);
+                case SplatItem item -> access.evaluateSplatItem(item, scope);
+                case GetAttribute get -> access.evaluateAttribute(get, scope);
+                case GetIndex get -> access.evaluateIndex(get, scope);
+                case AttributeSplat splat -> collections.evaluateSplat(splat, splat.source(), splat.each(), scope);
+                case FullSplat splat -> collections.evaluateSplat(splat, splat.source(), splat.each(), scope);
+                case Template template -> templates.evaluate(template, scope);
+                case TemplateWrap wrap -> evaluateOrThrow(wrap.inner(), scope);
+                case FunctionCall call -> calls.evaluate(call, scope);
+                case Unary unary -> operators.evaluateUnary(unary, scope);
+                case Binary binary -> operators.evaluateBinary(binary, scope);
+                case Conditional conditional -> operators.evaluateConditional(conditional, scope);
+                case TupleConstructor tuple -> collections.evaluateTuple(tuple, scope);
+                case ObjectConstructor object -> collections.evaluateObject(object, scope);
+                case ForTuple loop -> collections.evaluateForTuple(loop, scope);
+                case ForObject loop -> collections.evaluateForObject(loop, scope);
+                case Parentheses parentheses -> evaluateOrThrow(parentheses.inner(), scope);
             };
         } finally {
             depth--;
@@ -130,8 +130,8 @@ public final class Evaluator {
     }
 
     /** Returns the values of the first few references in an expression for display, with sensitive values redacted. */
-    public static List<DiagnosticValue> shown(Expression expression, Scope scope) {
-        return EvaluationFailures.shown(expression, scope);
+    public static List<DiagnosticValue> referencedValues(Expression expression, Scope scope) {
+        return EvaluationFailures.referencedValues(expression, scope);
     }
 
     EvaluationBudget budget() {
@@ -146,29 +146,29 @@ public final class Evaluator {
         return access;
     }
 
-    private static Value literal(Literal literal) {
+    private static Value evaluateLiteral(Literal literal) {
         return switch (literal) {
-            case Literal.Text text -> new Text(normal(text.value()));
-            case Literal.Decimal decimal -> number(decimal);
-            case Literal.Bool truth -> new Bool(truth.value());
+            case Literal.Text text -> new Text(normalize(text.value()));
+            case Literal.Decimal decimal -> evaluateNumber(decimal);
+            case Literal.Bool bool -> new Bool(bool.value());
             case Literal.Null _ -> Value.NOTHING;
         };
     }
 
-    private static Value number(Literal.Decimal decimal) {
-        Numeric number = decimal.hasPrefix() ? new Numeric(decimal.value()) : Numeric.spelled(decimal.written());
-        if (!Conversions.fits(number)) {
-            throw EvaluationFailures.plain(
+    private static Value evaluateNumber(Literal.Decimal decimal) {
+        Numeric number = decimal.hasRadixPrefix() ? new Numeric(decimal.value()) : Numeric.spelled(decimal.sourceText());
+        if (!Conversions.isWithinLimit(number)) {
+            throw EvaluationFailures.withoutValues(
                     "Number too large",
-                    "A number can have at most " + Conversions.LARGEST_NUMBER + " digits.",
+                    "A number can have at most " + Conversions.MAX_DIGITS + " digits.",
                     decimal.range());
         }
         return number;
     }
 
     /** Normalizes a string to Unicode NFC, so that strings that look the same compare equal. */
-    static String normal(String text) {
-        boolean plain = text.chars().allMatch(letter -> letter < 0x80);
-        return plain ? text : Normalizer.normalize(text, Normalizer.Form.NFC);
+    static String normalize(String text) {
+        boolean isAscii = text.chars().allMatch(c -> c < 0x80);
+        return isAscii ? text : Normalizer.normalize(text, Normalizer.Form.NFC);
     }
 }

@@ -35,93 +35,93 @@ public final class ExpressionPrinter {
     /** The name that stands for the current element of a splat. */
     public static final String SPLAT_ITEM = "splat_item";
 
-    private final String item;
+    private final String splatItemText;
 
-    private ExpressionPrinter(String item) {
-        this.item = item;
+    private ExpressionPrinter(String splatItemText) {
+        this.splatItemText = splatItemText;
     }
 
     /** Returns the text of an expression. */
-    public static String of(Expression expression) {
-        return new ExpressionPrinter(SPLAT_ITEM).text(expression);
+    public static String print(Expression expression) {
+        return new ExpressionPrinter(SPLAT_ITEM).format(expression);
     }
 
-    private String text(Expression expression) {
+    private String format(Expression expression) {
         return switch (expression) {
-            case Literal literal -> literal(literal);
-            case Template template -> '"' + parts(template.parts()) + '"';
-            case TemplateWrap wrap -> "\"${" + text(wrap.inner()) + "}\"";
+            case Literal literal -> formatLiteral(literal);
+            case Template template -> '"' + formatParts(template.parts()) + '"';
+            case TemplateWrap wrap -> "\"${" + format(wrap.inner()) + "}\"";
             case Variable variable -> variable.name();
-            case SplatItem _ -> item;
-            case GetAttribute get -> text(get.source()) + "." + get.name();
-            case GetIndex get -> text(get.source()) + "[" + text(get.key()) + "]";
-            case AttributeSplat splat -> splat(text(splat.source()) + ".*", splat.each());
-            case FullSplat splat -> splat(text(splat.source()) + "[*]", splat.each());
+            case SplatItem _ -> splatItemText;
+            case GetAttribute get -> format(get.source()) + "." + get.name();
+            case GetIndex get -> format(get.source()) + "[" + format(get.key()) + "]";
+            case AttributeSplat splat -> formatSplat(format(splat.source()) + ".*", splat.each());
+            case FullSplat splat -> formatSplat(format(splat.source()) + "[*]", splat.each());
             case FunctionCall call ->
-                call.name() + "(" + list(call.arguments()) + (call.expandFinal() ? "..." : "") + ")";
-            case Unary unary -> unary.operator().symbol() + text(unary.operand());
-            case Binary binary -> text(binary.left()) + " " + binary.operator().symbol() + " " + text(binary.right());
-            case Conditional choice ->
-                text(choice.condition()) + " ? " + text(choice.whenTrue()) + " : " + text(choice.whenFalse());
-            case TupleConstructor tuple -> "[" + list(tuple.items()) + "]";
+                call.name() + "(" + formatList(call.arguments()) + (call.expandFinal() ? "..." : "") + ")";
+            case Unary unary -> unary.operator().symbol() + format(unary.operand());
+            case Binary binary -> format(binary.left()) + " " + binary.operator().symbol() + " " + format(binary.right());
+            case Conditional conditional ->
+                format(conditional.condition()) + " ? " + format(conditional.whenTrue()) + " : " + format(conditional.whenFalse());
+            case TupleConstructor tuple -> "[" + formatList(tuple.items()) + "]";
             case ObjectConstructor object ->
-                object.entries().stream().map(this::entry).collect(Collectors.joining(", ", "{", "}"));
+                object.entries().stream().map(this::formatEntry).collect(Collectors.joining(", ", "{", "}"));
             case ForTuple loop ->
-                "[" + loop(loop.keyVariable(), loop.valueVariable(), loop.collection()) + text(loop.value())
-                        + condition(loop.condition()) + "]";
+                "[" + formatLoopHeader(loop.keyVariable(), loop.valueVariable(), loop.collection()) + format(loop.value())
+                        + formatCondition(loop.condition()) + "]";
             case ForObject loop ->
-                "{" + loop(loop.keyVariable(), loop.valueVariable(), loop.collection()) + text(loop.key()) + " => "
-                        + text(loop.value()) + (loop.grouping() ? "..." : "") + condition(loop.condition()) + "}";
-            case Parentheses parentheses -> "(" + text(parentheses.inner()) + ")";
+                "{" + formatLoopHeader(loop.keyVariable(), loop.valueVariable(), loop.collection()) + format(loop.key()) + " => "
+                        + format(loop.value()) + (loop.grouping() ? "..." : "") + formatCondition(loop.condition()) + "}";
+            case Parentheses parentheses -> "(" + format(parentheses.inner()) + ")";
         };
     }
 
-    private static String literal(Literal literal) {
+    private static String formatLiteral(Literal literal) {
         return switch (literal) {
-            case Literal.Text text -> ValuePrinter.quoted(text.value());
+            case Literal.Text text -> ValuePrinter.quote(text.value());
             case Literal.Decimal decimal -> decimal.value().toString();
-            case Literal.Bool truth -> Boolean.toString(truth.value());
+            case Literal.Bool bool -> Boolean.toString(bool.value());
             case Literal.Null _ -> "null";
         };
     }
 
-    private String splat(String sign, Expression each) {
-        return new ExpressionPrinter(sign).text(each);
+    private String formatSplat(String prefix, Expression each) {
+        return new ExpressionPrinter(prefix).format(each);
     }
 
-    private String list(List<Expression> expressions) {
-        return expressions.stream().map(this::text).collect(Collectors.joining(", "));
+    private String formatList(List<Expression> expressions) {
+        return expressions.stream().map(this::format).collect(Collectors.joining(", "));
     }
 
-    private String entry(ObjectEntry entry) {
-        return text(entry.key()) + " = " + text(entry.value());
+    private String formatEntry(ObjectEntry entry) {
+        return format(entry.key()) + " = " + format(entry.value());
     }
 
-    private String loop(@Nullable String key, String value, Expression collection) {
-        return "for " + (key == null ? "" : key + ", ") + value + " in " + text(collection) + " : ";
+    private String formatLoopHeader(@Nullable String key, String value, Expression collection) {
+        return "for " + (key == null ? "" : key + ", ") + value + " in " + format(collection) + " : ";
     }
 
-    private String condition(@Nullable Expression condition) {
-        return condition == null ? "" : " if " + text(condition);
+    private String formatCondition(@Nullable Expression condition) {
+        return condition == null ? "" : " if " + format(condition);
     }
 
-    private String parts(List<TemplatePart> parts) {
-        return parts.stream().map(this::part).collect(Collectors.joining());
+    private String formatParts(List<TemplatePart> parts) {
+        return parts.stream().map(this::formatPart).collect(Collectors.joining());
     }
 
-    private String part(TemplatePart part) {
+    private String formatPart(TemplatePart part) {
         return switch (part) {
             case TemplatePart.Text text -> {
-                String quoted = ValuePrinter.quoted(text.value());
+                String quoted = ValuePrinter.quote(text.value());
                 yield quoted.substring(1, quoted.length() - 1);
             }
-            case TemplatePart.Interpolation inner -> "${" + text(inner.expression()) + "}";
-            case TemplatePart.IfDirective choice ->
-                "%{if " + text(choice.condition()) + "}" + parts(choice.whenTrue()) + "%{else}"
-                        + parts(choice.whenFalse()) + "%{endif}";
+            case TemplatePart.Interpolation interpolation -> "${" + format(interpolation.expression()) + "}";
+            case TemplatePart.IfDirective conditional ->
+                "%{if " + format(conditional.condition()) + "}" + formatParts(conditional.whenTrue()) + "%{else}"
+                        + formatParts(conditional.whenFalse()) + "%{endif}";
             case TemplatePart.ForDirective loop ->
                 "%{for " + (loop.keyVariable() == null ? "" : loop.keyVariable() + ", ") + loop.valueVariable() + " in "
-                        + text(loop.collection()) + "}" + parts(loop.body()) + "%{endfor}";
+                        + format(loop.collection()) + "}" + formatParts(loop.body()) + "%{endfor}";
         };
     }
 }

@@ -16,61 +16,61 @@ import java.util.function.Function;
 final class ExternalCalls {
 
     private final Evaluator evaluator;
-    private final StrictEvaluation strictly;
+    private final StrictEvaluation strict;
 
-    ExternalCalls(Evaluator evaluator, StrictEvaluation strictly) {
+    ExternalCalls(Evaluator evaluator, StrictEvaluation strict) {
         this.evaluator = evaluator;
-        this.strictly = strictly;
+        this.strict = strict;
     }
 
     Value environment(FunctionCall call, Scope scope) {
-        CallEvaluator.count(call, 1);
-        return asked(call, scope, words -> outside().environment(words.getFirst()));
+        CallEvaluator.requireArgumentCount(call, 1);
+        return readExternal(call, scope, args -> outside().environment(args.getFirst()));
     }
 
     Value program(FunctionCall call, Scope scope) {
         if (call.arguments().isEmpty() || call.expandFinal()) {
-            throw EvaluationFailures.plain(
+            throw EvaluationFailures.withoutValues(
                     "Wrong number of function arguments",
                     "The function \"program\" takes a program and its arguments, each as a separate function argument.",
                     call.range());
         }
-        return asked(call, scope, outside()::program);
+        return readExternal(call, scope, outside()::program);
     }
 
     private Outside outside() {
         return evaluator.functions().outside();
     }
 
-    private Value asked(FunctionCall call, Scope scope, Function<List<String>, String> question) {
+    private Value readExternal(FunctionCall call, Scope scope, Function<List<String>, String> reader) {
         List<Value> values = new ArrayList<>();
-        List<String> words = new ArrayList<>();
+        List<String> args = new ArrayList<>();
         for (Expression argument : call.arguments()) {
-            Value value = evaluator.value(argument, scope);
-            if (OpaqueValues.hasSecret(value)) {
-                throw EvaluationFailures.plain(
+            Value value = evaluator.evaluateOrThrow(argument, scope);
+            if (OpaqueValues.containsSecret(value)) {
+                throw EvaluationFailures.withoutValues(
                         "Sensitive argument not allowed",
                         "This argument must not be sensitive, because every user of a machine can see the arguments of its processes.",
                         argument.range());
             }
             values.add(value);
-            Conversions.toText(value).ifPresent(text -> words.add(text.text()));
+            Conversions.toText(value).ifPresent(text -> args.add(text.text()));
         }
-        if (values.stream().anyMatch(OpaqueValues::hasLater)) {
-            return strictly.later(call, scope, values);
-        } else if (words.size() < values.size()) {
-            throw EvaluationFailures.plain(
+        if (values.stream().anyMatch(OpaqueValues::containsUnknown)) {
+            return strict.defer(call, scope, values);
+        } else if (args.size() < values.size()) {
+            throw EvaluationFailures.withoutValues(
                     "Invalid function argument",
                     "The function \"" + call.name() + "\" takes only strings, but an argument has another type.",
                     call.range());
         }
-        Value told = strictly.apply(
+        Value result = strict.apply(
                 call,
                 call.arguments(),
                 scope,
                 values,
-                StrictEvaluation.Look.DEEP,
-                _ -> Values.text(question.apply(List.copyOf(words))));
-        return strictly.secret(call, scope, told);
+                StrictEvaluation.Depth.DEEP,
+                _ -> Values.text(reader.apply(List.copyOf(args))));
+        return strict.wrapSensitive(call, scope, result);
     }
 }

@@ -27,49 +27,49 @@ record Iteration(Value key, Value value) {
      */
     static List<Iteration> over(Evaluator evaluator, Value collection, Expression expression, Scope scope) {
         if (collection instanceof Secret(Value inner, Source _)) {
-            Source source = Captures.source(evaluator, expression, scope);
-            List<Iteration> turns = plain(inner, expression, scope);
-            List<Iteration> hidden = new ArrayList<>();
-            turns.forEach(turn -> hidden.add(turn.hidden(inner, hidden.size(), source)));
-            return hidden;
+            Source source = Captures.captureSource(evaluator, expression, scope);
+            List<Iteration> iterations = overPlain(inner, expression, scope);
+            List<Iteration> sensitiveIterations = new ArrayList<>();
+            iterations.forEach(iteration -> sensitiveIterations.add(iteration.toSensitive(inner, sensitiveIterations.size(), source)));
+            return sensitiveIterations;
         }
-        return plain(collection, expression, scope);
+        return overPlain(collection, expression, scope);
     }
 
     /** Returns the scope of the loop body. */
-    Scope scope(Scope outer, @Nullable String keyName, String valueName) {
-        TreeMap<String, Value> names = new TreeMap<>();
+    Scope bodyScope(Scope outer, @Nullable String keyName, String valueName) {
+        TreeMap<String, Value> bindings = new TreeMap<>();
         if (keyName != null) {
-            names.put(keyName, key);
+            bindings.put(keyName, key);
         }
-        names.put(valueName, value);
-        return outer.withValues(names);
+        bindings.put(valueName, value);
+        return outer.withValues(bindings);
     }
 
     /**
      * Wraps this iteration in secrets. Their sources refer to the element by position, so they reveal neither key nor
      * value.
      */
-    private Iteration hidden(Value collection, int index, Source source) {
+    private Iteration toSensitive(Value collection, int index, Source source) {
         Entries captured = source.captured();
         String text = source.expression();
         String list = collection instanceof Items ? "(" + text + ")" : "values(" + text + ")";
         String elements = collection instanceof Unique ? "tolist(" + text + ")" : list;
-        Secret element = new Secret(OpaqueValues.revealed(value), new Source(elements + "[" + index + "]", captured));
+        Secret element = new Secret(OpaqueValues.reveal(value), new Source(elements + "[" + index + "]", captured));
         if (collection instanceof Entries) {
             return new Iteration(new Secret(key, new Source("keys(" + text + ")[" + index + "]", captured)), element);
         }
         return new Iteration(collection instanceof Items ? key : element, element);
     }
 
-    private static List<Iteration> plain(Value collection, Expression expression, Scope scope) {
-        List<Iteration> turns = new ArrayList<>();
+    private static List<Iteration> overPlain(Value collection, Expression expression, Scope scope) {
+        List<Iteration> iterations = new ArrayList<>();
         switch (collection) {
             case Items(List<Value> items) ->
-                items.forEach(item -> turns.add(new Iteration(Values.number(turns.size()), item)));
+                items.forEach(item -> iterations.add(new Iteration(Values.number(iterations.size()), item)));
             case Unique(var members) ->
-                members.forEach(member -> turns.add(new Iteration(new Text(member), new Text(member))));
-            case Entries(var entries) -> entries.forEach((key, value) -> turns.add(new Iteration(new Text(key), value)));
+                members.forEach(member -> iterations.add(new Iteration(new Text(member), new Text(member))));
+            case Entries(var entries) -> entries.forEach((key, value) -> iterations.add(new Iteration(new Text(key), value)));
             case Nothing _ ->
                 throw EvaluationFailures.of(
                         "Iteration over null",
@@ -80,11 +80,11 @@ record Iteration(Value key, Value value) {
             case Text _, Value.Numeric _, Value.Bool _, Value.Later _, Secret _, Value.Masked _ ->
                 throw EvaluationFailures.of(
                         "Iteration over a non-iterable value",
-                        "Only lists, sets and objects can be iterated over, but this value is " + ValuePrinter.kind(collection) + ".",
+                        "Only lists, sets and objects can be iterated over, but this value is " + ValuePrinter.describeType(collection) + ".",
                         expression.range(),
                         expression,
                         scope);
         }
-        return turns;
+        return iterations;
     }
 }

@@ -20,81 +20,81 @@ import java.util.TreeMap;
 final class ObjectBuilder {
 
     /** How a duplicate key is handled. */
-    enum Twice {
-        LAST_COUNTS,
-        REFUSED,
-        REFUSED_UNLESS_GROUPED
+    enum DuplicateKeys {
+        LAST_WINS,
+        REJECT,
+        REJECT_UNLESS_GROUPED
     }
 
-    private final Twice twice;
+    private final DuplicateKeys duplicateKeys;
     private final TreeMap<String, Value> entries = new TreeMap<>();
-    private final List<Value> seen = new ArrayList<>();
-    private boolean keysLater;
-    private boolean keysSecret;
+    private final List<Value> keysAndValues = new ArrayList<>();
+    private boolean hasUnknownKey;
+    private boolean hasSensitiveKey;
     private boolean grouping;
 
-    ObjectBuilder(Twice twice) {
-        this.twice = twice;
+    ObjectBuilder(DuplicateKeys duplicateKeys) {
+        this.duplicateKeys = duplicateKeys;
     }
 
-    void put(Value key, Value value, Expression place, Scope scope) {
-        seen.add(key);
-        seen.add(value);
-        if (OpaqueValues.isLater(key)) {
-            keysLater = true;
+    void put(Value key, Value value, Expression keyExpression, Scope scope) {
+        keysAndValues.add(key);
+        keysAndValues.add(value);
+        if (OpaqueValues.isUnknown(key)) {
+            hasUnknownKey = true;
             return;
         }
-        keysSecret |= key instanceof Secret;
-        String name = name(key, place, scope);
-        if (twice != Twice.LAST_COUNTS && !grouping && entries.containsKey(name)) {
-            String remedy = twice == Twice.REFUSED
+        hasSensitiveKey |= key instanceof Secret;
+        String name = keyToString(key, keyExpression, scope);
+        if (duplicateKeys != DuplicateKeys.LAST_WINS && !grouping && entries.containsKey(name)) {
+            String advice = duplicateKeys == DuplicateKeys.REJECT
                     ? "Each key can appear only once in a mapping."
                     : "Write \"...\" after the value to group the values of each key in a list.";
             throw EvaluationFailures.of(
                     "Duplicate object key",
-                    "Two elements produce the key " + ValuePrinter.brief(key) + ". " + remedy,
-                    place.range(),
-                    place,
+                    "Two elements produce the key " + ValuePrinter.summarize(key) + ". " + advice,
+                    keyExpression.range(),
+                    keyExpression,
                     scope);
         }
         entries.put(name, value);
     }
 
     /** Adds a value to the group of its key and returns the group as a list. */
-    Value grouped(Value key, Value value, Map<String, List<Value>> groups) {
+    Value addToGroup(Value key, Value value, Map<String, List<Value>> groups) {
         grouping = true;
-        String name = Conversions.toText(OpaqueValues.revealed(key)).map(Text::text).orElse("");
+        String name = Conversions.toText(OpaqueValues.reveal(key)).map(Text::text).orElse("");
         List<Value> group = groups.computeIfAbsent(name, _ -> new ArrayList<>());
         group.add(value);
         return new Items(group);
     }
 
-    Entries result() {
+    Entries build() {
         return new Entries(entries);
     }
 
     /** Returns all keys and values in the order they were added. */
-    List<Value> seen() {
-        return seen;
+    List<Value> keysAndValues() {
+        return keysAndValues;
     }
 
-    boolean keysLater() {
-        return keysLater;
+    boolean hasUnknownKey() {
+        return hasUnknownKey;
     }
 
-    boolean keysSecret() {
-        return keysSecret;
+    boolean hasSensitiveKey() {
+        return hasSensitiveKey;
     }
 
-    private static String name(Value key, Expression place, Scope scope) {
-        Value known = OpaqueValues.revealed(key);
-        String found = known instanceof Nothing ? "null" : ValuePrinter.kind(known);
-        return Conversions.toText(known)
+    private static String keyToString(Value key, Expression keyExpression, Scope scope) {
+        Value revealed = OpaqueValues.reveal(key);
+        String actual = revealed instanceof Nothing ? "null" : ValuePrinter.describeType(revealed);
+        return Conversions.toText(revealed)
                 .orElseThrow(() -> EvaluationFailures.of(
                         "Invalid object key",
-                        "An object key must be a string, but it is " + found + ".",
-                        place.range(),
-                        place,
+                        "An object key must be a string, but it is " + actual + ".",
+                        keyExpression.range(),
+                        keyExpression,
                         scope))
                 .text();
     }

@@ -1,7 +1,7 @@
 package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.codec.OperandException;
-import io.skep.plans.hcl.eval.StrictEvaluation.Look;
+import io.skep.plans.hcl.eval.StrictEvaluation.Depth;
 import io.skep.plans.hcl.syntax.Binary;
 import io.skep.plans.hcl.syntax.BinaryOperator;
 import io.skep.plans.hcl.syntax.Conditional;
@@ -28,142 +28,142 @@ import java.util.stream.Collectors;
 final class OperatorEvaluator {
 
     private final Evaluator evaluator;
-    private final StrictEvaluation strictly;
+    private final StrictEvaluation strict;
 
-    OperatorEvaluator(Evaluator evaluator, StrictEvaluation strictly) {
+    OperatorEvaluator(Evaluator evaluator, StrictEvaluation strict) {
         this.evaluator = evaluator;
-        this.strictly = strictly;
+        this.strict = strict;
     }
 
-    Value unary(Unary unary, Scope scope) {
-        Value operand = evaluator.value(unary.operand(), scope);
-        return strictly.apply(
+    Value evaluateUnary(Unary unary, Scope scope) {
+        Value operand = evaluator.evaluateOrThrow(unary.operand(), scope);
+        return strict.apply(
                 unary,
                 List.of(unary.operand()),
                 scope,
                 List.of(operand),
-                Look.TOP,
-                operands -> Arithmetic.unary(unary.operator(), operands.getFirst()));
+                Depth.SHALLOW,
+                operands -> Arithmetic.applyUnary(unary.operator(), operands.getFirst()));
     }
 
-    Value binary(Binary binary, Scope scope) {
+    Value evaluateBinary(Binary binary, Scope scope) {
         if (binary.operator() == BinaryOperator.AND || binary.operator() == BinaryOperator.OR) {
-            return logical(binary, scope);
+            return evaluateLogical(binary, scope);
         }
-        List<Value> operands = both(binary, scope);
-        boolean equality = binary.operator() == BinaryOperator.EQUAL || binary.operator() == BinaryOperator.NOT_EQUAL;
-        return strictly.apply(
+        List<Value> operands = evaluateOperands(binary, scope);
+        boolean isEquality = binary.operator() == BinaryOperator.EQUAL || binary.operator() == BinaryOperator.NOT_EQUAL;
+        return strict.apply(
                 binary,
                 List.of(binary.left(), binary.right()),
                 scope,
                 operands,
-                equality ? Look.DEEP : Look.TOP,
-                known -> Arithmetic.binary(binary.operator(), known.get(0), known.get(1)));
+                isEquality ? Depth.DEEP : Depth.SHALLOW,
+                values -> Arithmetic.applyBinary(binary.operator(), values.get(0), values.get(1)));
     }
 
-    private List<Value> both(Binary binary, Scope scope) {
+    private List<Value> evaluateOperands(Binary binary, Scope scope) {
         List<Value> values = new ArrayList<>();
         List<EvaluationFailure> failures = new ArrayList<>();
-        for (Expression side : List.of(binary.left(), binary.right())) {
+        for (Expression operand : List.of(binary.left(), binary.right())) {
             try {
-                values.add(evaluator.value(side, scope));
+                values.add(evaluator.evaluateOrThrow(operand, scope));
             } catch (EvaluationFailure failure) {
                 failures.add(failure);
             }
         }
         if (!failures.isEmpty()) {
-            throw EvaluationFailures.together(failures);
+            throw EvaluationFailures.combine(failures);
         }
         return values;
     }
 
-    private Value logical(Binary binary, Scope scope) {
-        Value left = evaluator.value(binary.left(), scope);
-        boolean decisive = binary.operator() == BinaryOperator.OR;
-        if (!OpaqueValues.hasLater(left)) {
-            boolean truth = truth(OpaqueValues.revealed(left), binary.left(), scope);
-            if (truth == decisive) {
-                Bool result = new Bool(decisive);
-                return left instanceof Secret ? strictly.secret(binary, scope, result) : result;
+    private Value evaluateLogical(Binary binary, Scope scope) {
+        Value left = evaluator.evaluateOrThrow(binary.left(), scope);
+        boolean shortCircuitValue = binary.operator() == BinaryOperator.OR;
+        if (!OpaqueValues.containsUnknown(left)) {
+            boolean isTrue = requireBool(OpaqueValues.reveal(left), binary.left(), scope);
+            if (isTrue == shortCircuitValue) {
+                Bool result = new Bool(shortCircuitValue);
+                return left instanceof Secret ? strict.wrapSensitive(binary, scope, result) : result;
             }
         }
-        Value right = evaluator.value(binary.right(), scope);
-        return strictly.apply(
+        Value right = evaluator.evaluateOrThrow(binary.right(), scope);
+        return strict.apply(
                 binary,
                 List.of(binary.left(), binary.right()),
                 scope,
                 List.of(left, right),
-                Look.TOP,
-                known -> new Bool(truth(known.get(1), binary.right(), scope)));
+                Depth.SHALLOW,
+                values -> new Bool(requireBool(values.get(1), binary.right(), scope)));
     }
 
-    Value conditional(Conditional choice, Scope scope) {
-        Value condition = evaluator.value(choice.condition(), scope);
-        if (OpaqueValues.hasLater(condition)) {
-            Value whenTrue = evaluator.value(choice.whenTrue(), scope);
-            Value whenFalse = evaluator.value(choice.whenFalse(), scope);
-            return strictly.later(choice, scope, List.of(condition, whenTrue, whenFalse));
+    Value evaluateConditional(Conditional conditional, Scope scope) {
+        Value condition = evaluator.evaluateOrThrow(conditional.condition(), scope);
+        if (OpaqueValues.containsUnknown(condition)) {
+            Value whenTrue = evaluator.evaluateOrThrow(conditional.whenTrue(), scope);
+            Value whenFalse = evaluator.evaluateOrThrow(conditional.whenFalse(), scope);
+            return strict.defer(conditional, scope, List.of(condition, whenTrue, whenFalse));
         }
-        boolean truth = truth(OpaqueValues.revealed(condition), choice.condition(), scope);
-        Value taken = evaluator.value(truth ? choice.whenTrue() : choice.whenFalse(), scope);
-        Value result = unified(choice, scope, taken, truth);
+        boolean isTrue = requireBool(OpaqueValues.reveal(condition), conditional.condition(), scope);
+        Value selected = evaluator.evaluateOrThrow(isTrue ? conditional.whenTrue() : conditional.whenFalse(), scope);
+        Value result = unifyBranches(conditional, scope, selected, isTrue);
         if (!(condition instanceof Secret)) {
             return result;
         }
-        return OpaqueValues.hasLater(result)
-                ? strictly.later(choice, scope, List.of(result))
-                : strictly.secret(choice, scope, result);
+        return OpaqueValues.containsUnknown(result)
+                ? strict.defer(conditional, scope, List.of(result))
+                : strict.wrapSensitive(conditional, scope, result);
     }
 
     /**
      * Converts the selected result to the type it has in common with the other branch. If the other branch fails to
      * evaluate, returns the result unchanged.
      */
-    private Value unified(Conditional choice, Scope scope, Value taken, boolean truth) {
+    private Value unifyBranches(Conditional conditional, Scope scope, Value selected, boolean isTrue) {
         Value other;
         try {
-            other = evaluator.value(truth ? choice.whenFalse() : choice.whenTrue(), scope);
+            other = evaluator.evaluateOrThrow(isTrue ? conditional.whenFalse() : conditional.whenTrue(), scope);
         } catch (EvaluationFailure _) {
-            return taken;
+            return selected;
         }
         // Lists and tuples share one value type, so only the syntax identifies a tuple. A tuple unified with a set
         // becomes a set.
-        Expression branch = truth ? choice.whenTrue() : choice.whenFalse();
+        Expression branch = isTrue ? conditional.whenTrue() : conditional.whenFalse();
         if (other instanceof Value.Unique
                 && (branch instanceof TupleConstructor || branch instanceof ForTuple)
-                && taken instanceof Value.Items(List<Value> items)
+                && selected instanceof Value.Items(List<Value> items)
                 && items.stream().allMatch(item -> Conversions.toText(item).isPresent())) {
             return new Value.Unique(items.stream()
                     .flatMap(item -> Conversions.toText(item).stream())
                     .map(Value.Text::text)
                     .collect(Collectors.toCollection(TreeSet::new)));
         }
-        Optional<Value> unified = Unification.beside(taken, other);
+        Optional<Value> unified = Unification.unifyWith(selected, other);
         return unified.orElseThrow(() -> EvaluationFailures.of(
                 "Inconsistent conditional result types",
-                "The two results must have the same type, but one is " + ValuePrinter.kind(taken) + " and the other is " + ValuePrinter.kind(other) + ".",
-                choice.range(),
-                choice,
+                "The two results must have the same type, but one is " + ValuePrinter.describeType(selected) + " and the other is " + ValuePrinter.describeType(other) + ".",
+                conditional.range(),
+                conditional,
                 scope));
     }
 
     /** Converts a known, unwrapped condition to a boolean. */
-    static boolean truth(Value value, Expression expression, Scope scope) {
+    static boolean requireBool(Value value, Expression expression, Scope scope) {
         try {
-            return truth(value);
-        } catch (OperandException problem) {
-            throw EvaluationFailures.of(problem.summary(), problem.detail(), expression.range(), expression, scope);
+            return requireBool(value);
+        } catch (OperandException e) {
+            throw EvaluationFailures.of(e.summary(), e.detail(), expression.range(), expression, scope);
         }
     }
 
-    private static boolean truth(Value value) {
+    private static boolean requireBool(Value value) {
         if (value instanceof Nothing) {
             throw OperandException.of("Invalid condition", "A condition must be true or false, but it is null.");
         }
         return Conversions.toBool(value)
                 .orElseThrow(() -> OperandException.of(
                         "Invalid condition",
-                        "A condition must be true or false, but it is " + ValuePrinter.kind(value) + "."))
+                        "A condition must be true or false, but it is " + ValuePrinter.describeType(value) + "."))
                 .truth();
     }
 }

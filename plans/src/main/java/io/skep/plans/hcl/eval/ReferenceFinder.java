@@ -28,11 +28,11 @@ public final class ReferenceFinder {
      * One use of a name.
      *
      * @param path the steps after the name, up to the first key that is computed from names bound inside the expression
-     * @param hidden whether the reference is inside a call of {@code sensitive}
-     * @param tried whether the reference is inside a call of {@code try} or {@code can}, where it may fail
+     * @param inSensitive whether the reference is inside a call of {@code sensitive}
+     * @param inTry whether the reference is inside a call of {@code try} or {@code can}, where it may fail
      * @param node the expression that consists of the name and {@link #names}
      */
-    public record Reference(String root, List<Step> path, boolean hidden, boolean tried, Expression node) {
+    public record Reference(String root, List<Step> path, boolean inSensitive, boolean inTry, Expression node) {
 
         /** Returns the attributes and literal keys that follow the name, up to the first computed key. */
         public List<String> names() {
@@ -54,21 +54,21 @@ public final class ReferenceFinder {
     }
 
     private final List<Reference> references = new ArrayList<>();
-    private final List<FunctionCall> readingCalls = new ArrayList<>();
+    private final List<FunctionCall> fileReadingCalls = new ArrayList<>();
 
-    private int trying;
+    private int tryDepth;
 
     private ReferenceFinder() {}
 
     /** Returns the references in an expression in source order. */
-    public static List<Reference> in(Expression expression) {
-        return walked(expression).references;
+    public static List<Reference> findAll(Expression expression) {
+        return scan(expression).references;
     }
 
-    static ReferenceFinder walked(Expression expression) {
-        ReferenceFinder found = new ReferenceFinder();
-        found.walk(expression, Set.of(), false);
-        return found;
+    static ReferenceFinder scan(Expression expression) {
+        ReferenceFinder finder = new ReferenceFinder();
+        finder.walk(expression, Set.of(), false);
+        return finder;
     }
 
     List<Reference> references() {
@@ -79,144 +79,144 @@ public final class ReferenceFinder {
      * Returns the calls of file-reading functions that are outside {@code sensitive} and use no name bound inside the
      * expression.
      */
-    List<FunctionCall> readingCalls() {
-        return readingCalls;
+    List<FunctionCall> fileReadingCalls() {
+        return fileReadingCalls;
     }
 
-    private void walk(Expression expression, Set<String> bound, boolean hidden) {
+    private void walk(Expression expression, Set<String> bound, boolean inSensitive) {
         switch (expression) {
-            case Variable _, SplatItem _, GetAttribute _, GetIndex _ -> traversal(expression, bound, hidden);
+            case Variable _, SplatItem _, GetAttribute _, GetIndex _ -> walkTraversal(expression, bound, inSensitive);
             case AttributeSplat splat -> {
-                walk(splat.source(), bound, hidden);
-                walk(splat.each(), with(bound, ExpressionPrinter.SPLAT_ITEM), hidden);
+                walk(splat.source(), bound, inSensitive);
+                walk(splat.each(), bind(bound, ExpressionPrinter.SPLAT_ITEM), inSensitive);
             }
             case FullSplat splat -> {
-                walk(splat.source(), bound, hidden);
-                walk(splat.each(), with(bound, ExpressionPrinter.SPLAT_ITEM), hidden);
+                walk(splat.source(), bound, inSensitive);
+                walk(splat.each(), bind(bound, ExpressionPrinter.SPLAT_ITEM), inSensitive);
             }
             case ForTuple loop -> {
-                walk(loop.collection(), bound, hidden);
-                Set<String> inner = with(bound, loop.keyVariable(), loop.valueVariable());
-                walkAll(inner, hidden, loop.value(), loop.condition());
+                walk(loop.collection(), bound, inSensitive);
+                Set<String> inner = bind(bound, loop.keyVariable(), loop.valueVariable());
+                walkAll(inner, inSensitive, loop.value(), loop.condition());
             }
             case ForObject loop -> {
-                walk(loop.collection(), bound, hidden);
-                Set<String> inner = with(bound, loop.keyVariable(), loop.valueVariable());
-                walkAll(inner, hidden, loop.key(), loop.value(), loop.condition());
+                walk(loop.collection(), bound, inSensitive);
+                Set<String> inner = bind(bound, loop.keyVariable(), loop.valueVariable());
+                walkAll(inner, inSensitive, loop.key(), loop.value(), loop.condition());
             }
-            case Template template -> parts(template.parts(), bound, hidden);
-            case FunctionCall call -> call(call, bound, hidden);
-            default -> expression.children().forEach(child -> walk(child, bound, hidden));
+            case Template template -> walkParts(template.parts(), bound, inSensitive);
+            case FunctionCall call -> walkCall(call, bound, inSensitive);
+            default -> expression.children().forEach(child -> walk(child, bound, inSensitive));
         }
     }
 
-    private void walkAll(Set<String> bound, boolean hidden, @Nullable Expression... expressions) {
+    private void walkAll(Set<String> bound, boolean inSensitive, @Nullable Expression... expressions) {
         for (Expression expression : expressions) {
             if (expression != null) {
-                walk(expression, bound, hidden);
+                walk(expression, bound, inSensitive);
             }
         }
     }
 
-    private void call(FunctionCall call, Set<String> bound, boolean hidden) {
-        String name = CallEvaluator.name(call);
-        boolean hides = hidden || name.equals("sensitive");
-        boolean tries = name.equals("try") || name.equals("can");
-        int before = references.size();
-        trying += tries ? 1 : 0;
+    private void walkCall(FunctionCall call, Set<String> bound, boolean inSensitive) {
+        String name = CallEvaluator.unqualifiedName(call);
+        boolean sensitive = inSensitive || name.equals("sensitive");
+        boolean isTryOrCan = name.equals("try") || name.equals("can");
+        int previousCount = references.size();
+        tryDepth += isTryOrCan ? 1 : 0;
         if (name.equals("templatefile") && call.arguments().size() == 2) {
-            call(TemplateCalls.reading(call), bound, hides);
-            walk(call.arguments().getLast(), bound, hides);
+            walkCall(TemplateCalls.toFileCall(call), bound, sensitive);
+            walk(call.arguments().getLast(), bound, sensitive);
         } else {
-            call.arguments().forEach(argument -> walk(argument, bound, hides));
+            call.arguments().forEach(argument -> walk(argument, bound, sensitive));
         }
-        trying -= tries ? 1 : 0;
+        tryDepth -= isTryOrCan ? 1 : 0;
         if (Functions.readsOutside(name)
-                && !hides
-                && call.arguments().stream().allMatch(argument -> usesNone(argument, bound))) {
-            readingCalls.add(call);
-            references.subList(before, references.size()).clear();
+                && !sensitive
+                && call.arguments().stream().allMatch(argument -> usesNoBoundName(argument, bound))) {
+            fileReadingCalls.add(call);
+            references.subList(previousCount, references.size()).clear();
         }
     }
 
-    private static boolean usesNone(Expression expression, Set<String> bound) {
-        return bound.isEmpty() || in(expression).stream().noneMatch(reference -> bound.contains(reference.root()));
+    private static boolean usesNoBoundName(Expression expression, Set<String> bound) {
+        return bound.isEmpty() || findAll(expression).stream().noneMatch(reference -> bound.contains(reference.root()));
     }
 
-    private void parts(List<TemplatePart> parts, Set<String> bound, boolean hidden) {
+    private void walkParts(List<TemplatePart> parts, Set<String> bound, boolean inSensitive) {
         for (TemplatePart part : parts) {
             switch (part) {
                 case TemplatePart.Text _ -> {}
-                case TemplatePart.Interpolation inner -> walk(inner.expression(), bound, hidden);
-                case TemplatePart.IfDirective choice -> {
-                    walk(choice.condition(), bound, hidden);
-                    parts(choice.whenTrue(), bound, hidden);
-                    parts(choice.whenFalse(), bound, hidden);
+                case TemplatePart.Interpolation inner -> walk(inner.expression(), bound, inSensitive);
+                case TemplatePart.IfDirective directive -> {
+                    walk(directive.condition(), bound, inSensitive);
+                    walkParts(directive.whenTrue(), bound, inSensitive);
+                    walkParts(directive.whenFalse(), bound, inSensitive);
                 }
                 case TemplatePart.ForDirective loop -> {
-                    walk(loop.collection(), bound, hidden);
-                    parts(loop.body(), with(bound, loop.keyVariable(), loop.valueVariable()), hidden);
+                    walk(loop.collection(), bound, inSensitive);
+                    walkParts(loop.body(), bind(bound, loop.keyVariable(), loop.valueVariable()), inSensitive);
                 }
             }
         }
     }
 
-    private void traversal(Expression expression, Set<String> bound, boolean hidden) {
+    private void walkTraversal(Expression expression, Set<String> bound, boolean inSensitive) {
         List<Step> path = new ArrayList<>();
         Expression prefix = expression;
-        Expression at = expression;
+        Expression current = expression;
         while (true) {
-            switch (at) {
+            switch (current) {
                 case GetAttribute get -> {
                     path.add(new Step.Name(get.name()));
-                    at = get.source();
+                    current = get.source();
                 }
                 case GetIndex get
                 when get.key() instanceof Literal.Text key -> {
                     path.add(new Step.Name(key.value()));
-                    at = get.source();
+                    current = get.source();
                 }
                 case GetIndex get -> {
-                    walk(get.key(), bound, hidden);
-                    if (usesNone(get.key(), bound)) {
+                    walk(get.key(), bound, inSensitive);
+                    if (usesNoBoundName(get.key(), bound)) {
                         path.add(new Step.Key(get.key()));
                     } else {
                         path.clear();
                     }
-                    at = get.source();
-                    prefix = at;
+                    current = get.source();
+                    prefix = current;
                 }
                 case Variable variable -> {
-                    found(variable.name(), path, prefix, bound, hidden);
+                    addReference(variable.name(), path, prefix, bound, inSensitive);
                     return;
                 }
                 case SplatItem _ -> {
-                    found(ExpressionPrinter.SPLAT_ITEM, path, prefix, bound, hidden);
+                    addReference(ExpressionPrinter.SPLAT_ITEM, path, prefix, bound, inSensitive);
                     return;
                 }
                 default -> {
-                    walk(at, bound, hidden);
+                    walk(current, bound, inSensitive);
                     return;
                 }
             }
         }
     }
 
-    private void found(String root, List<Step> backwards, Expression node, Set<String> bound, boolean hidden) {
+    private void addReference(String root, List<Step> reversedPath, Expression node, Set<String> bound, boolean inSensitive) {
         if (!bound.contains(root)) {
-            List<Step> path = new ArrayList<>(backwards);
+            List<Step> path = new ArrayList<>(reversedPath);
             Collections.reverse(path);
-            references.add(new Reference(root, List.copyOf(path), hidden, trying > 0, node));
+            references.add(new Reference(root, List.copyOf(path), inSensitive, tryDepth > 0, node));
         }
     }
 
-    private static Set<String> with(Set<String> bound, @Nullable String... names) {
-        Set<String> more = new HashSet<>(bound);
+    private static Set<String> bind(Set<String> bound, @Nullable String... names) {
+        Set<String> extended = new HashSet<>(bound);
         for (String name : names) {
             if (name != null) {
-                more.add(name);
+                extended.add(name);
             }
         }
-        return more;
+        return extended;
     }
 }

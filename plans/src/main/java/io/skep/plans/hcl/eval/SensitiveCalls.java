@@ -22,31 +22,31 @@ import java.util.Set;
 final class SensitiveCalls {
 
     private final Evaluator evaluator;
-    private final StrictEvaluation strictly;
-    private final boolean again;
+    private final StrictEvaluation strict;
+    private final boolean reevaluating;
 
     /**
      * Creates the functions for an evaluator.
      *
-     * @param again whether values are being recomputed from sources that were checked when they were created
+     * @param reevaluating whether values are being recomputed from sources that were checked when they were created
      */
-    SensitiveCalls(Evaluator evaluator, StrictEvaluation strictly, boolean again) {
+    SensitiveCalls(Evaluator evaluator, StrictEvaluation strict, boolean reevaluating) {
         this.evaluator = evaluator;
-        this.strictly = strictly;
-        this.again = again;
+        this.strict = strict;
+        this.reevaluating = reevaluating;
     }
 
     Value sensitive(FunctionCall call, Scope scope) {
-        Value value = only(call, scope);
-        if (OpaqueValues.hasLater(value)) {
-            return strictly.later(call, scope, List.of(value));
+        Value value = evaluateSoleArgument(call, scope);
+        if (OpaqueValues.containsUnknown(value)) {
+            return strict.defer(call, scope, List.of(value));
         }
         if (value instanceof Secret) {
             return value;
         }
-        Expression hidden = call.arguments().getFirst();
-        Set<Expression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        if (!again && !OpaqueValues.hasSecret(value) && written(hidden, scope, seen)) {
+        Expression argument = call.arguments().getFirst();
+        Set<Expression> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+        if (!reevaluating && !OpaqueValues.containsSecret(value) && isStoredInPlainText(argument, scope, visited)) {
             throw new EvaluationFailure(List.of(Diagnostic.error(
                             "Secret in the topology",
                             "This value comes from the topology's files or from a variable that is not sensitive." + " Plans store both in plain text, so the value would not stay secret.",
@@ -54,42 +54,42 @@ final class SensitiveCalls {
                     .withHint(
                             "Pass it as a variable with sensitive = true, or read it with sensitive(file(\"...\")).")));
         }
-        return strictly.secret(call, scope, value);
+        return strict.wrapSensitive(call, scope, value);
     }
 
-    Value open(FunctionCall call, Scope scope) {
-        Value value = only(call, scope);
-        return OpaqueValues.hasLater(value) ? strictly.later(call, scope, List.of(value)) : OpaqueValues.revealed(value);
+    Value nonsensitive(FunctionCall call, Scope scope) {
+        Value value = evaluateSoleArgument(call, scope);
+        return OpaqueValues.containsUnknown(value) ? strict.defer(call, scope, List.of(value)) : OpaqueValues.reveal(value);
     }
 
     Value isSensitive(FunctionCall call, Scope scope) {
-        Value value = only(call, scope);
-        return OpaqueValues.isLater(value) ? strictly.later(call, scope, List.of(value)) : new Bool(value instanceof Secret);
+        Value value = evaluateSoleArgument(call, scope);
+        return OpaqueValues.isUnknown(value) ? strict.defer(call, scope, List.of(value)) : new Bool(value instanceof Secret);
     }
 
-    private Value only(FunctionCall call, Scope scope) {
-        CallEvaluator.count(call, 1);
-        return evaluator.value(call.arguments().getFirst(), scope);
+    private Value evaluateSoleArgument(FunctionCall call, Scope scope) {
+        CallEvaluator.requireArgumentCount(call, 1);
+        return evaluator.evaluateOrThrow(call.arguments().getFirst(), scope);
     }
 
     /** Returns whether a plan stores all inputs of the expression in plain text. */
-    private static boolean written(Expression expression, Scope scope, Set<Expression> seen) {
-        if (!seen.add(expression)) {
+    private static boolean isStoredInPlainText(Expression expression, Scope scope, Set<Expression> visited) {
+        if (!visited.add(expression)) {
             return true;
         }
-        ReferenceFinder found = ReferenceFinder.walked(expression);
-        return found.readingCalls().isEmpty()
-                && found.references().stream().allMatch(reference -> written(reference, scope, seen));
+        ReferenceFinder finder = ReferenceFinder.scan(expression);
+        return finder.fileReadingCalls().isEmpty()
+                && finder.references().stream().allMatch(reference -> isStoredInPlainText(reference, scope, visited));
     }
 
-    private static boolean written(ReferenceFinder.Reference reference, Scope scope, Set<Expression> seen) {
+    private static boolean isStoredInPlainText(ReferenceFinder.Reference reference, Scope scope, Set<Expression> visited) {
         return switch (scope.find(reference.root()).orElse(null)) {
             case null -> true;
-            case Root.Plain(Value value) -> !OpaqueValues.hasSecret(value) && !OpaqueValues.hasLater(value);
+            case Root.Plain(Value value) -> !OpaqueValues.containsSecret(value) && !OpaqueValues.containsUnknown(value);
             case Root.Group group when reference.names().isEmpty() -> group.keptInClear();
             case Root.Group group ->
                 group.definition(reference.names().getFirst())
-                        .map(definition -> written(definition.expression(), definition.scope(), seen))
+                        .map(definition -> isStoredInPlainText(definition.expression(), definition.scope(), visited))
                         .orElse(group.keptInClear());
         };
     }

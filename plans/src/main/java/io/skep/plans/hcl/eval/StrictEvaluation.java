@@ -26,9 +26,9 @@ final class StrictEvaluation {
     }
 
     /** How deeply an operation inspects its operands. */
-    enum Look {
+    enum Depth {
         /** Only the operand itself; its elements are passed through unchanged. */
-        TOP,
+        SHALLOW,
         /** The operand and all of its nested elements. */
         DEEP
     }
@@ -36,53 +36,53 @@ final class StrictEvaluation {
     /**
      * Applies an operation to its operands.
      *
-     * @param parts the operand expressions, used to underline the one that an {@link OperandException} refers to
+     * @param operandExpressions the operand expressions, used to underline the one that an {@link OperandException} refers to
      */
     Value apply(
             Expression node,
-            List<? extends Expression> parts,
+            List<? extends Expression> operandExpressions,
             Scope scope,
             List<Value> operands,
-            Look look,
+            Depth depth,
             Function<List<Value>, Value> operation) {
-        boolean secret = operands.stream()
-                .anyMatch(value -> look == Look.DEEP ? OpaqueValues.hasSecret(value) : value instanceof Secret);
-        boolean deep = secret || look == Look.DEEP;
-        if (operands.stream().anyMatch(value -> deep ? OpaqueValues.hasLater(value) : OpaqueValues.isLater(value))) {
-            return later(node, scope, operands);
+        boolean isSensitive = operands.stream()
+                .anyMatch(value -> depth == Depth.DEEP ? OpaqueValues.containsSecret(value) : value instanceof Secret);
+        boolean deep = isSensitive || depth == Depth.DEEP;
+        if (operands.stream().anyMatch(value -> deep ? OpaqueValues.containsUnknown(value) : OpaqueValues.isUnknown(value))) {
+            return defer(node, scope, operands);
         }
-        if (!secret) {
-            return run(node, parts, scope, operands, operation);
+        if (!isSensitive) {
+            return run(node, operandExpressions, scope, operands, operation);
         }
-        List<Value> revealed = operands.stream().map(OpaqueValues::revealed).toList();
-        return secret(node, scope, hidingly(node, () -> run(node, parts, scope, revealed, operation)));
+        List<Value> revealed = operands.stream().map(OpaqueValues::reveal).toList();
+        return wrapSensitive(node, scope, runRedacted(node, () -> run(node, operandExpressions, scope, revealed, operation)));
     }
 
     /** Returns an unknown value that depends on the same outputs as the operands. */
-    Later later(Expression node, Scope scope, List<Value> operands) {
-        return new Later(Captures.source(evaluator, node, scope), OpaqueValues.origins(operands));
+    Later defer(Expression node, Scope scope, List<Value> operands) {
+        return new Later(Captures.captureSource(evaluator, node, scope), OpaqueValues.origins(operands));
     }
 
     /** Wraps the value of an expression in a secret. The value must not contain unknown parts. */
-    Secret secret(Expression node, Scope scope, Value inner) {
-        return new Secret(OpaqueValues.revealed(inner), Captures.source(evaluator, node, scope));
+    Secret wrapSensitive(Expression node, Scope scope, Value inner) {
+        return new Secret(OpaqueValues.reveal(inner), Captures.captureSource(evaluator, node, scope));
     }
 
     private Value run(
             Expression node,
-            List<? extends Expression> parts,
+            List<? extends Expression> operandExpressions,
             Scope scope,
             List<Value> operands,
             Function<List<Value>, Value> operation) {
         try {
             Value result = operation.apply(operands);
-            evaluator.budget().made(result, node.range());
+            evaluator.budget().chargeValue(result, node.range());
             return result;
-        } catch (OperandException problem) {
-            boolean part = problem.operand() >= 0 && !parts.isEmpty();
-            Expression subject = part ? parts.get(Math.min(problem.operand(), parts.size() - 1)) : node;
-            Diagnostic diagnostic = Diagnostic.error(problem.summary(), problem.detail(), subject.range());
-            String hint = problem.hint();
+        } catch (OperandException e) {
+            boolean blamesOperand = e.operandIndex() >= 0 && !operandExpressions.isEmpty();
+            Expression subject = blamesOperand ? operandExpressions.get(Math.min(e.operandIndex(), operandExpressions.size() - 1)) : node;
+            Diagnostic diagnostic = Diagnostic.error(e.summary(), e.detail(), subject.range());
+            String hint = e.hint();
             throw EvaluationFailures.of(hint == null ? diagnostic : diagnostic.withHint(hint), node, scope);
         }
     }
@@ -91,16 +91,16 @@ final class StrictEvaluation {
      * Runs an operation on sensitive values. The detail and hint of a diagnostic could quote those values, so they are
      * replaced with a generic message.
      */
-    static Value hidingly(Expression node, Supplier<Value> operation) {
+    static Value runRedacted(Expression node, Supplier<Value> operation) {
         try {
             return operation.get();
         } catch (EvaluationFailure failure) {
             throw new EvaluationFailure(failure.diagnostics().stream()
-                    .map(told -> Diagnostic.error(
-                                    told.summary(),
+                    .map(diagnostic -> Diagnostic.error(
+                                    diagnostic.summary(),
                                     "The details are not shown because the operation involves a sensitive value.",
-                                    told.subject().orElse(node.range()))
-                            .withValues(told.values()))
+                                    diagnostic.subject().orElse(node.range()))
+                            .withValues(diagnostic.values()))
                     .toList());
         }
     }

@@ -23,104 +23,104 @@ import java.util.List;
  */
 final class TemplateCalls {
 
-    private static final String INVALID = "Invalid function argument";
+    private static final String INVALID_ARGUMENT = "Invalid function argument";
 
     private final Evaluator evaluator;
-    private final StrictEvaluation strictly;
+    private final StrictEvaluation strict;
     private boolean inTemplate;
 
-    TemplateCalls(Evaluator evaluator, StrictEvaluation strictly) {
+    TemplateCalls(Evaluator evaluator, StrictEvaluation strict) {
         this.evaluator = evaluator;
-        this.strictly = strictly;
+        this.strict = strict;
     }
 
-    Value file(FunctionCall call, Scope scope) {
-        CallEvaluator.count(call, 2);
-        Value path = evaluator.value(call.arguments().getFirst(), scope);
-        Value names = evaluator.value(call.arguments().getLast(), scope);
-        if (OpaqueValues.isLater(path) || OpaqueValues.isLater(names)) {
-            return strictly.later(call, scope, List.of(path, names));
+    Value templateFile(FunctionCall call, Scope scope) {
+        CallEvaluator.requireArgumentCount(call, 2);
+        Value path = evaluator.evaluateOrThrow(call.arguments().getFirst(), scope);
+        Value variables = evaluator.evaluateOrThrow(call.arguments().getLast(), scope);
+        if (OpaqueValues.isUnknown(path) || OpaqueValues.isUnknown(variables)) {
+            return strict.defer(call, scope, List.of(path, variables));
         }
-        Value text = evaluator.value(reading(call), scope);
-        String name = OpaqueValues.revealed(path) instanceof Text(String written) ? written : "template";
-        return rendered(call, scope, text, names, path instanceof Secret ? "(sensitive value)" : name);
+        Value text = evaluator.evaluateOrThrow(toFileCall(call), scope);
+        String name = OpaqueValues.reveal(path) instanceof Text(String content) ? content : "template";
+        return render(call, scope, text, variables, path instanceof Secret ? "(sensitive value)" : name);
     }
 
     /** Returns the {@code file} call that reads the template of a {@code templatefile} call. */
-    static FunctionCall reading(FunctionCall call) {
+    static FunctionCall toFileCall(FunctionCall call) {
         Expression path = call.arguments().getFirst();
         return new FunctionCall("file", call.nameRange(), List.of(path), false, path.range());
     }
 
-    Value string(FunctionCall call, Scope scope) {
-        CallEvaluator.count(call, 2);
+    Value templateString(FunctionCall call, Scope scope) {
+        CallEvaluator.requireArgumentCount(call, 2);
         Expression template = call.arguments().getFirst();
         if (!(template instanceof Variable || template instanceof GetAttribute || template instanceof GetIndex)) {
-            throw EvaluationFailures.plain(
-                    INVALID,
+            throw EvaluationFailures.withoutValues(
+                    INVALID_ARGUMENT,
                     "The template must be a reference, such as local.greeting. A literal template is rendered without" + " this function.",
                     template.range());
         }
-        Value text = evaluator.value(template, scope);
-        Value names = evaluator.value(call.arguments().getLast(), scope);
-        if (OpaqueValues.isLater(text) || OpaqueValues.isLater(names)) {
-            return strictly.later(call, scope, List.of(text, names));
+        Value text = evaluator.evaluateOrThrow(template, scope);
+        Value variables = evaluator.evaluateOrThrow(call.arguments().getLast(), scope);
+        if (OpaqueValues.isUnknown(text) || OpaqueValues.isUnknown(variables)) {
+            return strict.defer(call, scope, List.of(text, variables));
         }
-        return rendered(call, scope, text, names, "template");
+        return render(call, scope, text, variables, "template");
     }
 
-    private Value rendered(FunctionCall call, Scope scope, Value text, Value names, String name) {
+    private Value render(FunctionCall call, Scope scope, Value text, Value variables, String name) {
         if (inTemplate) {
-            throw EvaluationFailures.plain(
+            throw EvaluationFailures.withoutValues(
                     "Error in function call",
                     "A template cannot call " + call.name() + "(). Pass the result in as a template variable instead.",
                     call.range());
         }
-        Entries known = names(call, names instanceof Secret ? OpaqueValues.revealed(names) : names);
-        boolean secret = text instanceof Secret || names instanceof Secret;
+        Entries bindings = validateVariables(call, variables instanceof Secret ? OpaqueValues.reveal(variables) : variables);
+        boolean secret = text instanceof Secret || variables instanceof Secret;
         inTemplate = true;
         try {
             Value result = secret
-                    ? StrictEvaluation.hidingly(call, () -> filled(call, OpaqueValues.revealed(text), known, name))
-                    : filled(call, text, known, name);
+                    ? StrictEvaluation.runRedacted(call, () -> parseAndEvaluate(call, OpaqueValues.reveal(text), bindings, name))
+                    : parseAndEvaluate(call, text, bindings, name);
             if (!secret) {
                 return result;
             }
-            return OpaqueValues.hasLater(result)
-                    ? strictly.later(call, scope, List.of(result))
-                    : strictly.secret(call, scope, result);
+            return OpaqueValues.containsUnknown(result)
+                    ? strict.defer(call, scope, List.of(result))
+                    : strict.wrapSensitive(call, scope, result);
         } finally {
             inTemplate = false;
         }
     }
 
-    private Value filled(FunctionCall call, Value text, Entries names, String name) {
-        if (!(text instanceof Text(String written))) {
-            throw EvaluationFailures.plain(
-                    INVALID,
-                    "The template must be a string, but it is " + ValuePrinter.kind(text) + ".",
+    private Value parseAndEvaluate(FunctionCall call, Value text, Entries variables, String name) {
+        if (!(text instanceof Text(String content))) {
+            throw EvaluationFailures.withoutValues(
+                    INVALID_ARGUMENT,
+                    "The template must be a string, but it is " + ValuePrinter.describeType(text) + ".",
                     call.arguments().getFirst().range());
         }
-        Diagnostics problems = new Diagnostics();
-        Expression template = HclSyntax.parseTemplate(new SourceFile(name, written), problems)
-                .orElseThrow(() -> new EvaluationFailure(problems.list()));
-        return evaluator.value(template, Scope.ofValues(names.entries()));
+        Diagnostics diagnostics = new Diagnostics();
+        Expression template = HclSyntax.parseTemplate(new SourceFile(name, content), diagnostics)
+                .orElseThrow(() -> new EvaluationFailure(diagnostics.list()));
+        return evaluator.evaluateOrThrow(template, Scope.ofValues(variables.entries()));
     }
 
-    private static Entries names(FunctionCall call, Value names) {
-        Expression place = call.arguments().getLast();
-        if (!(names instanceof Entries entries)) {
-            throw EvaluationFailures.plain(
-                    INVALID,
-                    "The template variables must be an object, but this argument is " + ValuePrinter.kind(names) + ".",
-                    place.range());
+    private static Entries validateVariables(FunctionCall call, Value variables) {
+        Expression argument = call.arguments().getLast();
+        if (!(variables instanceof Entries entries)) {
+            throw EvaluationFailures.withoutValues(
+                    INVALID_ARGUMENT,
+                    "The template variables must be an object, but this argument is " + ValuePrinter.describeType(variables) + ".",
+                    argument.range());
         }
         entries.entries().keySet().stream()
-                .filter(name -> !ValuePrinter.isName(name))
+                .filter(name -> !ValuePrinter.isIdentifier(name))
                 .findFirst()
                 .ifPresent(name -> {
-                    throw EvaluationFailures.plain(
-                            INVALID, ValuePrinter.quoted(name) + " is not a valid template variable name.", place.range());
+                    throw EvaluationFailures.withoutValues(
+                            INVALID_ARGUMENT, ValuePrinter.quote(name) + " is not a valid template variable name.", argument.range());
                 });
         return entries;
     }

@@ -1,7 +1,7 @@
 package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.codec.ValueLimits;
-import io.skep.plans.hcl.eval.StrictEvaluation.Look;
+import io.skep.plans.hcl.eval.StrictEvaluation.Depth;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Template;
 import io.skep.plans.hcl.syntax.TemplatePart;
@@ -19,113 +19,113 @@ import java.util.List;
 final class TemplateEvaluator {
 
     /** An empty part that makes the whole string sensitive. */
-    private static final Value HIDING = new Value.Secret(new Text(""), new Value.Source("\"\"", Value.Entries.NONE));
+    private static final Value SENSITIVE_MARKER = new Value.Secret(new Text(""), new Value.Source("\"\"", Value.Entries.NONE));
 
     private final Evaluator evaluator;
-    private final StrictEvaluation strictly;
+    private final StrictEvaluation strict;
 
-    TemplateEvaluator(Evaluator evaluator, StrictEvaluation strictly) {
+    TemplateEvaluator(Evaluator evaluator, StrictEvaluation strict) {
         this.evaluator = evaluator;
-        this.strictly = strictly;
+        this.strict = strict;
     }
 
-    Value value(Template template, Scope scope) {
-        Pieces pieces = new Pieces();
-        collect(template.parts(), scope, pieces);
-        if (!pieces.failures.isEmpty()) {
-            throw EvaluationFailures.together(pieces.failures);
+    Value evaluate(Template template, Scope scope) {
+        Fragments fragments = new Fragments();
+        collect(template.parts(), scope, fragments);
+        if (!fragments.failures.isEmpty()) {
+            throw EvaluationFailures.combine(fragments.failures);
         }
-        if (pieces.values.stream().anyMatch(OpaqueValues::hasLater)) {
-            return strictly.later(template, scope, pieces.values);
+        if (fragments.values.stream().anyMatch(OpaqueValues::containsUnknown)) {
+            return strict.defer(template, scope, fragments.values);
         }
-        return strictly.apply(
+        return strict.apply(
                 template,
                 List.of(),
                 scope,
-                pieces.values,
-                Look.TOP,
-                values -> new Text(Evaluator.normal(joined(values))));
+                fragments.values,
+                Depth.SHALLOW,
+                values -> new Text(Evaluator.normalize(join(values))));
     }
 
-    private void collect(List<TemplatePart> parts, Scope scope, Pieces pieces) {
+    private void collect(List<TemplatePart> parts, Scope scope, Fragments fragments) {
         for (TemplatePart part : parts) {
             switch (part) {
-                case TemplatePart.Text text -> pieces.values.add(new Text(text.value()));
-                case TemplatePart.Interpolation inner -> interpolation(inner.expression(), scope, pieces);
-                case TemplatePart.IfDirective choice -> choose(choice, scope, pieces);
-                case TemplatePart.ForDirective loop -> repeat(loop, scope, pieces);
+                case TemplatePart.Text text -> fragments.values.add(new Text(text.value()));
+                case TemplatePart.Interpolation inner -> collectInterpolation(inner.expression(), scope, fragments);
+                case TemplatePart.IfDirective directive -> collectIf(directive, scope, fragments);
+                case TemplatePart.ForDirective loop -> collectFor(loop, scope, fragments);
             }
         }
     }
 
-    private void interpolation(Expression expression, Scope scope, Pieces pieces) {
+    private void collectInterpolation(Expression expression, Scope scope, Fragments fragments) {
         try {
-            Value value = evaluator.value(expression, scope);
-            check(value, expression, scope);
-            pieces.values.add(value);
+            Value value = evaluator.evaluateOrThrow(expression, scope);
+            requireInterpolatable(value, expression, scope);
+            fragments.values.add(value);
         } catch (EvaluationFailure failure) {
-            pieces.failures.add(failure);
+            fragments.failures.add(failure);
         }
     }
 
-    private static void check(Value value, Expression expression, Scope scope) {
-        Value content = OpaqueValues.revealed(value);
-        if (OpaqueValues.isLater(content) || Conversions.toText(content).isPresent()) {
+    private static void requireInterpolatable(Value value, Expression expression, Scope scope) {
+        Value content = OpaqueValues.reveal(value);
+        if (OpaqueValues.isUnknown(content) || Conversions.toText(content).isPresent()) {
             return;
         }
         String detail = content instanceof Nothing
                 ? "Cannot interpolate null into a string."
-                : "Cannot interpolate " + ValuePrinter.kind(content) + " into a string.";
+                : "Cannot interpolate " + ValuePrinter.describeType(content) + " into a string.";
         throw EvaluationFailures.of("Invalid template interpolation", detail, expression.range(), expression, scope);
     }
 
-    private void choose(TemplatePart.IfDirective choice, Scope scope, Pieces pieces) {
+    private void collectIf(TemplatePart.IfDirective directive, Scope scope, Fragments fragments) {
         try {
-            Value condition = evaluator.value(choice.condition(), scope);
-            if (OpaqueValues.hasLater(condition)) {
-                pieces.values.add(condition);
+            Value condition = evaluator.evaluateOrThrow(directive.condition(), scope);
+            if (OpaqueValues.containsUnknown(condition)) {
+                fragments.values.add(condition);
                 return;
             }
-            if (OpaqueValues.hasSecret(condition)) {
-                pieces.values.add(HIDING);
+            if (OpaqueValues.containsSecret(condition)) {
+                fragments.values.add(SENSITIVE_MARKER);
             }
-            boolean truth = OperatorEvaluator.truth(OpaqueValues.revealed(condition), choice.condition(), scope);
-            collect(truth ? choice.whenTrue() : choice.whenFalse(), scope, pieces);
+            boolean isTrue = OperatorEvaluator.requireBool(OpaqueValues.reveal(condition), directive.condition(), scope);
+            collect(isTrue ? directive.whenTrue() : directive.whenFalse(), scope, fragments);
         } catch (EvaluationFailure failure) {
-            pieces.failures.add(failure);
+            fragments.failures.add(failure);
         }
     }
 
-    private void repeat(TemplatePart.ForDirective loop, Scope scope, Pieces pieces) {
+    private void collectFor(TemplatePart.ForDirective loop, Scope scope, Fragments fragments) {
         try {
-            Value collection = evaluator.value(loop.collection(), scope);
-            if (OpaqueValues.isLater(collection)) {
-                pieces.values.add(collection);
+            Value collection = evaluator.evaluateOrThrow(loop.collection(), scope);
+            if (OpaqueValues.isUnknown(collection)) {
+                fragments.values.add(collection);
                 return;
             }
             if (collection instanceof Value.Secret) {
-                pieces.values.add(HIDING);
+                fragments.values.add(SENSITIVE_MARKER);
             }
-            for (Iteration turn : Iteration.over(evaluator, collection, loop.collection(), scope)) {
-                Scope inner = turn.scope(scope, loop.keyVariable(), loop.valueVariable());
-                collect(loop.body(), inner, pieces);
+            for (Iteration iteration : Iteration.over(evaluator, collection, loop.collection(), scope)) {
+                Scope inner = iteration.bodyScope(scope, loop.keyVariable(), loop.valueVariable());
+                collect(loop.body(), inner, fragments);
             }
         } catch (EvaluationFailure failure) {
-            pieces.failures.add(failure);
+            fragments.failures.add(failure);
         }
     }
 
-    private static String joined(List<Value> values) {
-        StringBuilder joined = new StringBuilder();
+    private static String join(List<Value> values) {
+        StringBuilder result = new StringBuilder();
         for (Value value : values) {
-            joined.append(Conversions.toText(value).map(Text::text).orElse(""));
-            ValueLimits.text(joined.length());
+            result.append(Conversions.toText(value).map(Text::text).orElse(""));
+            ValueLimits.checkStringLength(result.length());
         }
-        return joined.toString();
+        return result.toString();
     }
 
     /** The parts of a template that have been evaluated so far, and the failures of the others. */
-    private static final class Pieces {
+    private static final class Fragments {
         private final List<Value> values = new ArrayList<>();
         private final List<EvaluationFailure> failures = new ArrayList<>();
     }

@@ -12,39 +12,39 @@ import java.util.List;
 final class TryAndCan {
 
     private final Evaluator evaluator;
-    private final StrictEvaluation strictly;
+    private final StrictEvaluation strict;
 
-    TryAndCan(Evaluator evaluator, StrictEvaluation strictly) {
+    TryAndCan(Evaluator evaluator, StrictEvaluation strict) {
         this.evaluator = evaluator;
-        this.strictly = strictly;
+        this.strict = strict;
     }
 
-    Value attempt(FunctionCall call, Scope scope) {
+    Value evaluateTry(FunctionCall call, Scope scope) {
         List<EvaluationFailure> failures = new ArrayList<>();
         int last = call.arguments().size() - 1;
         for (int index = 0; index <= last; index++) {
             try {
-                Value value = evaluator.value(call.arguments().get(index), scope);
-                boolean mayStillFail = index < last && OpaqueValues.hasLater(value);
-                return mayStillFail ? strictly.later(call, scope, List.of(value)) : value;
+                Value value = evaluator.evaluateOrThrow(call.arguments().get(index), scope);
+                boolean mayStillFail = index < last && OpaqueValues.containsUnknown(value);
+                return mayStillFail ? strict.defer(call, scope, List.of(value)) : value;
             } catch (EvaluationFailure failure) {
                 failures.add(failure);
             }
         }
         if (failures.isEmpty()) {
-            throw EvaluationFailures.plain(
+            throw EvaluationFailures.withoutValues(
                     "Not enough function arguments",
                     "The function \"try\" requires at least one argument.",
                     call.range());
         }
-        throw EvaluationFailures.together(failures);
+        throw EvaluationFailures.combine(failures);
     }
 
-    Value can(FunctionCall call, Scope scope) {
-        CallEvaluator.count(call, 1);
+    Value evaluateCan(FunctionCall call, Scope scope) {
+        CallEvaluator.requireArgumentCount(call, 1);
         try {
-            Value value = evaluator.value(call.arguments().getFirst(), scope);
-            return OpaqueValues.hasLater(value) ? strictly.later(call, scope, List.of(value)) : new Bool(true);
+            Value value = evaluator.evaluateOrThrow(call.arguments().getFirst(), scope);
+            return OpaqueValues.containsUnknown(value) ? strict.defer(call, scope, List.of(value)) : new Bool(true);
         } catch (EvaluationFailure _) {
             // The can function turns a failure into its result.
             return new Bool(false);

@@ -11,7 +11,7 @@ public final class UnknownDescription {
     private UnknownDescription() {}
 
     /** Returns a phrase such as {@code the output "address" of host.web}. Several outputs are joined with "and". */
-    public static String text(Value value) {
+    public static String describe(Value value) {
         String outputs = OpaqueValues.origins(List.of(value)).stream()
                 .map(origin -> "the output \"" + origin.output() + "\" of " + origin.resource())
                 .collect(Collectors.joining(" and "));

@@ -17,16 +17,16 @@ final class Alignment {
         int start = 0;
         for (int index = 0; index <= lines.size(); index++) {
             if (index == lines.size() || part.apply(lines.get(index)).isEmpty()) {
-                run(lines.subList(start, index), part, columnsBefore);
+                alignGroup(lines.subList(start, index), part, columnsBefore);
                 start = index + 1;
             }
         }
     }
 
-    private static void run(List<FormatLine> lines, Function<FormatLine, List<FormatToken>> part, ToIntFunction<FormatLine> columnsBefore) {
+    private static void alignGroup(List<FormatLine> lines, Function<FormatLine, List<FormatToken>> part, ToIntFunction<FormatLine> columnsBefore) {
         int widest = lines.stream().mapToInt(columnsBefore).max().orElse(0);
         for (FormatLine line : lines) {
-            part.apply(line).getFirst().spaces(widest - columnsBefore.applyAsInt(line) + 1);
+            part.apply(line).getFirst().setSpacesBefore(widest - columnsBefore.applyAsInt(line) + 1);
         }
     }
 }

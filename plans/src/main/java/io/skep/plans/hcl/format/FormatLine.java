@@ -17,18 +17,18 @@ record FormatLine(List<FormatToken> lead, List<FormatToken> assignment, List<For
         int start = 0;
         for (int index = 0; index < tokens.size(); index++) {
             if (tokens.get(index).is(TokenKind.NEWLINE) || index == tokens.size() - 1) {
-                lines.add(parts(tokens.subList(start, index + 1)));
+                lines.add(splitIntoParts(tokens.subList(start, index + 1)));
                 start = index + 1;
             }
         }
         return lines;
     }
 
-    private static FormatLine parts(List<FormatToken> line) {
+    private static FormatLine splitIntoParts(List<FormatToken> line) {
         int end = line.size();
         int last = end - 2;
         int comment = last > 0 && isLineComment(line.get(last)) ? last : end;
-        int equals = equalsSign(line.subList(0, comment));
+        int equals = indexOfEqualsSign(line.subList(0, comment));
         return new FormatLine(line.subList(0, equals), line.subList(equals, comment), line.subList(comment, end));
     }
 
@@ -36,7 +36,7 @@ record FormatLine(List<FormatToken> lead, List<FormatToken> assignment, List<For
         return token.is(TokenKind.COMMENT) && !token.text().startsWith("/*");
     }
 
-    private static boolean printsCharacters(FormatToken token) {
+    private static boolean isVisible(FormatToken token) {
         return !token.is(TokenKind.NEWLINE) && !token.is(TokenKind.END);
     }
 
@@ -44,23 +44,23 @@ record FormatLine(List<FormatToken> lead, List<FormatToken> assignment, List<For
      * Returns the index of the equals sign, or the size of the line if there is no assignment or its value continues on
      * later lines.
      */
-    private static int equalsSign(List<FormatToken> line) {
+    private static int indexOfEqualsSign(List<FormatToken> line) {
         for (int index = 1; index < line.size(); index++) {
             if (line.get(index).is(TokenKind.ASSIGN)) {
-                int open = line.subList(index, line.size()).stream()
-                        .mapToInt(FormatToken::bracket)
+                int openBrackets = line.subList(index, line.size()).stream()
+                        .mapToInt(FormatToken::bracketDelta)
                         .sum();
-                return open == 0 ? index : line.size();
+                return openBrackets == 0 ? index : line.size();
             }
         }
         return line.size();
     }
 
-    Stream<FormatToken> code() {
+    Stream<FormatToken> codeTokens() {
         return Stream.concat(lead.stream(), assignment.stream());
     }
 
     boolean isBlank() {
-        return !printsCharacters(lead.getFirst());
+        return !isVisible(lead.getFirst());
     }
 }

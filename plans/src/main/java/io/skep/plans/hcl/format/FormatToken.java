@@ -31,15 +31,15 @@ final class FormatToken {
         return beginsItem;
     }
 
-    boolean is(TokenKind other) {
-        return kind == other;
+    boolean is(TokenKind expectedKind) {
+        return kind == expectedKind;
     }
 
-    boolean is(TokenKind other, String written) {
-        return kind == other && text.equals(written);
+    boolean is(TokenKind expectedKind, String expectedText) {
+        return kind == expectedKind && text.equals(expectedText);
     }
 
-    void spaces(int count) {
+    void setSpacesBefore(int count) {
         spaces = count;
     }
 
@@ -47,7 +47,7 @@ final class FormatToken {
      * Returns +1 for any opening bracket, -1 for any closing bracket, and 0 otherwise. Quotes and heredoc markers do
      * not count as brackets.
      */
-    int bracket() {
+    int bracketDelta() {
         return switch (kind) {
             case BRACE_OPEN, BRACKET_OPEN, PARENTHESIS_OPEN, INTERPOLATION_OPEN, DIRECTIVE_OPEN -> 1;
             case BRACE_CLOSE, BRACKET_CLOSE, PARENTHESIS_CLOSE, SEQUENCE_CLOSE -> -1;
@@ -62,12 +62,12 @@ final class FormatToken {
     /** Returns the width of the tokens in grapheme clusters, including the spaces before them. */
     static int columns(List<FormatToken> tokens) {
         return tokens.stream()
-                .mapToInt(token -> token.spaces + graphemes(token.text))
+                .mapToInt(token -> token.spaces + countGraphemes(token.text))
                 .sum();
     }
 
-    private static int graphemes(String text) {
-        if (text.chars().allMatch(each -> each < 0x80 && each != '\r')) {
+    private static int countGraphemes(String text) {
+        if (text.chars().allMatch(c -> c < 0x80 && c != '\r')) {
             return text.length();
         }
         BreakIterator clusters = BreakIterator.getCharacterInstance(Locale.ROOT);

@@ -26,18 +26,18 @@ public final class HclFormatter {
      * and returns empty.
      */
     public static Optional<String> format(SourceFile source, Diagnostics diagnostics) {
-        Diagnostics found = new Diagnostics();
-        Body body = HclSyntax.parseHcl(source, found).body();
-        diagnostics.addAll(found);
-        return found.hasErrors() ? Optional.empty() : Optional.of(laidOut(source, body));
+        Diagnostics parseDiagnostics = new Diagnostics();
+        Body body = HclSyntax.parseHcl(source, parseDiagnostics).body();
+        diagnostics.addAll(parseDiagnostics);
+        return parseDiagnostics.hasErrors() ? Optional.empty() : Optional.of(formatParsed(source, body));
     }
 
-    private static String laidOut(SourceFile source, Body body) {
-        Set<Integer> laterItems = new HashSet<>();
-        laterItems(body, laterItems);
+    private static String formatParsed(SourceFile source, Body body) {
+        Set<Integer> laterItemStarts = new HashSet<>();
+        collectLaterItemStarts(body, laterItemStarts);
         List<FormatToken> tokens = new ArrayList<>();
         for (Token token : HclSyntax.tokens(source, new Diagnostics())) {
-            boolean beginsItem = token.kind() == TokenKind.NAME && laterItems.contains(token.start());
+            boolean beginsItem = token.kind() == TokenKind.NAME && laterItemStarts.contains(token.start());
             tokens.add(new FormatToken(token.kind(), source.text().substring(token.start(), token.end()), beginsItem));
         }
         List<FormatLine> lines = FormatLine.of(tokens);
@@ -50,20 +50,20 @@ public final class HclFormatter {
     }
 
     /** Collects the start offsets of all attributes and blocks that are not the first in their body. */
-    private static void laterItems(Body body, Set<Integer> starts) {
+    private static void collectLaterItemStarts(Body body, Set<Integer> starts) {
         int first = Integer.MAX_VALUE;
-        List<Integer> all = new ArrayList<>();
+        List<Integer> itemStarts = new ArrayList<>();
         for (AttributeSyntax attribute : body.attributes()) {
-            all.add(attribute.range().start().offset());
+            itemStarts.add(attribute.range().start().offset());
         }
         for (Block block : body.blocks()) {
-            all.add(block.range().start().offset());
-            laterItems(block.body(), starts);
+            itemStarts.add(block.range().start().offset());
+            collectLaterItemStarts(block.body(), starts);
         }
-        for (int start : all) {
+        for (int start : itemStarts) {
             first = Math.min(first, start);
         }
-        int leading = first;
-        all.stream().filter(start -> start != leading).forEach(starts::add);
+        int firstStart = first;
+        itemStarts.stream().filter(start -> start != firstStart).forEach(starts::add);
     }
 }

@@ -10,49 +10,49 @@ import java.util.List;
  * opened on one line form a single indentation level, which ends when all of them are closed.
  */
 final class Indentation {
-    private static final int STEP = 2;
+    private static final int INDENT_WIDTH = 2;
 
     /** The number of brackets still open at each indentation level, innermost first. */
-    private final Deque<Integer> open = new ArrayDeque<>();
+    private final Deque<Integer> openBrackets = new ArrayDeque<>();
 
     private boolean inHeredoc;
 
     private Indentation() {}
 
     static void apply(List<FormatLine> lines) {
-        Indentation indent = new Indentation();
-        lines.forEach(indent::line);
+        Indentation indentation = new Indentation();
+        lines.forEach(indentation::indentLine);
     }
 
-    private void line(FormatLine line) {
+    private void indentLine(FormatLine line) {
         FormatToken first = line.lead().getFirst();
         if (line.isBlank()) {
-            first.spaces(0);
+            first.setSpacesBefore(0);
             return;
         }
-        boolean insideText = inHeredoc;
+        boolean startsInHeredoc = inHeredoc;
         int brackets = 0;
-        for (FormatToken token : line.code().toList()) {
-            brackets += token.bracket();
+        for (FormatToken token : line.codeTokens().toList()) {
+            brackets += token.bracketDelta();
             if (token.is(TokenKind.HEREDOC_OPEN) || token.is(TokenKind.HEREDOC_CLOSE)) {
                 inHeredoc = token.is(TokenKind.HEREDOC_OPEN);
             }
         }
-        close(-brackets);
-        first.spaces(insideText ? 0 : STEP * open.size());
+        closeBrackets(-brackets);
+        first.setSpacesBefore(startsInHeredoc ? 0 : INDENT_WIDTH * openBrackets.size());
         if (brackets > 0) {
-            open.push(brackets);
+            openBrackets.push(brackets);
         }
     }
 
-    private void close(int count) {
-        int left = count;
-        while (left > 0 && !open.isEmpty()) {
-            int step = open.pop();
-            if (step > left) {
-                open.push(step - left);
+    private void closeBrackets(int count) {
+        int remaining = count;
+        while (remaining > 0 && !openBrackets.isEmpty()) {
+            int bracketsAtLevel = openBrackets.pop();
+            if (bracketsAtLevel > remaining) {
+                openBrackets.push(bracketsAtLevel - remaining);
             }
-            left -= step;
+            remaining -= bracketsAtLevel;
         }
     }
 }

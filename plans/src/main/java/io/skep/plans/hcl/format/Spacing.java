@@ -7,32 +7,32 @@ import org.jspecify.annotations.Nullable;
 
 /** Sets the spaces between the tokens of one line. */
 final class Spacing {
-    private static final Set<String> ENDS_NO_OPERAND =
+    private static final Set<String> OPERATOR_SYMBOLS =
             Set.of("+", "-", "*", "/", "%", "==", "!=", "<", "<=", ">", ">=", "&&", "||", "!");
 
     private Spacing() {}
 
     static void apply(FormatLine line) {
-        List<FormatToken> tokens = line.code().toList();
-        FormatToken before = null;
+        List<FormatToken> tokens = line.codeTokens().toList();
+        FormatToken preceding = null;
         for (int index = 0; index < tokens.size(); index++) {
             FormatToken token = tokens.get(index);
             if (index > 0) {
-                FormatToken last = tokens.get(index - 1);
-                token.spaces(token.beginsItem() ? 2 : isApart(before, last, token) ? 1 : 0);
-                before = last;
+                FormatToken previous = tokens.get(index - 1);
+                token.setSpacesBefore(token.beginsItem() ? 2 : needsSpace(preceding, previous, token) ? 1 : 0);
+                preceding = previous;
             }
         }
         if (!line.comment().isEmpty()) {
-            line.comment().getFirst().spaces(1);
+            line.comment().getFirst().setSpacesBefore(1);
         }
     }
 
     /** Returns whether a space separates two adjacent tokens. */
-    private static boolean isApart(@Nullable FormatToken before, FormatToken left, FormatToken right) {
+    private static boolean needsSpace(@Nullable FormatToken preceding, FormatToken left, FormatToken right) {
         return !isJoined(left, right)
                 && (left.is(TokenKind.COMMA)
-                        || (!isCallOrIndex(before, left, right) && !isSign(before, left) && isApart(left, right)));
+                        || (!isCallOrIndex(preceding, left, right) && !isUnaryOperator(preceding, left) && needsSpace(left, right)));
     }
 
     /** Returns whether two tokens are never separated by a space, regardless of their context. */
@@ -47,35 +47,35 @@ final class Spacing {
                 };
     }
 
-    private static boolean isCallOrIndex(@Nullable FormatToken before, FormatToken left, FormatToken right) {
+    private static boolean isCallOrIndex(@Nullable FormatToken preceding, FormatToken left, FormatToken right) {
         if (right.is(TokenKind.PARENTHESIS_OPEN)) {
             return left.is(TokenKind.NAME);
         }
-        boolean inWord = left.is(TokenKind.NAME, "in") && before != null && before.is(TokenKind.NAME);
+        boolean isInKeyword = left.is(TokenKind.NAME, "in") && preceding != null && preceding.is(TokenKind.NAME);
         return right.is(TokenKind.BRACKET_OPEN)
-                && !inWord
-                && (left.is(TokenKind.NAME) || left.is(TokenKind.NUMBER) || left.bracket() < 0);
+                && !isInKeyword
+                && (left.is(TokenKind.NAME) || left.is(TokenKind.NUMBER) || left.bracketDelta() < 0);
     }
 
     /**
      * Returns whether the left token is a unary minus or a logical not. No space separates those from their operand.
      */
-    private static boolean isSign(@Nullable FormatToken before, FormatToken left) {
+    private static boolean isUnaryOperator(@Nullable FormatToken preceding, FormatToken left) {
         if (left.is(TokenKind.OPERATOR, "!")) {
             return true;
         }
-        return left.is(TokenKind.OPERATOR, "-") && (before == null || !endsOperand(before));
+        return left.is(TokenKind.OPERATOR, "-") && (preceding == null || !endsOperand(preceding));
     }
 
     private static boolean endsOperand(FormatToken token) {
         return switch (token.kind()) {
-            case OPERATOR -> !ENDS_NO_OPERAND.contains(token.text());
+            case OPERATOR -> !OPERATOR_SYMBOLS.contains(token.text());
             case PARENTHESIS_OPEN, BRACE_OPEN, BRACKET_OPEN, ASSIGN, COLON, COMMA, QUESTION -> false;
             default -> true;
         };
     }
 
-    private static boolean isApart(FormatToken left, FormatToken right) {
+    private static boolean needsSpace(FormatToken left, FormatToken right) {
         if ((left.is(TokenKind.INTERPOLATION_OPEN) && right.is(TokenKind.BRACE_OPEN))
                 || (left.is(TokenKind.BRACE_CLOSE) && right.is(TokenKind.SEQUENCE_CLOSE))) {
             return true;
@@ -83,6 +83,6 @@ final class Spacing {
         if (left.is(TokenKind.BRACE_OPEN) || right.is(TokenKind.BRACE_CLOSE)) {
             return !(left.is(TokenKind.BRACE_OPEN) && right.is(TokenKind.BRACE_CLOSE));
         }
-        return left.bracket() <= 0 && right.bracket() >= 0;
+        return left.bracketDelta() <= 0 && right.bracketDelta() >= 0;
     }
 }

@@ -5,105 +5,105 @@ package io.skep.plans.hcl.lexer;
  */
 final class CodeMode implements Lexer.Mode {
     private final boolean inTemplate;
-    private final int opened;
-    private int braces;
+    private final int startOffset;
+    private int braceDepth;
 
-    private CodeMode(boolean inTemplate, int opened) {
+    private CodeMode(boolean inTemplate, int startOffset) {
         this.inTemplate = inTemplate;
-        this.opened = opened;
+        this.startOffset = startOffset;
     }
 
     static CodeMode ofFile() {
         return new CodeMode(false, 0);
     }
 
-    static CodeMode ofSequence(int opened) {
-        return new CodeMode(true, opened);
+    static CodeMode ofSequence(int startOffset) {
+        return new CodeMode(true, startOffset);
     }
 
     @Override
     public void step(Lexer lexer) {
-        char next = lexer.charAt(0);
+        char next = lexer.peek(0);
         switch (next) {
             case ' ', '\t' -> lexer.skip(1);
-            case '\n' -> lexer.emit(TokenKind.NEWLINE, lexer.at() + 1);
-            case '\r' -> carriageReturn(lexer);
-            case '#' -> CommentScanner.line(lexer);
-            case '/' -> slash(lexer);
+            case '\n' -> lexer.emit(TokenKind.NEWLINE, lexer.offset() + 1);
+            case '\r' -> scanCarriageReturn(lexer);
+            case '#' -> CommentScanner.skipLineComment(lexer);
+            case '/' -> scanSlash(lexer);
             case '"' -> QuotedMode.open(lexer);
             case '{' -> {
-                braces++;
-                single(lexer, TokenKind.BRACE_OPEN);
+                braceDepth++;
+                emitSingleChar(lexer, TokenKind.BRACE_OPEN);
             }
-            case '}' -> closeBrace(lexer);
-            default -> other(lexer, next);
+            case '}' -> scanClosingBrace(lexer);
+            default -> scanOther(lexer, next);
         }
     }
 
-    private void closeBrace(Lexer lexer) {
-        if (inTemplate && braces == 0) {
-            single(lexer, TokenKind.SEQUENCE_CLOSE);
-            lexer.leave();
+    private void scanClosingBrace(Lexer lexer) {
+        if (inTemplate && braceDepth == 0) {
+            emitSingleChar(lexer, TokenKind.SEQUENCE_CLOSE);
+            lexer.popMode();
             return;
         }
-        braces = Math.max(0, braces - 1);
-        single(lexer, TokenKind.BRACE_CLOSE);
+        braceDepth = Math.max(0, braceDepth - 1);
+        emitSingleChar(lexer, TokenKind.BRACE_CLOSE);
     }
 
-    private void other(Lexer lexer, char next) {
-        if (inTemplate && braces == 0 && lexer.looksAt("~}")) {
-            lexer.emit(TokenKind.SEQUENCE_CLOSE, lexer.at() + 2);
-            lexer.leave();
-        } else if (Identifiers.startsAt(lexer.text(), lexer.at())) {
-            lexer.emit(TokenKind.NAME, Identifiers.endFrom(lexer.text(), lexer.at()));
+    private void scanOther(Lexer lexer, char next) {
+        if (inTemplate && braceDepth == 0 && lexer.isAt("~}")) {
+            lexer.emit(TokenKind.SEQUENCE_CLOSE, lexer.offset() + 2);
+            lexer.popMode();
+        } else if (Identifiers.startsAt(lexer.text(), lexer.offset())) {
+            lexer.emit(TokenKind.NAME, Identifiers.findEnd(lexer.text(), lexer.offset()));
         } else if (next >= '0' && next <= '9') {
             NumberScanner.scan(lexer);
-        } else if (lexer.looksAt("<<") && HeredocMode.open(lexer)) {
+        } else if (lexer.isAt("<<") && HeredocMode.tryOpen(lexer)) {
             return;
         } else {
             SymbolScanner.scan(lexer);
         }
     }
 
-    private static void slash(Lexer lexer) {
-        if (lexer.charAt(1) == '/') {
-            CommentScanner.line(lexer);
-        } else if (lexer.charAt(1) == '*') {
-            CommentScanner.block(lexer);
+    private static void scanSlash(Lexer lexer) {
+        if (lexer.peek(1) == '/') {
+            CommentScanner.skipLineComment(lexer);
+        } else if (lexer.peek(1) == '*') {
+            CommentScanner.skipBlockComment(lexer);
         } else {
-            single(lexer, TokenKind.OPERATOR);
+            emitSingleChar(lexer, TokenKind.OPERATOR);
         }
     }
 
-    private static void carriageReturn(Lexer lexer) {
-        if (lexer.charAt(1) == '\n') {
-            lexer.emit(TokenKind.NEWLINE, lexer.at() + 2);
+    private static void scanCarriageReturn(Lexer lexer) {
+        if (lexer.peek(1) == '\n') {
+            lexer.emit(TokenKind.NEWLINE, lexer.offset() + 2);
         } else {
             SymbolScanner.scan(lexer);
         }
     }
 
-    private static void single(Lexer lexer, TokenKind kind) {
-        lexer.emit(kind, lexer.at() + 1);
+    private static void emitSingleChar(Lexer lexer, TokenKind kind) {
+        lexer.emit(kind, lexer.offset() + 1);
     }
 
     @Override
     public void reportUnclosed(Lexer lexer) {
         lexer.reporter()
-                .swallowed(
+                .unclosedAtEndOfInput(
                         "Unclosed template sequence",
-                        "There is no closing brace \"}\" for this \"" + lexer.text().substring(opened, opened + 2) + "\". To use these characters literally, write \"" + lexer.text().charAt(opened) + lexer.text().substring(opened, opened + 2) + "\".",
-                        opened,
-                        opened + 2);
+                        "There is no closing brace \"}\" for this \"" + lexer.text().substring(startOffset, startOffset + 2) + "\". To use these characters literally, write \"" + lexer.text().charAt(startOffset) + lexer.text().substring(startOffset, startOffset + 2) + "\".",
+                        startOffset,
+                        startOffset + 2);
     }
 
     @Override
-    public TokenKind closing() {
+    public TokenKind closingKind() {
         return TokenKind.SEQUENCE_CLOSE;
     }
 
     @Override
-    public int opened() {
-        return opened;
+    public int startOffset() {
+        return startOffset;
     }
 }

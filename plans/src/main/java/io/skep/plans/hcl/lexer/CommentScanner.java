@@ -7,22 +7,22 @@ import java.util.List;
 public final class CommentScanner {
     private CommentScanner() {}
 
-    static void line(Lexer lexer) {
-        int end = lexer.text().indexOf('\n', lexer.at());
+    static void skipLineComment(Lexer lexer) {
+        int end = lexer.text().indexOf('\n', lexer.offset());
         if (end < 0) {
             end = lexer.text().length();
         } else if (lexer.text().charAt(end - 1) == '\r') {
             end--;
         }
-        lexer.skip(end - lexer.at());
+        lexer.skip(end - lexer.offset());
     }
 
-    static void block(Lexer lexer) {
-        int start = lexer.at();
+    static void skipBlockComment(Lexer lexer) {
+        int start = lexer.offset();
         int close = lexer.text().indexOf("*/", start + 2);
         if (close < 0) {
             lexer.reporter()
-                    .swallowed(
+                    .unclosedAtEndOfInput(
                             "Unclosed comment",
                             "There is no closing \"*/\" for this comment before the end of the file.",
                             start,
@@ -34,25 +34,25 @@ public final class CommentScanner {
     }
 
     /** Returns the tokens of a text with comment tokens inserted for the comments that the lexer skipped. */
-    public static List<Token> amid(String text, List<Token> tokens) {
-        List<Token> all = new ArrayList<>(tokens.size());
-        int at = 0;
+    public static List<Token> insertComments(String text, List<Token> tokens) {
+        List<Token> result = new ArrayList<>(tokens.size());
+        int offset = 0;
         for (Token token : tokens) {
-            while (at < token.start()) {
-                boolean comment = text.charAt(at) == '#' || text.charAt(at) == '/';
-                int end = comment ? end(text, at, token.start()) : at + 1;
-                if (comment) {
-                    all.add(new Token(TokenKind.COMMENT, at, end));
+            while (offset < token.start()) {
+                boolean isComment = text.charAt(offset) == '#' || text.charAt(offset) == '/';
+                int end = isComment ? commentEnd(text, offset, token.start()) : offset + 1;
+                if (isComment) {
+                    result.add(new Token(TokenKind.COMMENT, offset, end));
                 }
-                at = end;
+                offset = end;
             }
-            all.add(token);
-            at = token.end();
+            result.add(token);
+            offset = token.end();
         }
-        return all;
+        return result;
     }
 
-    private static int end(String text, int start, int limit) {
+    private static int commentEnd(String text, int start, int limit) {
         int close = text.startsWith("/*", start) ? text.indexOf("*/", start + 2) : -1;
         return close < 0 ? limit : Math.min(close + 2, limit);
     }

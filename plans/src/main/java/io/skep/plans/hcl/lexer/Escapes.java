@@ -18,16 +18,16 @@ public final class Escapes {
      * Returns the number of chars to consume as a unit at an offset, so that the lexer does not find a terminator
      * inside an escape sequence.
      */
-    static int lengthAt(String text, int at, boolean quoted) {
-        char first = text.charAt(at);
+    static int lengthAt(String text, int offset, boolean quoted) {
+        char first = text.charAt(offset);
         if ((first == '$' || first == '%')
-                && at + 2 < text.length()
-                && text.charAt(at + 1) == first
-                && text.charAt(at + 2) == '{') {
+                && offset + 2 < text.length()
+                && text.charAt(offset + 1) == first
+                && text.charAt(offset + 2) == '{') {
             return 3;
         }
-        boolean escapes = quoted && first == '\\' && at + 1 < text.length();
-        return escapes && text.charAt(at + 1) != '\n' && text.charAt(at + 1) != '\r' ? 2 : 1;
+        boolean isBackslashEscape = quoted && first == '\\' && offset + 1 < text.length();
+        return isBackslashEscape && text.charAt(offset + 1) != '\n' && text.charAt(offset + 1) != '\r' ? 2 : 1;
     }
 
     /**
@@ -35,39 +35,39 @@ public final class Escapes {
      */
     public String resolve(String text, Token token, boolean quoted) {
         StringBuilder resolved = new StringBuilder(token.end() - token.start());
-        int at = token.start();
-        while (at < token.end()) {
-            int length = lengthAt(text, at, quoted);
+        int offset = token.start();
+        while (offset < token.end()) {
+            int length = lengthAt(text, offset, quoted);
             if (length == 3) {
-                resolved.append(text, at + 1, at + 3);
-            } else if (quoted && text.charAt(at) == '\\') {
-                length = backslash(text, at, token.end(), resolved);
+                resolved.append(text, offset + 1, offset + 3);
+            } else if (quoted && text.charAt(offset) == '\\') {
+                length = resolveBackslash(text, offset, token.end(), resolved);
             } else {
-                resolved.append(text.charAt(at));
+                resolved.append(text.charAt(offset));
             }
-            at += length;
+            offset += length;
         }
         return resolved.toString();
     }
 
-    private int backslash(String text, int at, int end, StringBuilder resolved) {
-        char letter = at + 1 < end ? text.charAt(at + 1) : '\0';
+    private int resolveBackslash(String text, int offset, int end, StringBuilder resolved) {
+        char letter = offset + 1 < end ? text.charAt(offset + 1) : '\0';
         if (letter == 'u' || letter == 'U') {
-            return unicode(text, at, end, letter == 'u' ? 4 : 8, resolved);
+            return resolveUnicode(text, offset, end, letter == 'u' ? 4 : 8, resolved);
         }
-        String plain = plain(letter);
-        if (plain == null) {
+        String replacement = simpleEscape(letter);
+        if (replacement == null) {
             reporter.error(
                     "Invalid escape sequence",
                     "A backslash must be followed by n, r, t, \\, \", u with four hexadecimal digits, or U with eight." + " For a literal backslash, write \"\\\\\".",
-                    reporter.range(at, Math.min(at + 2, end)));
-            return Math.min(2, end - at);
+                    reporter.range(offset, Math.min(offset + 2, end)));
+            return Math.min(2, end - offset);
         }
-        resolved.append(plain);
+        resolved.append(replacement);
         return 2;
     }
 
-    private static @Nullable String plain(char letter) {
+    private static @Nullable String simpleEscape(char letter) {
         return switch (letter) {
             case 'n' -> "\n";
             case 'r' -> "\r";
@@ -78,25 +78,25 @@ public final class Escapes {
         };
     }
 
-    private int unicode(String text, int at, int end, int digits, StringBuilder resolved) {
-        int last = at + 2;
-        while (last < end && last < at + 2 + digits && HexFormat.isHexDigit(text.charAt(last))) {
-            last++;
+    private int resolveUnicode(String text, int offset, int end, int digits, StringBuilder resolved) {
+        int digitsEnd = offset + 2;
+        while (digitsEnd < end && digitsEnd < offset + 2 + digits && HexFormat.isHexDigit(text.charAt(digitsEnd))) {
+            digitsEnd++;
         }
-        boolean complete = last == at + 2 + digits;
-        long codePoint = complete ? Long.parseLong(text.substring(at + 2, last), 16) : -1;
+        boolean complete = digitsEnd == offset + 2 + digits;
+        long codePoint = complete ? Long.parseLong(text.substring(offset + 2, digitsEnd), 16) : -1;
         boolean surrogate = codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE;
         if (!complete || codePoint > Character.MAX_CODE_POINT || surrogate) {
             reporter.error(
                     "Invalid escape sequence",
                     complete
                             ? "This is not a valid Unicode code point. The maximum is U+10FFFF, and surrogates are not allowed."
-                            : "\"\\" + text.charAt(at + 1) + "\" must be followed by " + digits
+                            : "\"\\" + text.charAt(offset + 1) + "\" must be followed by " + digits
                                     + " hexadecimal digits.",
-                    reporter.range(at, last));
+                    reporter.range(offset, digitsEnd));
         } else {
             resolved.appendCodePoint((int) codePoint);
         }
-        return last - at;
+        return digitsEnd - offset;
     }
 }

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeredocMode implements Lexer.Mode {
     private final @Nullable String marker;
-    private final int opened;
-    private final int openedEnd;
+    private final int startOffset;
+    private final int markerEnd;
 
-    private HeredocMode(@Nullable String marker, int opened, int openedEnd) {
+    private HeredocMode(@Nullable String marker, int startOffset, int markerEnd) {
         this.marker = marker;
-        this.opened = opened;
-        this.openedEnd = openedEnd;
+        this.startOffset = startOffset;
+        this.markerEnd = markerEnd;
     }
 
     static HeredocMode bare() {
@@ -22,31 +22,31 @@ final class HeredocMode implements Lexer.Mode {
     }
 
     /** Enters heredoc mode if the input continues with {@code <<}, a marker and a newline. Returns whether it did. */
-    static boolean open(Lexer lexer) {
+    static boolean tryOpen(Lexer lexer) {
         String text = lexer.text();
-        int nameStart = lexer.at() + (lexer.charAt(2) == '-' ? 3 : 2);
+        int nameStart = lexer.offset() + (lexer.peek(2) == '-' ? 3 : 2);
         if (nameStart >= text.length() || !Identifiers.startsAt(text, nameStart)) {
             return false;
         }
-        int nameEnd = Identifiers.endFrom(text, nameStart);
+        int nameEnd = Identifiers.findEnd(text, nameStart);
         int lineEnd =
                 text.startsWith("\r\n", nameEnd) ? nameEnd + 2 : text.startsWith("\n", nameEnd) ? nameEnd + 1 : -1;
         if (lineEnd < 0) {
             return false;
         }
-        Lexer.Mode mode = new HeredocMode(text.substring(nameStart, nameEnd), lexer.at(), nameEnd);
+        Lexer.Mode mode = new HeredocMode(text.substring(nameStart, nameEnd), lexer.offset(), nameEnd);
         lexer.emit(TokenKind.HEREDOC_OPEN, lineEnd);
-        lexer.enter(mode);
+        lexer.pushMode(mode);
         return true;
     }
 
     @Override
     public void step(Lexer lexer) {
         String text = lexer.text();
-        int start = lexer.at();
+        int start = lexer.offset();
         if (marker != null && text.charAt(start - 1) == '\n' && isMarkerLine(text, start)) {
             lexer.emit(TokenKind.HEREDOC_CLOSE, text.indexOf(marker, start) + marker.length());
-            lexer.leave();
+            lexer.popMode();
             return;
         }
         int end = start;
@@ -63,55 +63,55 @@ final class HeredocMode implements Lexer.Mode {
         }
     }
 
-    private static boolean opensSequence(String text, int at) {
-        char first = text.charAt(at);
-        return (first == '$' || first == '%') && text.startsWith("{", at + 1);
+    private static boolean opensSequence(String text, int offset) {
+        char first = text.charAt(offset);
+        return (first == '$' || first == '%') && text.startsWith("{", offset + 1);
     }
 
     private boolean isMarkerLine(String text, int start) {
-        return afterMarker(text, start) == Remainder.NOTHING;
+        return matchMarker(text, start) == MarkerMatch.MARKER_ONLY;
     }
 
-    private enum Remainder {
+    private enum MarkerMatch {
         NO_MARKER,
-        NOTHING,
-        SOMETHING
+        MARKER_ONLY,
+        MARKER_WITH_TRAILING_TEXT
     }
 
-    private Remainder afterMarker(String text, int start) {
+    private MarkerMatch matchMarker(String text, int start) {
         int first = start;
         while (first < text.length() && (text.charAt(first) == ' ' || text.charAt(first) == '\t')) {
             first++;
         }
         if (marker == null || !text.startsWith(marker, first)) {
-            return Remainder.NO_MARKER;
+            return MarkerMatch.NO_MARKER;
         }
         int last = first + marker.length();
         while (last < text.length()
                 && (text.charAt(last) == ' ' || text.charAt(last) == '\t' || text.charAt(last) == '\r')) {
             last++;
         }
-        return last == text.length() || text.charAt(last) == '\n' ? Remainder.NOTHING : Remainder.SOMETHING;
+        return last == text.length() || text.charAt(last) == '\n' ? MarkerMatch.MARKER_ONLY : MarkerMatch.MARKER_WITH_TRAILING_TEXT;
     }
 
     @Override
     public void reportUnclosed(Lexer lexer) {
-        int suspect = lineWithMarkerAndMore(lexer.text());
-        String more = suspect < 0
+        int nearMissOffset = findMarkerWithTrailingText(lexer.text());
+        String hint = nearMissOffset < 0
                 ? ""
-                : " Line " + lexer.reporter().range(suspect, suspect).start().line() + " starts with the marker but has more text after it." + " Nothing may follow the marker, not even a comma or a bracket.";
+                : " Line " + lexer.reporter().range(nearMissOffset, nearMissOffset).start().line() + " starts with the marker but has more text after it." + " Nothing may follow the marker, not even a comma or a bracket.";
         lexer.reporter()
-                .swallowed(
+                .unclosedAtEndOfInput(
                         "Unclosed heredoc",
-                        "The file ends before this heredoc is closed. Add a line that contains only \"" + marker + "\"." + more,
-                        opened,
-                        openedEnd);
+                        "The file ends before this heredoc is closed. Add a line that contains only \"" + marker + "\"." + hint,
+                        startOffset,
+                        markerEnd);
     }
 
-    private int lineWithMarkerAndMore(String text) {
-        for (int line = openedEnd; line >= 0 && line < text.length(); ) {
+    private int findMarkerWithTrailingText(String text) {
+        for (int line = markerEnd; line >= 0 && line < text.length(); ) {
             int start = line + 1;
-            if (afterMarker(text, start) == Remainder.SOMETHING) {
+            if (matchMarker(text, start) == MarkerMatch.MARKER_WITH_TRAILING_TEXT) {
                 return start;
             }
             line = text.indexOf('\n', start);
@@ -120,12 +120,12 @@ final class HeredocMode implements Lexer.Mode {
     }
 
     @Override
-    public TokenKind closing() {
+    public TokenKind closingKind() {
         return TokenKind.HEREDOC_CLOSE;
     }
 
     @Override
-    public int opened() {
-        return opened;
+    public int startOffset() {
+        return startOffset;
     }
 }

@@ -7,45 +7,45 @@ package io.skep.plans.hcl.lexer;
 public final class Identifiers {
     private Identifiers() {}
 
-    static boolean startsAt(String text, int at) {
-        char ascii = text.charAt(at);
-        if (ascii < 0x80) {
-            return isLetter(ascii) || ascii == '_';
+    static boolean startsAt(String text, int offset) {
+        char c = text.charAt(offset);
+        if (c < 0x80) {
+            return isLetter(c) || c == '_';
         }
-        int first = text.codePointAt(at);
+        int first = text.codePointAt(offset);
         return Character.isUnicodeIdentifierStart(first);
     }
 
-    static int endFrom(String text, int start) {
+    static int findEnd(String text, int start) {
         int end = start;
         while (end < text.length()) {
-            char ascii = text.charAt(end);
-            if (ascii < 0x80) {
-                if (!isLetter(ascii) && !(ascii >= '0' && ascii <= '9') && ascii != '_' && ascii != '-') {
+            char c = text.charAt(end);
+            if (c < 0x80) {
+                if (!isLetter(c) && !(c >= '0' && c <= '9') && c != '_' && c != '-') {
                     break;
                 }
                 end++;
                 continue;
             }
-            int each = text.codePointAt(end);
-            if (!continues(each)) {
+            int codePoint = text.codePointAt(end);
+            if (!isIdentifierPart(codePoint)) {
                 break;
             }
-            end += Character.charCount(each);
+            end += Character.charCount(codePoint);
         }
         return end;
     }
 
     /** Returns whether the entire text is a single identifier. */
-    public static boolean isName(String text) {
-        return !text.isEmpty() && startsAt(text, 0) && endFrom(text, 0) == text.length();
+    public static boolean isIdentifier(String text) {
+        return !text.isEmpty() && startsAt(text, 0) && findEnd(text, 0) == text.length();
     }
 
-    private static boolean isLetter(char ascii) {
-        return (ascii >= 'a' && ascii <= 'z') || (ascii >= 'A' && ascii <= 'Z');
+    private static boolean isLetter(char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
     }
 
-    private static boolean continues(int codePoint) {
+    private static boolean isIdentifierPart(int codePoint) {
         return Character.isUnicodeIdentifierPart(codePoint) && !Character.isIdentifierIgnorable(codePoint);
     }
 }

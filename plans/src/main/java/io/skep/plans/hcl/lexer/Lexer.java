@@ -18,10 +18,10 @@ public final class Lexer {
         void reportUnclosed(Lexer lexer);
 
         /** Returns the kind of closing token to synthesize if this mode ends prematurely. */
-        TokenKind closing();
+        TokenKind closingKind();
 
         /** Returns the offset at which this mode was entered. */
-        int opened();
+        int startOffset();
     }
 
     private static final int MAX_TOKENS = 2_000_000;
@@ -30,7 +30,7 @@ public final class Lexer {
     private final SyntaxErrors reporter;
     private final List<Token> tokens = new ArrayList<>();
     private final Deque<Mode> modes = new ArrayDeque<>();
-    private int at;
+    private int offset;
 
     private Lexer(String text, SyntaxErrors reporter) {
         this.text = text;
@@ -38,26 +38,26 @@ public final class Lexer {
     }
 
     /** Tokenizes a file or an expression. */
-    public static List<Token> code(String text, SyntaxErrors reporter) {
+    public static List<Token> tokenizeCode(String text, SyntaxErrors reporter) {
         Lexer lexer = new Lexer(text, reporter);
         return lexer.run(CodeMode.ofFile());
     }
 
     /** Tokenizes a bare template, in which all text up to the first <code>${</code> or <code>%{</code> is literal. */
-    public static List<Token> template(String text, SyntaxErrors reporter) {
+    public static List<Token> tokenizeTemplate(String text, SyntaxErrors reporter) {
         Lexer lexer = new Lexer(text, reporter);
         return lexer.run(HeredocMode.bare());
     }
 
-    private List<Token> run(Mode first) {
-        modes.push(first);
-        while (at < text.length()) {
+    private List<Token> run(Mode initialMode) {
+        modes.push(initialMode);
+        while (offset < text.length()) {
             modes.getFirst().step(this);
             if (tokens.size() > MAX_TOKENS) {
-                reporter.lexical(
-                        "File too large", "A file may hold at most 2,000,000 names, values and symbols.", at, at);
+                reporter.lexerError(
+                        "File too large", "A file may hold at most 2,000,000 names, values and symbols.", offset, offset);
             }
-            if (tokens.size() > MAX_TOKENS || reporter.isFull()) {
+            if (tokens.size() > MAX_TOKENS || reporter.isLimitReached()) {
                 reporter.stop();
                 return List.of(new Token(TokenKind.END, text.length(), text.length()));
             }
@@ -66,9 +66,9 @@ public final class Lexer {
             modes.getFirst().reportUnclosed(this);
         }
         while (modes.size() > 1) {
-            emit(modes.pop().closing(), at);
+            emit(modes.pop().closingKind(), offset);
         }
-        emit(TokenKind.END, at);
+        emit(TokenKind.END, offset);
         return tokens;
     }
 
@@ -76,8 +76,8 @@ public final class Lexer {
         return text;
     }
 
-    int at() {
-        return at;
+    int offset() {
+        return offset;
     }
 
     SyntaxErrors reporter() {
@@ -88,47 +88,47 @@ public final class Lexer {
         return modes;
     }
 
-    void enter(Mode mode) {
+    void pushMode(Mode mode) {
         modes.push(mode);
     }
 
-    void leave() {
+    void popMode() {
         modes.pop();
     }
 
     /** Pops all modes up to and including the given one, and synthesizes their closing tokens. */
-    void cutShort(Mode last) {
+    void unwindThrough(Mode outermost) {
         Mode mode;
         do {
             mode = modes.pop();
-            emit(mode.closing(), at);
-        } while (!mode.equals(last));
+            emit(mode.closingKind(), offset);
+        } while (!mode.equals(outermost));
     }
 
-    boolean looksAt(String expected) {
-        return text.startsWith(expected, at);
+    boolean isAt(String expected) {
+        return text.startsWith(expected, offset);
     }
 
     /** Returns the char at the given distance from the current offset, or NUL past the end of the input. */
-    char charAt(int ahead) {
-        return at + ahead < text.length() ? text.charAt(at + ahead) : '\0';
+    char peek(int ahead) {
+        return offset + ahead < text.length() ? text.charAt(offset + ahead) : '\0';
     }
 
     void skip(int count) {
-        at += count;
+        offset += count;
     }
 
     /** Emits a token from the current offset to {@code end}, and advances to {@code end}. */
     void emit(TokenKind kind, int end) {
-        tokens.add(new Token(kind, at, end));
-        at = end;
+        tokens.add(new Token(kind, offset, end));
+        offset = end;
     }
 
     /** Emits <code>${</code> or <code>%{</code>, which must be next in the input, and enters code mode. */
     void openSequence() {
-        int opened = at;
-        TokenKind kind = charAt(0) == '$' ? TokenKind.INTERPOLATION_OPEN : TokenKind.DIRECTIVE_OPEN;
-        emit(kind, charAt(2) == '~' ? at + 3 : at + 2);
-        enter(CodeMode.ofSequence(opened));
+        int startOffset = offset;
+        TokenKind kind = peek(0) == '$' ? TokenKind.INTERPOLATION_OPEN : TokenKind.DIRECTIVE_OPEN;
+        emit(kind, peek(2) == '~' ? offset + 3 : offset + 2);
+        pushMode(CodeMode.ofSequence(startOffset));
     }
 }

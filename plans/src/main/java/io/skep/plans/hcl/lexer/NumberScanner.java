@@ -3,46 +3,46 @@ package io.skep.plans.hcl.lexer;
 /** Scans numbers such as {@code 12}, {@code 1.5} and {@code 2e-3}. A leading sign is a separate operator token. */
 final class NumberScanner {
     /** Far longer than any real number. Keeps malicious input from causing unbounded arithmetic. */
-    private static final int LONGEST = 1000;
+    private static final int MAX_LENGTH = 1000;
 
-    private static final int LARGEST_EXPONENT = 1000;
+    private static final int MAX_EXPONENT = 1000;
 
     private NumberScanner() {}
 
     static void scan(Lexer lexer) {
         String text = lexer.text();
-        int start = lexer.at();
-        int end = digits(text, start);
-        int exponentAt = -1;
+        int start = lexer.offset();
+        int end = skipDigits(text, start);
+        int exponentStart = -1;
         if (charAt(text, end) == '.' && isDigit(charAt(text, end + 1))) {
-            end = digits(text, end + 1);
+            end = skipDigits(text, end + 1);
         }
         if (charAt(text, end) == 'e' || charAt(text, end) == 'E') {
-            int sign = charAt(text, end + 1) == '+' || charAt(text, end + 1) == '-' ? 1 : 0;
-            if (isDigit(charAt(text, end + 1 + sign))) {
-                exponentAt = end + 1;
-                end = digits(text, end + 1 + sign);
+            int signLength = charAt(text, end + 1) == '+' || charAt(text, end + 1) == '-' ? 1 : 0;
+            if (isDigit(charAt(text, end + 1 + signLength))) {
+                exponentStart = end + 1;
+                end = skipDigits(text, end + 1 + signLength);
             }
         }
-        check(lexer, start, exponentAt, end);
+        validateAndEmit(lexer, start, exponentStart, end);
     }
 
-    private static void check(Lexer lexer, int start, int exponentAt, int end) {
+    private static void validateAndEmit(Lexer lexer, int start, int exponentStart, int end) {
         String text = lexer.text();
-        int tail = end < text.length() ? Identifiers.endFrom(text, end) : end;
-        if (tail > end && text.charAt(end) != '-') {
+        int suffixEnd = end < text.length() ? Identifiers.findEnd(text, end) : end;
+        if (suffixEnd > end && text.charAt(end) != '-') {
             lexer.reporter()
-                    .lexical(
+                    .lexerError(
                             "Invalid number",
                             "A number consists of decimal digits, with \".\" before a fraction and \"e\" before an exponent." + " A name or unit cannot follow it directly. Write a value with a unit in quotes.",
                             start,
-                            tail);
-            lexer.emit(TokenKind.INVALID, tail);
-        } else if (end - start > LONGEST || (exponentAt >= 0 && tooLarge(text.substring(exponentAt, end)))) {
+                            suffixEnd);
+            lexer.emit(TokenKind.INVALID, suffixEnd);
+        } else if (end - start > MAX_LENGTH || (exponentStart >= 0 && isExponentTooLarge(text.substring(exponentStart, end)))) {
             lexer.reporter()
-                    .lexical(
+                    .lexerError(
                             "Number out of range",
-                            "Numbers may have up to " + LONGEST + " digits and exponents up to " + LARGEST_EXPONENT
+                            "Numbers may have up to " + MAX_LENGTH + " digits and exponents up to " + MAX_EXPONENT
                                     + ".",
                             start,
                             end);
@@ -52,11 +52,11 @@ final class NumberScanner {
         }
     }
 
-    private static boolean tooLarge(String exponent) {
-        return exponent.length() > 5 || Math.abs(Integer.parseInt(exponent)) > LARGEST_EXPONENT;
+    private static boolean isExponentTooLarge(String exponent) {
+        return exponent.length() > 5 || Math.abs(Integer.parseInt(exponent)) > MAX_EXPONENT;
     }
 
-    private static int digits(String text, int start) {
+    private static int skipDigits(String text, int start) {
         int end = start;
         while (isDigit(charAt(text, end))) {
             end++;
@@ -64,8 +64,8 @@ final class NumberScanner {
         return end;
     }
 
-    private static boolean isDigit(char each) {
-        return each >= '0' && each <= '9';
+    private static boolean isDigit(char c) {
+        return c >= '0' && c <= '9';
     }
 
     private static char charAt(String text, int index) {

@@ -5,53 +5,53 @@ package io.skep.plans.hcl.lexer;
  * missing.
  */
 final class QuotedMode implements Lexer.Mode {
-    private static final String UNCLOSED =
+    private static final String UNCLOSED_DETAIL =
             "There is no closing quote (\") before the end of the line. A quoted string cannot span lines." + " Write \"\\n\" for a line break, or use a heredoc (<<EOT) for multi-line text.";
 
-    private final int opened;
+    private final int startOffset;
 
-    private QuotedMode(int opened) {
-        this.opened = opened;
+    private QuotedMode(int startOffset) {
+        this.startOffset = startOffset;
     }
 
     static void open(Lexer lexer) {
-        Lexer.Mode mode = new QuotedMode(lexer.at());
-        lexer.emit(TokenKind.QUOTE_OPEN, lexer.at() + 1);
-        lexer.enter(mode);
+        Lexer.Mode mode = new QuotedMode(lexer.offset());
+        lexer.emit(TokenKind.QUOTE_OPEN, lexer.offset() + 1);
+        lexer.pushMode(mode);
     }
 
     @Override
     public void step(Lexer lexer) {
         String text = lexer.text();
-        int end = lexer.at();
-        while (end < text.length() && !stops(text, end)) {
+        int end = lexer.offset();
+        while (end < text.length() && !endsTextAt(text, end)) {
             end += Escapes.lengthAt(text, end, true);
         }
-        if (end > lexer.at()) {
+        if (end > lexer.offset()) {
             lexer.emit(TokenKind.TEXT, Math.min(end, text.length()));
             return;
         }
         switch (text.charAt(end)) {
             case '"' -> {
                 lexer.emit(TokenKind.QUOTE_CLOSE, end + 1);
-                lexer.leave();
+                lexer.popMode();
             }
-            case '\r', '\n' -> brokenLine(lexer);
+            case '\r', '\n' -> recoverAtEndOfLine(lexer);
             default -> lexer.openSequence();
         }
     }
 
-    private static boolean stops(String text, int at) {
-        return switch (text.charAt(at)) {
+    private static boolean endsTextAt(String text, int offset) {
+        return switch (text.charAt(offset)) {
             case '"', '\n' -> true;
-            case '\r' -> text.startsWith("\n", at + 1);
-            case '$', '%' -> text.startsWith("{", at + 1);
+            case '\r' -> text.startsWith("\n", offset + 1);
+            case '$', '%' -> text.startsWith("{", offset + 1);
             default -> false;
         };
     }
 
-    private void brokenLine(Lexer lexer) {
-        lexer.cutShort(report(lexer));
+    private void recoverAtEndOfLine(Lexer lexer) {
+        lexer.unwindThrough(reportUnterminated(lexer));
     }
 
     /**
@@ -59,46 +59,46 @@ final class QuotedMode implements Lexer.Mode {
      * string opened an interpolation on the same line, its missing brace has made a closing quote look like an opening
      * one, so the missing brace is reported instead.
      */
-    private Lexer.Mode report(Lexer lexer) {
+    private Lexer.Mode reportUnterminated(Lexer lexer) {
         Lexer.Mode outermost = this;
         Lexer.Mode sequence = this;
-        Lexer.Mode above = this;
-        int lineStart = lexer.text().lastIndexOf('\n', lexer.at() - 1) + 1;
+        Lexer.Mode inner = this;
+        int lineStart = lexer.text().lastIndexOf('\n', lexer.offset() - 1) + 1;
         for (Lexer.Mode mode : lexer.modes()) {
-            if (mode.opened() < lineStart) {
+            if (mode.startOffset() < lineStart) {
                 break;
             }
             if (mode instanceof QuotedMode && !mode.equals(this)) {
                 outermost = mode;
-                sequence = above;
+                sequence = inner;
             }
-            above = mode;
+            inner = mode;
         }
         if (outermost.equals(this)) {
-            lexer.reporter().lexical("Unclosed string", UNCLOSED, opened, lexer.at());
+            lexer.reporter().lexerError("Unclosed string", UNCLOSED_DETAIL, startOffset, lexer.offset());
         } else {
             lexer.reporter()
-                    .lexical(
+                    .lexerError(
                             "Unclosed template sequence",
                             "There is no closing brace \"}\" for this \"${\" or \"%{\" before the end of the line.",
-                            sequence.opened(),
-                            sequence.opened() + 2);
+                            sequence.startOffset(),
+                            sequence.startOffset() + 2);
         }
         return outermost;
     }
 
     @Override
     public void reportUnclosed(Lexer lexer) {
-        report(lexer);
+        reportUnterminated(lexer);
     }
 
     @Override
-    public TokenKind closing() {
+    public TokenKind closingKind() {
         return TokenKind.QUOTE_CLOSE;
     }
 
     @Override
-    public int opened() {
-        return opened;
+    public int startOffset() {
+        return startOffset;
     }
 }

@@ -8,12 +8,12 @@ import io.skep.plans.text.SourceRange;
  * in another syntax, such as a template in a YAML string.
  *
  * @param text the text to parse
- * @param places maps offsets in {@code text} to ranges in the file
+ * @param rangeMapper maps offsets in {@code text} to ranges in the file
  */
-public record SourceFragment(String text, Places places) {
+public record SourceFragment(String text, RangeMapper rangeMapper) {
     /** Maps a start and an end offset in the text to the corresponding range in the file. */
     @FunctionalInterface
-    public interface Places {
+    public interface RangeMapper {
         SourceRange range(int start, int end);
     }
 
@@ -29,6 +29,6 @@ public record SourceFragment(String text, Places places) {
     }
 
     SourceRange range(int start, int end) {
-        return places.range(start, end);
+        return rangeMapper.range(start, end);
     }
 }

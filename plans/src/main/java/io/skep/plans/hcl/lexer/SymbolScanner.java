@@ -34,27 +34,27 @@ final class SymbolScanner {
     private SymbolScanner() {}
 
     static void scan(Lexer lexer) {
-        TokenKind mark = mark(lexer);
-        if (mark != null) {
-            lexer.emit(mark, lexer.at() + 1);
+        TokenKind kind = singleCharKind(lexer);
+        if (kind != null) {
+            lexer.emit(kind, lexer.offset() + 1);
             return;
         }
         for (Map.Entry<String, TokenKind> symbol : SYMBOLS.entrySet()) {
-            if (lexer.looksAt(symbol.getKey())) {
-                lexer.emit(symbol.getValue(), lexer.at() + symbol.getKey().length());
+            if (lexer.isAt(symbol.getKey())) {
+                lexer.emit(symbol.getValue(), lexer.offset() + symbol.getKey().length());
                 return;
             }
         }
-        invalid(lexer);
+        reportInvalid(lexer);
     }
 
     /**
      * Returns the token kind if it is a common single-character symbol, or null. This fast path covers nearly all
      * symbols.
      */
-    private static @Nullable TokenKind mark(Lexer lexer) {
-        char next = lexer.charAt(1);
-        return switch (lexer.charAt(0)) {
+    private static @Nullable TokenKind singleCharKind(Lexer lexer) {
+        char next = lexer.peek(1);
+        return switch (lexer.peek(0)) {
             case ',' -> TokenKind.COMMA;
             case '(' -> TokenKind.PARENTHESIS_OPEN;
             case ')' -> TokenKind.PARENTHESIS_CLOSE;
@@ -66,28 +66,28 @@ final class SymbolScanner {
         };
     }
 
-    private static void invalid(Lexer lexer) {
-        int start = lexer.at();
+    private static void reportInvalid(Lexer lexer) {
+        int start = lexer.offset();
         int codePoint = lexer.text().codePointAt(start);
         int end = codePoint == '\'' || codePoint == '`' || isCurlyQuote(codePoint)
                 ? endOfQuoted(lexer.text(), start)
                 : start + Character.charCount(codePoint);
-        lexer.reporter().lexical("Invalid character", advice(codePoint), start, end);
+        lexer.reporter().lexerError("Invalid character", advice(codePoint), start, end);
         lexer.emit(TokenKind.INVALID, end);
     }
 
     private static String advice(int codePoint) {
-        String known = ADVICE.get(codePoint);
-        if (known != null) {
-            return known;
+        String specificAdvice = ADVICE.get(codePoint);
+        if (specificAdvice != null) {
+            return specificAdvice;
         }
         if (isCurlyQuote(codePoint)) {
             return "Curly quotes are not valid. Write strings in straight double quotes (\").";
         }
-        String shown = Character.isISOControl(codePoint)
+        String description = Character.isISOControl(codePoint)
                 ? "This control character"
                 : "\"" + Character.toString(codePoint) + "\"";
-        return shown + " (U+%04X) is not valid here.".formatted(codePoint);
+        return description + " (U+%04X) is not valid here.".formatted(codePoint);
     }
 
     private static boolean isCurlyQuote(int codePoint) {

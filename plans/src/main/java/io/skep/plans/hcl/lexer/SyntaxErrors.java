@@ -15,10 +15,10 @@ public final class SyntaxErrors {
 
     private final SourceFragment fragment;
     private final Diagnostics diagnostics;
-    private final Set<Integer> linesTheLexerReported = new HashSet<>();
-    private boolean restIsSwallowed;
+    private final Set<Integer> linesWithLexerErrors = new HashSet<>();
+    private boolean restConsumed;
     private boolean stopped;
-    private int errors;
+    private int errorCount;
 
     public SyntaxErrors(SourceFragment fragment, Diagnostics diagnostics) {
         this.fragment = fragment;
@@ -34,33 +34,33 @@ public final class SyntaxErrors {
     }
 
     /** Reports a lexer error. */
-    void lexical(String summary, String detail, int start, int end) {
-        if (isFull()) {
+    void lexerError(String summary, String detail, int start, int end) {
+        if (isLimitReached()) {
             return;
         }
-        errors++;
-        SourceRange place = range(start, end);
-        linesTheLexerReported.add(place.start().line());
-        diagnostics.error(summary, detail, place);
+        errorCount++;
+        SourceRange subject = range(start, end);
+        linesWithLexerErrors.add(subject.start().line());
+        diagnostics.error(summary, detail, subject);
     }
 
     /** Reports a lexer error for an unclosed construct that consumed the rest of the input. */
-    void swallowed(String summary, String detail, int start, int end) {
-        restIsSwallowed = true;
-        lexical(summary, detail, start, end);
+    void unclosedAtEndOfInput(String summary, String detail, int start, int end) {
+        restConsumed = true;
+        lexerError(summary, detail, start, end);
     }
 
     /** Reports a parser error. */
-    public void error(String summary, String detail, SourceRange place) {
-        add(Diagnostic.error(summary, detail, place));
+    public void error(String summary, String detail, SourceRange subject) {
+        add(Diagnostic.error(summary, detail, subject));
     }
 
     public void add(Diagnostic diagnostic) {
-        SourceRange place = diagnostic.subject().orElseThrow();
-        boolean follows = linesTheLexerReported.contains(place.start().line())
-                || (restIsSwallowed && place.end().offset() >= endOffset());
-        if (!stopped && !follows && !isFull()) {
-            errors++;
+        SourceRange subject = diagnostic.subject().orElseThrow();
+        boolean isFollowOn = linesWithLexerErrors.contains(subject.start().line())
+                || (restConsumed && subject.end().offset() >= endOffset());
+        if (!stopped && !isFollowOn && !isLimitReached()) {
+            errorCount++;
             diagnostics.add(diagnostic);
         }
     }
@@ -74,12 +74,12 @@ public final class SyntaxErrors {
      * Returns whether the error limit is reached, which means that the text is not HCL at all. Further errors are
      * dropped.
      */
-    boolean isFull() {
-        return errors >= MAX_ERRORS;
+    boolean isLimitReached() {
+        return errorCount >= MAX_ERRORS;
     }
 
-    public boolean restIsSwallowed() {
-        return restIsSwallowed;
+    public boolean restConsumed() {
+        return restConsumed;
     }
 
     private int endOffset() {

@@ -39,7 +39,7 @@ public enum TokenKind {
     INVALID;
 
     /** Returns whether this kind opens a construct that another token must close. */
-    public boolean opens() {
+    public boolean isOpening() {
         return switch (this) {
             case BRACE_OPEN,
                     BRACKET_OPEN,
@@ -53,7 +53,7 @@ public enum TokenKind {
     }
 
     /** Returns whether this kind closes a construct that another token opened. */
-    public boolean closes() {
+    public boolean isClosing() {
         return switch (this) {
             case BRACE_CLOSE, BRACKET_CLOSE, PARENTHESIS_CLOSE, QUOTE_CLOSE, HEREDOC_CLOSE, SEQUENCE_CLOSE -> true;
             default -> false;

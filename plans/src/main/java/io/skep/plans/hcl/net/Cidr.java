@@ -22,7 +22,7 @@ public record Cidr(BigInteger network, int bits, int prefixLength) implements Co
     private static final int GROUP_BITS = 16;
 
     /** Requires all four parts of an IPv4 address, because the JDK would read {@code 10.7} as {@code 10.0.0.7}. */
-    private static final Pattern FORM =
+    private static final Pattern SYNTAX =
             Pattern.compile("(\\d+(?:\\.\\d+){3}|[0-9a-fA-F.]*:[0-9a-fA-F:.]*)(?:/(\\d{1,3}))?");
 
     private static final Comparator<Cidr> ORDER =
@@ -55,16 +55,16 @@ public record Cidr(BigInteger network, int bits, int prefixLength) implements Co
 
     /** Parses a block or a single address. An IPv4-mapped IPv6 address is read as IPv4. */
     public static Optional<Cidr> parseBlockOrAddress(String text) {
-        Matcher form = FORM.matcher(text);
-        if (!form.matches()) {
+        Matcher matcher = SYNTAX.matcher(text);
+        if (!matcher.matches()) {
             return Optional.empty();
         }
         try {
-            InetAddress address = InetAddress.ofLiteral(form.group(1));
+            InetAddress address = InetAddress.ofLiteral(matcher.group(1));
             int bits = address.getAddress().length * Byte.SIZE;
-            int length = form.group(2) == null ? bits : Integer.parseInt(form.group(2));
+            int length = matcher.group(2) == null ? bits : Integer.parseInt(matcher.group(2));
             return length > bits ? Optional.empty() : Optional.of(containing(address, length));
-        } catch (IllegalArgumentException notAnAddress) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

@@ -11,74 +11,74 @@ import io.skep.plans.text.SourceRange;
 
 /** Parses {@code name = expression} and diagnoses common mistakes in it. */
 final class AttributeParser {
-    private final ParseContext grammar;
+    private final ParseContext context;
 
-    AttributeParser(ParseContext grammar) {
-        this.grammar = grammar;
+    AttributeParser(ParseContext context) {
+        this.context = context;
     }
 
     AttributeSyntax parse() {
-        Token name = grammar.tokens.read();
-        return rest(grammar.tokens.written(name), grammar.range(name));
+        Token name = context.tokens.read();
+        return parseValue(context.tokens.textOf(name), context.range(name));
     }
 
     /** Parses an attribute whose name is quoted, as in JSON. Reports an error, but still returns the attribute. */
-    AttributeSyntax quoted() {
-        Expression name = grammar.templates.quoted();
+    AttributeSyntax parseWithQuotedName() {
+        Expression name = context.templates.parseQuoted();
         String text = name instanceof Literal.Text literal ? literal.value() : "";
-        Diagnostic problem = Diagnostic.error(
+        Diagnostic diagnostic = Diagnostic.error(
                 "Quoted attribute name", "Attribute and block names must not be quoted.", name.range());
-        grammar.reporter.add(Identifiers.isName(text) ? problem.withHint("Did you mean " + text + "?") : problem);
-        return rest(text, name.range());
+        context.reporter.add(Identifiers.isIdentifier(text) ? diagnostic.withHint("Did you mean " + text + "?") : diagnostic);
+        return parseValue(text, name.range());
     }
 
-    private AttributeSyntax rest(String name, SourceRange nameRange) {
-        equalsSign(name);
-        Expression value = TreeDepth.checked(grammar, grammar.expressions::parse);
+    private AttributeSyntax parseValue(String name, SourceRange nameRange) {
+        readEqualsSign(name);
+        Expression value = TreeDepth.parseAndCheck(context, context.expressions::parse);
         return new AttributeSyntax(name, nameRange, value, nameRange.to(value.range()));
     }
 
-    private void equalsSign(String name) {
-        Token sign = grammar.tokens.peek();
+    private void readEqualsSign(String name) {
+        Token sign = context.tokens.peek();
         if (sign.kind() == TokenKind.ASSIGN) {
-            grammar.tokens.read();
-        } else if (sign.kind() == TokenKind.COLON || grammar.tokens.at("==") || sign.kind() == TokenKind.ARROW) {
-            grammar.reporter.error(
+            context.tokens.read();
+        } else if (sign.kind() == TokenKind.COLON || context.tokens.isAt("==") || sign.kind() == TokenKind.ARROW) {
+            context.reporter.error(
                     "Invalid equals sign",
-                    "An attribute is set with a single \"=\", not with \"" + grammar.tokens.written(sign) + "\".",
-                    grammar.range(sign));
-            grammar.tokens.read();
+                    "An attribute is set with a single \"=\", not with \"" + context.tokens.textOf(sign) + "\".",
+                    context.range(sign));
+            context.tokens.read();
         } else if (sign.kind() == TokenKind.DOT || (sign.kind() == TokenKind.BRACKET_OPEN && isIndex())) {
-            throw grammar.fail(Diagnostic.error(
+            throw context.fail(Diagnostic.error(
                     "Invalid attribute name",
                     "Expected a single name. You cannot set parts of \"" + name + "\" individually. Set the whole value, or use a block.",
-                    grammar.range(sign)));
+                    context.range(sign)));
         } else {
-            throw grammar.fail(missing(name, sign));
+            throw context.fail(missingEqualsSign(name, sign));
         }
     }
 
     /** Distinguishes {@code name["key"] = ...} from {@code name [1, 2]}. */
     private boolean isIndex() {
-        return grammar.tokens.last().end() == grammar.tokens.peek().start();
+        return context.tokens.lastRead().end() == context.tokens.peek().start();
     }
 
-    private Diagnostic missing(String name, Token found) {
-        boolean ends = found.kind() == TokenKind.NEWLINE
+    private Diagnostic missingEqualsSign(String name, Token found) {
+        boolean atEndOfItem = found.kind() == TokenKind.NEWLINE
                 || found.kind() == TokenKind.END
                 || found.kind() == TokenKind.BRACE_CLOSE;
-        Diagnostic missing = Diagnostic.error(
+        Diagnostic diagnostic = Diagnostic.error(
                 "Missing equals sign",
-                ends
+                atEndOfItem
                         ? "A name alone is not valid. Write \"" + name + " = value\" for an attribute, or \"" + name + " { ... }\" for a block."
-                        : "An attribute is written \"" + name + " = value\", but the name is followed by " + grammar.tokens.describe(found) + ".",
-                grammar.range(found));
-        return ends ? missing : missing.withHint("Did you mean " + name + " = " + restOfLine(found) + "?");
+                        : "An attribute is written \"" + name + " = value\", but the name is followed by " + context.tokens.describe(found) + ".",
+                context.range(found));
+        return atEndOfItem ? diagnostic : diagnostic.withHint("Did you mean " + name + " = " + restOfLine(found) + "?");
     }
 
     /** Returns the rest of the line starting at a token, truncated for use in a message. */
     String restOfLine(Token from) {
-        String text = grammar.tokens.fullText();
+        String text = context.tokens.fullText();
         int end = text.indexOf('\n', from.start());
         String rest =
                 text.substring(from.start(), end < 0 ? text.length() : end).strip();
@@ -86,22 +86,22 @@ final class AttributeParser {
     }
 
     /** Returns whether the next tokens start an attribute or block. */
-    boolean itemFollows() {
-        return grammar.tokens.at(TokenKind.NAME)
-                && switch (grammar.tokens.second().kind()) {
+    boolean isAtItemStart() {
+        return context.tokens.isAt(TokenKind.NAME)
+                && switch (context.tokens.peekSecond().kind()) {
                     case ASSIGN, BRACE_OPEN, QUOTE_OPEN -> true;
                     default -> false;
                 };
     }
 
     /** Reports unexpected text on the same line after a complete attribute or block. */
-    void reportRest(Token first, Token next) {
-        Diagnostic problem = Diagnostic.error(
+    void reportMissingLineBreak(Token first, Token next) {
+        Diagnostic diagnostic = Diagnostic.error(
                 "Missing line break",
-                "The definition of \"" + grammar.tokens.written(first) + "\" is complete here, but the line continues with " + grammar.tokens.describe(next) + ". Start each attribute or block on a new line, and put strings in quotes.",
-                grammar.range(next));
-        boolean adjacent = grammar.tokens.last().end() == next.start();
-        grammar.reporter.add(
-                adjacent && !itemFollows() ? problem.withHint("If this is a string, put it in quotes.") : problem);
+                "The definition of \"" + context.tokens.textOf(first) + "\" is complete here, but the line continues with " + context.tokens.describe(next) + ". Start each attribute or block on a new line, and put strings in quotes.",
+                context.range(next));
+        boolean adjacent = context.tokens.lastRead().end() == next.start();
+        context.reporter.add(
+                adjacent && !isAtItemStart() ? diagnostic.withHint("If this is a string, put it in quotes.") : diagnostic);
     }
 }

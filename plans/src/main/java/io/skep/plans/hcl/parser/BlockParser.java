@@ -15,138 +15,138 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses {@code type "label" { ... }} and diagnoses common mistakes in it. */
 final class BlockParser {
-    private final ParseContext grammar;
+    private final ParseContext context;
 
     /**
      * The first block whose closing brace is indented less than the block itself. If a brace is missing, it is probably
      * in this block.
      */
-    private @Nullable Block outdented;
+    private @Nullable Block firstOutdentedBlock;
 
     private boolean unclosedReported;
 
-    BlockParser(ParseContext grammar) {
-        this.grammar = grammar;
+    BlockParser(ParseContext context) {
+        this.context = context;
     }
 
     Block parse() {
-        grammar.enter();
+        context.enter();
         try {
-            Token type = grammar.tokens.read();
-            List<Label> labels = labels(type);
-            SourceRange typeRange = grammar.range(type);
+            Token type = context.tokens.read();
+            List<Label> labels = parseLabels(type);
+            SourceRange typeRange = context.range(type);
             SourceRange header =
                     labels.isEmpty() ? typeRange : typeRange.to(labels.getLast().range());
-            Token open = grammar.tokens.read();
-            Body body = grammar.bodies.block(open);
+            Token open = context.tokens.read();
+            Body body = context.bodies.parseBlockBody(open);
             Block block = new Block(
-                    grammar.tokens.written(type),
+                    context.tokens.textOf(type),
                     typeRange,
                     labels,
                     body,
                     header,
-                    grammar.range(type, grammar.tokens.peek()));
-            close(block);
+                    context.range(type, context.tokens.peek()));
+            readClosingBrace(block);
             return block;
         } finally {
-            grammar.leave();
+            context.leave();
         }
     }
 
     /** Parses the labels up to the opening brace, without consuming the brace. */
-    private List<Label> labels(Token type) {
+    private List<Label> parseLabels(Token type) {
         List<Label> labels = new ArrayList<>();
-        while (!grammar.tokens.at(TokenKind.BRACE_OPEN)) {
-            Token next = grammar.tokens.peek();
+        while (!context.tokens.isAt(TokenKind.BRACE_OPEN)) {
+            Token next = context.tokens.peek();
             switch (next.kind()) {
-                case QUOTE_OPEN -> labels.add(quotedLabel());
+                case QUOTE_OPEN -> labels.add(parseQuotedLabel());
                 case NAME -> {
-                    grammar.tokens.read();
-                    labels.add(new Label(grammar.tokens.written(next), grammar.range(next)));
+                    context.tokens.read();
+                    labels.add(new Label(context.tokens.textOf(next), context.range(next)));
                 }
                 case ASSIGN -> {
-                    boolean braceFollows = grammar.tokens.second().kind() == TokenKind.BRACE_OPEN;
+                    boolean braceFollows = context.tokens.peekSecond().kind() == TokenKind.BRACE_OPEN;
                     if (!braceFollows) {
-                        throw grammar.fail(Diagnostic.error(
+                        throw context.fail(Diagnostic.error(
                                 "Invalid attribute name",
                                 "An attribute has a single name before \"=\" and cannot have labels.",
-                                grammar.range(type, grammar.tokens.last())));
+                                context.range(type, context.tokens.lastRead())));
                     }
-                    grammar.reporter.error(
+                    context.reporter.error(
                             "Unexpected equals sign",
                             "Remove the \"=\" between the block's labels and its \"{\".",
-                            grammar.range(next));
-                    grammar.tokens.read();
+                            context.range(next));
+                    context.tokens.read();
                 }
                 default -> {
                     if (next.kind() != TokenKind.NEWLINE
-                            || grammar.tokens.second().kind() != TokenKind.BRACE_OPEN) {
-                        throw grammar.fail(noBrace(type, labels, next));
+                            || context.tokens.peekSecond().kind() != TokenKind.BRACE_OPEN) {
+                        throw context.fail(missingBrace(type, labels, next));
                     }
-                    grammar.tokens.read();
-                    grammar.reporter.error(
+                    context.tokens.read();
+                    context.reporter.error(
                             "Opening brace on its own line",
                             "The opening brace \"{\" of a block must be on the same line as its type and labels.",
-                            grammar.range(grammar.tokens.peek()));
+                            context.range(context.tokens.peek()));
                 }
             }
         }
         return labels;
     }
 
-    private Label quotedLabel() {
-        Expression label = grammar.templates.quoted();
+    private Label parseQuotedLabel() {
+        Expression label = context.templates.parseQuoted();
         if (label instanceof Literal.Text text) {
             return new Label(text.value(), label.range());
         }
-        throw grammar.fail(Diagnostic.error(
+        throw context.fail(Diagnostic.error(
                 "Invalid block label",
                 "A label must be a literal string. It cannot contain \"${\" or \"%{\", because names are resolved" + " before values. To declare several similar blocks, use for_each.",
                 label.range()));
     }
 
-    private Diagnostic noBrace(Token type, List<Label> labels, Token found) {
-        String name = grammar.tokens.written(type);
-        boolean ends = found.kind() == TokenKind.NEWLINE || found.kind() == TokenKind.END;
-        Diagnostic problem = Diagnostic.error(
+    private Diagnostic missingBrace(Token type, List<Label> labels, Token found) {
+        String name = context.tokens.textOf(type);
+        boolean atEndOfLine = found.kind() == TokenKind.NEWLINE || found.kind() == TokenKind.END;
+        Diagnostic diagnostic = Diagnostic.error(
                 "Missing equals sign or brace",
-                "To set an attribute, write \"" + name + " = value\". To open a block, put \"{\" on the same line. Found here: " + grammar.tokens.describe(found) + ".",
-                grammar.range(found));
-        boolean oneLabel = ends && labels.size() == 1;
-        return oneLabel
-                ? problem.withHint(
+                "To set an attribute, write \"" + name + " = value\". To open a block, put \"{\" on the same line. Found here: " + context.tokens.describe(found) + ".",
+                context.range(found));
+        boolean looksLikeAttribute = atEndOfLine && labels.size() == 1;
+        return looksLikeAttribute
+                ? diagnostic.withHint(
                         "Did you mean " + name + " = \"" + labels.getFirst().text() + "\"?")
-                : problem;
+                : diagnostic;
     }
 
-    private void close(Block block) {
-        if (!grammar.tokens.at(TokenKind.BRACE_CLOSE)) {
-            unclosed(block);
+    private void readClosingBrace(Block block) {
+        if (!context.tokens.isAt(TokenKind.BRACE_CLOSE)) {
+            reportUnclosed(block);
             return;
         }
-        SourceRange brace = grammar.range(grammar.tokens.read());
-        boolean ownLine = brace.start().line() > block.header().end().line();
-        if (outdented == null
-                && ownLine
+        SourceRange brace = context.range(context.tokens.read());
+        boolean onLaterLine = brace.start().line() > block.header().end().line();
+        if (firstOutdentedBlock == null
+                && onLaterLine
                 && brace.start().column() < block.range().start().column()) {
-            outdented = block;
+            firstOutdentedBlock = block;
         }
     }
 
-    private void unclosed(Block block) {
-        if (unclosedReported || grammar.reporter.restIsSwallowed()) {
+    private void reportUnclosed(Block block) {
+        if (unclosedReported || context.reporter.restConsumed()) {
             return;
         }
         unclosedReported = true;
-        grammar.reporter.error(
+        context.reporter.error(
                 "Unclosed block",
-                "There is no closing brace \"}\" for this block before the end of the file." + suspect(block),
+                "There is no closing brace \"}\" for this block before the end of the file." + missingBraceHint(block),
                 block.header());
     }
 
-    private String suspect(Block block) {
-        if (outdented != null) {
-            return " A brace may be missing on or before line " + outdented.range().end().line() + ": the brace there closes " + outdented.title() + ", opened on line " + outdented.range().start().line() + ", but its indentation does not match.";
+    private String missingBraceHint(Block block) {
+        if (firstOutdentedBlock != null) {
+            return " A brace may be missing on or before line " + firstOutdentedBlock.range().end().line() + ": the brace there closes " + firstOutdentedBlock.title() + ", opened on line " + firstOutdentedBlock.range().start().line() + ", but its indentation does not match.";
         }
         int column = block.range().start().column();
         return block.body().blocks().stream()

@@ -29,7 +29,7 @@ final class BodyBuilder {
         }
     }
 
-    Body body(SourceRange range) {
+    Body build(SourceRange range) {
         return new Body(List.copyOf(attributes.values()), blocks, range);
     }
 }

@@ -9,108 +9,108 @@ import io.skep.plans.text.SourceRange;
  * Parses the items (attributes and blocks) of a file or block. After an invalid item, parsing resumes at the next one.
  */
 final class BodyParser {
-    private final ParseContext grammar;
-    private final AttributeParser attributes;
-    private final BlockParser blocks;
+    private final ParseContext context;
+    private final AttributeParser attributeParser;
+    private final BlockParser blockParser;
     private final ErrorRecovery recovery;
 
-    BodyParser(ParseContext grammar) {
-        this.grammar = grammar;
-        this.attributes = new AttributeParser(grammar);
-        this.blocks = new BlockParser(grammar);
-        this.recovery = new ErrorRecovery(grammar);
+    BodyParser(ParseContext context) {
+        this.context = context;
+        this.attributeParser = new AttributeParser(context);
+        this.blockParser = new BlockParser(context);
+        this.recovery = new ErrorRecovery(context);
     }
 
-    Body file() {
+    Body parseFile() {
         BodyBuilder items = new BodyBuilder();
-        while (!grammar.tokens.at(TokenKind.END)) {
-            items(items, false);
-            if (grammar.tokens.at(TokenKind.BRACE_CLOSE)) {
-                Token brace = grammar.tokens.read();
-                grammar.reporter.error(
+        while (!context.tokens.isAt(TokenKind.END)) {
+            parseItems(items, false);
+            if (context.tokens.isAt(TokenKind.BRACE_CLOSE)) {
+                Token brace = context.tokens.read();
+                context.reporter.error(
                         "Unexpected closing brace",
                         "There is no open block for this \"}\" to close.",
-                        grammar.range(brace));
+                        context.range(brace));
             }
         }
-        return items.body(grammar.reporter.range(0, grammar.tokens.fullText().length()));
+        return items.build(context.reporter.range(0, context.tokens.fullText().length()));
     }
 
     /** Parses the items of a block up to its closing brace or the end of the file, without consuming that token. */
-    Body block(Token open) {
+    Body parseBlockBody(Token open) {
         BodyBuilder items = new BodyBuilder();
-        boolean oneLine = !grammar.tokens.at(TokenKind.NEWLINE);
-        items(items, oneLine);
-        SourceRange inside = grammar.range(open)
+        boolean singleLine = !context.tokens.isAt(TokenKind.NEWLINE);
+        parseItems(items, singleLine);
+        SourceRange bodyRange = context.range(open)
                 .atEnd()
-                .to(grammar.range(grammar.tokens.peek()).atStart());
-        return items.body(inside);
+                .to(context.range(context.tokens.peek()).atStart());
+        return items.build(bodyRange);
     }
 
-    private void items(BodyBuilder items, boolean oneLine) {
+    private void parseItems(BodyBuilder items, boolean singleLine) {
         while (true) {
-            while (grammar.tokens.at(TokenKind.NEWLINE)) {
-                grammar.tokens.read();
+            while (context.tokens.isAt(TokenKind.NEWLINE)) {
+                context.tokens.read();
             }
-            if (grammar.tokens.at(TokenKind.END) || grammar.tokens.at(TokenKind.BRACE_CLOSE)) {
+            if (context.tokens.isAt(TokenKind.END) || context.tokens.isAt(TokenKind.BRACE_CLOSE)) {
                 return;
             }
-            int start = grammar.tokens.index();
+            int start = context.tokens.index();
             try {
-                item(items);
-                endOfItem(start, oneLine);
-            } catch (ParseAbort reported) {
-                recovery.passOver(start);
+                parseItem(items);
+                readEndOfItem(start, singleLine);
+            } catch (ParseAbort e) {
+                recovery.skipItem(start);
             }
         }
     }
 
-    private void item(BodyBuilder items) {
-        Token next = grammar.tokens.peek();
+    private void parseItem(BodyBuilder items) {
+        Token next = context.tokens.peek();
         if (next.kind() == TokenKind.QUOTE_OPEN) {
-            items.add(attributes.quoted(), grammar.reporter);
+            items.add(attributeParser.parseWithQuotedName(), context.reporter);
         } else if (next.kind() != TokenKind.NAME) {
-            throw grammar.fail(
+            throw context.fail(
                     "Attribute or block expected",
                     "Expected a name, followed by \"=\" and a value, or by labels and \"{\".");
         } else {
-            switch (grammar.tokens.second().kind()) {
-                case BRACE_OPEN, QUOTE_OPEN, NAME -> items.add(blocks.parse());
+            switch (context.tokens.peekSecond().kind()) {
+                case BRACE_OPEN, QUOTE_OPEN, NAME -> items.add(blockParser.parse());
                 case NEWLINE -> {
-                    if (grammar.tokens.third().kind() == TokenKind.BRACE_OPEN) {
-                        items.add(blocks.parse());
+                    if (context.tokens.peekThird().kind() == TokenKind.BRACE_OPEN) {
+                        items.add(blockParser.parse());
                     } else {
-                        items.add(attributes.parse(), grammar.reporter);
+                        items.add(attributeParser.parse(), context.reporter);
                     }
                 }
-                default -> items.add(attributes.parse(), grammar.reporter);
+                default -> items.add(attributeParser.parse(), context.reporter);
             }
         }
     }
 
-    private void endOfItem(int start, boolean oneLine) {
-        Token next = grammar.tokens.peek();
+    private void readEndOfItem(int start, boolean singleLine) {
+        Token next = context.tokens.peek();
         switch (next.kind()) {
             case NEWLINE, END, BRACE_CLOSE -> {}
             case COMMA -> {
-                grammar.reporter.error(
+                context.reporter.error(
                         "Unexpected comma",
-                        "Attributes and blocks are not separated by commas. Remove the comma" + (oneLine ? "." : " and start a new line."),
-                        grammar.range(next));
-                grammar.tokens.read();
+                        "Attributes and blocks are not separated by commas. Remove the comma" + (singleLine ? "." : " and start a new line."),
+                        context.range(next));
+                context.tokens.read();
             }
             case NAME -> {
-                if (!oneLine || !attributes.itemFollows()) {
-                    unfinished(start, next);
+                if (!singleLine || !attributeParser.isAtItemStart()) {
+                    reportUnterminatedItem(start, next);
                 }
             }
-            default -> unfinished(start, next);
+            default -> reportUnterminatedItem(start, next);
         }
     }
 
-    private void unfinished(int start, Token next) {
-        attributes.reportRest(grammar.tokens.get(start), next);
-        if (!attributes.itemFollows()) {
+    private void reportUnterminatedItem(int start, Token next) {
+        attributeParser.reportMissingLineBreak(context.tokens.get(start), next);
+        if (!attributeParser.isAtItemStart()) {
             throw new ParseAbort();
         }
     }

@@ -10,61 +10,61 @@ import java.util.List;
 
 /** Parses function calls. */
 final class CallParser {
-    private final ParseContext grammar;
+    private final ParseContext context;
 
-    CallParser(ParseContext grammar) {
-        this.grammar = grammar;
+    CallParser(ParseContext context) {
+        this.context = context;
     }
 
     Expression parse() {
-        Token first = grammar.tokens.read();
+        Token first = context.tokens.read();
         Token last = first;
-        StringBuilder name = new StringBuilder(grammar.tokens.written(first));
-        while (grammar.tokens.at(TokenKind.DOUBLE_COLON)) {
-            grammar.tokens.read();
-            last = grammar.expect(
+        StringBuilder name = new StringBuilder(context.tokens.textOf(first));
+        while (context.tokens.isAt(TokenKind.DOUBLE_COLON)) {
+            context.tokens.read();
+            last = context.expect(
                     TokenKind.NAME,
                     "Invalid function name",
                     "Expected the rest of the function name after \"::\".");
-            name.append("::").append(grammar.tokens.written(last));
+            name.append("::").append(context.tokens.textOf(last));
         }
-        Token open = grammar.expect(
+        Token open = context.expect(
                 TokenKind.PARENTHESIS_OPEN,
                 "Missing opening parenthesis",
                 "Function arguments must be enclosed in parentheses.");
-        return arguments(name.toString(), grammar.range(first, last), open);
+        return parseArguments(name.toString(), context.range(first, last), open);
     }
 
-    private Expression arguments(String name, SourceRange nameRange, Token open) {
+    private Expression parseArguments(String name, SourceRange nameRange, Token open) {
         List<Expression> arguments = new ArrayList<>();
         boolean expandFinal = false;
-        boolean before = grammar.tokens.heedNewlines(false);
+        boolean previousMode = context.tokens.setNewlinesSignificant(false);
         try {
-            while (!grammar.tokens.at(TokenKind.PARENTHESIS_CLOSE)) {
-                grammar.refuseEnd(open, "call");
-                arguments.add(grammar.expressions.parse());
-                grammar.refuseEnd(open, "call");
-                if (grammar.tokens.at(TokenKind.ELLIPSIS)) {
-                    grammar.tokens.read();
+            while (!context.tokens.isAt(TokenKind.PARENTHESIS_CLOSE)) {
+                context.failIfUnclosed(open, "call");
+                arguments.add(context.expressions.parse());
+                context.failIfUnclosed(open, "call");
+                if (context.tokens.isAt(TokenKind.ELLIPSIS)) {
+                    context.tokens.read();
                     expandFinal = true;
-                    closeAfterExpansion();
-                } else if (!grammar.tokens.at(TokenKind.PARENTHESIS_CLOSE)) {
-                    grammar.expect(
+                    requireClosingParenthesis();
+                } else if (!context.tokens.isAt(TokenKind.PARENTHESIS_CLOSE)) {
+                    context.expect(
                             TokenKind.COMMA,
                             "Missing comma",
-                            "Arguments of " + name + "(), called on line " + grammar.range(open).start().line() + ", must be separated by commas and followed by \")\".");
+                            "Arguments of " + name + "(), called on line " + context.range(open).start().line() + ", must be separated by commas and followed by \")\".");
                 }
             }
-            Token close = grammar.tokens.read();
-            return new FunctionCall(name, nameRange, arguments, expandFinal, nameRange.to(grammar.range(close)));
+            Token close = context.tokens.read();
+            return new FunctionCall(name, nameRange, arguments, expandFinal, nameRange.to(context.range(close)));
         } finally {
-            grammar.tokens.heedNewlines(before);
+            context.tokens.setNewlinesSignificant(previousMode);
         }
     }
 
-    private void closeAfterExpansion() {
-        if (!grammar.tokens.at(TokenKind.PARENTHESIS_CLOSE)) {
-            throw grammar.fail(
+    private void requireClosingParenthesis() {
+        if (!context.tokens.isAt(TokenKind.PARENTHESIS_CLOSE)) {
+            throw context.fail(
                     "Missing closing parenthesis",
                     "Only the last argument can be expanded with \"...\", so \")\" must follow.");
         }

@@ -16,19 +16,19 @@ import java.util.List;
 
 /** Parses lists in brackets and objects in braces. A leading {@code for} makes either one a for-expression. */
 final class CollectionParser {
-    private final ParseContext grammar;
+    private final ParseContext context;
 
-    CollectionParser(ParseContext grammar) {
-        this.grammar = grammar;
+    CollectionParser(ParseContext context) {
+        this.context = context;
     }
 
-    Expression tuple() {
-        Token open = grammar.tokens.read();
-        boolean before = grammar.tokens.heedNewlines(false);
+    Expression parseTuple() {
+        Token open = context.tokens.read();
+        boolean previousMode = context.tokens.setNewlinesSignificant(false);
         try {
-            return loopFollows() ? grammar.loops.tuple(open) : items(open);
+            return isAtForKeyword() ? context.forExpressions.parseTuple(open) : parseItems(open);
         } finally {
-            grammar.tokens.heedNewlines(before);
+            context.tokens.setNewlinesSignificant(previousMode);
         }
     }
 
@@ -36,87 +36,87 @@ final class CollectionParser {
      * Returns whether a for-expression starts here. According to the HCL specification, a leading {@code for} always
      * starts one, whatever follows it.
      */
-    private boolean loopFollows() {
-        return grammar.tokens.at("for");
+    private boolean isAtForKeyword() {
+        return context.tokens.isAt("for");
     }
 
-    private Expression items(Token open) {
+    private Expression parseItems(Token open) {
         List<Expression> items = new ArrayList<>();
-        while (!grammar.tokens.at(TokenKind.BRACKET_CLOSE)) {
-            grammar.refuseEnd(open, "list");
-            items.add(grammar.expressions.parse());
-            grammar.refuseEnd(open, "list");
-            if (!grammar.tokens.at(TokenKind.BRACKET_CLOSE)) {
-                grammar.expect(
+        while (!context.tokens.isAt(TokenKind.BRACKET_CLOSE)) {
+            context.failIfUnclosed(open, "list");
+            items.add(context.expressions.parse());
+            context.failIfUnclosed(open, "list");
+            if (!context.tokens.isAt(TokenKind.BRACKET_CLOSE)) {
+                context.expect(
                         TokenKind.COMMA,
                         "Missing comma",
-                        "Items of the list opened on line " + grammar.range(open).start().line() + " must be separated by commas and followed by \"]\".");
+                        "Items of the list opened on line " + context.range(open).start().line() + " must be separated by commas and followed by \"]\".");
             }
         }
-        Token close = grammar.tokens.read();
-        return new TupleConstructor(items, grammar.range(open, close));
+        Token close = context.tokens.read();
+        return new TupleConstructor(items, context.range(open, close));
     }
 
-    Expression object() {
-        Token open = grammar.tokens.read();
-        boolean before = grammar.tokens.heedNewlines(false);
+    Expression parseObject() {
+        Token open = context.tokens.read();
+        boolean previousMode = context.tokens.setNewlinesSignificant(false);
         try {
-            if (loopFollows()) {
-                return grammar.loops.object(open);
+            if (isAtForKeyword()) {
+                return context.forExpressions.parseObject(open);
             }
-            grammar.tokens.heedNewlines(true);
-            return entries(open);
+            context.tokens.setNewlinesSignificant(true);
+            return parseEntries(open);
         } finally {
-            grammar.tokens.heedNewlines(before);
+            context.tokens.setNewlinesSignificant(previousMode);
         }
     }
 
-    private Expression entries(Token open) {
+    private Expression parseEntries(Token open) {
         List<ObjectEntry> entries = new ArrayList<>();
         skipNewlines();
-        while (!grammar.tokens.at(TokenKind.BRACE_CLOSE)) {
-            grammar.refuseEnd(open, "object");
-            entries.add(entry());
-            grammar.refuseEnd(open, "object");
-            if (grammar.tokens.at(TokenKind.COMMA) || grammar.tokens.at(TokenKind.NEWLINE)) {
-                grammar.tokens.read();
+        while (!context.tokens.isAt(TokenKind.BRACE_CLOSE)) {
+            context.failIfUnclosed(open, "object");
+            entries.add(parseEntry());
+            context.failIfUnclosed(open, "object");
+            if (context.tokens.isAt(TokenKind.COMMA) || context.tokens.isAt(TokenKind.NEWLINE)) {
+                context.tokens.read();
                 skipNewlines();
-            } else if (!grammar.tokens.at(TokenKind.BRACE_CLOSE)) {
-                throw grammar.fail(
+            } else if (!context.tokens.isAt(TokenKind.BRACE_CLOSE)) {
+                throw context.fail(
                         "Missing comma",
-                        "Entries of the object opened on line " + grammar.range(open).start().line() + " must be separated by commas or line breaks and followed by \"}\".");
+                        "Entries of the object opened on line " + context.range(open).start().line() + " must be separated by commas or line breaks and followed by \"}\".");
             }
         }
-        Token close = grammar.tokens.read();
-        return new ObjectConstructor(entries, false, grammar.range(open, close));
+        Token close = context.tokens.read();
+        return new ObjectConstructor(entries, false, context.range(open, close));
     }
 
     private void skipNewlines() {
-        while (grammar.tokens.at(TokenKind.NEWLINE)) {
-            grammar.tokens.read();
+        while (context.tokens.isAt(TokenKind.NEWLINE)) {
+            context.tokens.read();
         }
     }
 
-    private ObjectEntry entry() {
-        Expression key = key();
-        if (!grammar.tokens.at(TokenKind.ASSIGN) && !grammar.tokens.at(TokenKind.COLON)) {
-            throw grammar.fail("Missing value for key", "An object key must be followed by \"=\" and a value.");
+    private ObjectEntry parseEntry() {
+        Expression key = parseKey();
+        if (!context.tokens.isAt(TokenKind.ASSIGN) && !context.tokens.isAt(TokenKind.COLON)) {
+            throw context.fail("Missing value for key", "An object key must be followed by \"=\" and a value.");
         }
-        grammar.tokens.read();
-        Expression value = grammar.expressions.parse();
+        context.tokens.read();
+        Expression value = context.expressions.parse();
         return new ObjectEntry(key, value, key.range().to(value.range()));
     }
 
-    private Expression key() {
-        TokenKind after = grammar.tokens.second().kind();
-        if (grammar.tokens.at(TokenKind.NAME) && (after == TokenKind.ASSIGN || after == TokenKind.COLON)) {
-            Token name = grammar.tokens.read();
-            return new Literal.Text(grammar.tokens.written(name), grammar.range(name));
+    private Expression parseKey() {
+        TokenKind secondKind = context.tokens.peekSecond().kind();
+        if (context.tokens.isAt(TokenKind.NAME) && (secondKind == TokenKind.ASSIGN || secondKind == TokenKind.COLON)) {
+            Token name = context.tokens.read();
+            return new Literal.Text(context.tokens.textOf(name), context.range(name));
         }
-        Expression key = grammar.expressions.parse();
+        Expression key = context.expressions.parse();
         return switch (key) {
-            case GetAttribute get when startsWithName(get) -> throw ambiguous(get);
-            case GetIndex get when startsWithName(get) -> throw ambiguous(get);
+            case GetAttribute get when startsWithName(get) -> throw failAmbiguousKey(get);
+            case GetIndex get when startsWithName(get) -> throw failAmbiguousKey(get);
             default -> key;
         };
     }
@@ -134,8 +134,8 @@ final class CollectionParser {
         }
     }
 
-    private ParseAbort ambiguous(Expression key) {
-        return grammar.fail(Diagnostic.error(
+    private ParseAbort failAmbiguousKey(Expression key) {
+        return context.fail(Diagnostic.error(
                 "Ambiguous object key",
                 "To use the value of this expression as the key, put it in parentheses." + " To use it as a literal name, put it in quotes.",
                 key.range()));

@@ -9,50 +9,50 @@ import io.skep.plans.hcl.lexer.TokenKind;
  * item and is not indented further.
  */
 final class ErrorRecovery {
-    private final ParseContext grammar;
+    private final ParseContext context;
     private final TokenStream tokens;
 
-    ErrorRecovery(ParseContext grammar) {
-        this.grammar = grammar;
-        this.tokens = grammar.tokens;
+    ErrorRecovery(ParseContext context) {
+        this.context = context;
+        this.tokens = context.tokens;
     }
 
     /** Advances the token stream from the position of the error past the item that started at the given index. */
-    void passOver(int start) {
-        int error = Math.max(tokens.index(), start + 1);
+    void skipItem(int start) {
+        int errorIndex = Math.max(tokens.index(), start + 1);
         int column = column(start);
-        int lineOfError = firstOfLine(error, start);
-        if (lineOfError > start && looksLikeItem(lineOfError, column)) {
-            tokens.jumpTo(lineOfError);
+        int errorLineStart = firstOfLine(errorIndex, start);
+        if (errorLineStart > start && looksLikeItem(errorLineStart, column)) {
+            tokens.jumpTo(errorLineStart);
             return;
         }
         int depth = 0;
-        for (int index = start; index < error; index++) {
-            depth = Math.max(0, depth + step(tokens.get(index)));
+        for (int index = start; index < errorIndex; index++) {
+            depth = Math.max(0, depth + depthDelta(tokens.get(index)));
         }
-        tokens.jumpTo(end(error, depth, column));
+        tokens.jumpTo(findItemEnd(errorIndex, depth, column));
     }
 
-    private int end(int from, int depthThere, int column) {
-        int depth = depthThere;
+    private int findItemEnd(int from, int initialDepth, int column) {
+        int depth = initialDepth;
         int index = from;
         while (index < tokens.size() - 1) {
             Token token = tokens.get(index);
-            if (token.kind() == TokenKind.NEWLINE && (depth == 0 || outdents(index + 1, column))) {
+            if (token.kind() == TokenKind.NEWLINE && (depth == 0 || isOutdented(index + 1, column))) {
                 return index;
             }
             if (token.kind() == TokenKind.BRACE_CLOSE && depth == 0) {
                 return index;
             }
-            depth = Math.max(0, depth + step(token));
+            depth = Math.max(0, depth + depthDelta(token));
             index++;
         }
         return index;
     }
 
-    private boolean outdents(int index, int column) {
-        boolean closesAround = tokens.get(index).kind() == TokenKind.BRACE_CLOSE && column(index) < column;
-        return closesAround || looksLikeItem(index, column);
+    private boolean isOutdented(int index, int column) {
+        boolean closesEnclosingBlock = tokens.get(index).kind() == TokenKind.BRACE_CLOSE && column(index) < column;
+        return closesEnclosingBlock || looksLikeItem(index, column);
     }
 
     private boolean looksLikeItem(int index, int column) {
@@ -75,13 +75,13 @@ final class ErrorRecovery {
     }
 
     private int column(int index) {
-        return grammar.range(tokens.get(index)).start().column();
+        return context.range(tokens.get(index)).start().column();
     }
 
-    private static int step(Token token) {
-        if (token.kind().opens()) {
+    private static int depthDelta(Token token) {
+        if (token.kind().isOpening()) {
             return 1;
         }
-        return token.kind().closes() ? -1 : 0;
+        return token.kind().isClosing() ? -1 : 0;
     }
 }

@@ -19,29 +19,29 @@ final class ExpressionParser {
     private static final Map<String, BinaryOperator> OPERATORS = Arrays.stream(BinaryOperator.values())
             .collect(Collectors.toMap(BinaryOperator::symbol, Function.identity()));
 
-    private static final int LOOSEST = 1;
+    private static final int LOWEST_PRECEDENCE = 1;
 
-    private final ParseContext grammar;
+    private final ParseContext context;
 
-    ExpressionParser(ParseContext grammar) {
-        this.grammar = grammar;
+    ExpressionParser(ParseContext context) {
+        this.context = context;
     }
 
     /** Parses a complete expression. */
     Expression parse() {
-        grammar.enter();
+        context.enter();
         try {
-            Expression condition = binary(LOOSEST);
-            return grammar.tokens.at(TokenKind.QUESTION) ? conditional(condition) : condition;
+            Expression condition = parseBinary(LOWEST_PRECEDENCE);
+            return context.tokens.isAt(TokenKind.QUESTION) ? parseConditional(condition) : condition;
         } finally {
-            grammar.leave();
+            context.leave();
         }
     }
 
-    private Expression conditional(Expression condition) {
-        grammar.tokens.read();
+    private Expression parseConditional(Expression condition) {
+        context.tokens.read();
         Expression whenTrue = parse();
-        grammar.expect(
+        context.expect(
                 TokenKind.COLON,
                 "Missing \":\" in conditional",
                 "A conditional is written \"condition ? value : other value\". " + TermParser.LINE_BREAK_ADVICE);
@@ -50,37 +50,37 @@ final class ExpressionParser {
     }
 
     /** Parses binary operators of at least the given precedence, using precedence climbing. */
-    private Expression binary(int lowest) {
-        Expression left = unary();
+    private Expression parseBinary(int minPrecedence) {
+        Expression left = parseUnary();
         BinaryOperator operator = nextOperator();
-        while (operator != null && operator.precedence() >= lowest) {
-            Token sign = grammar.tokens.read();
-            Expression right = binary(operator.precedence() + 1);
+        while (operator != null && operator.precedence() >= minPrecedence) {
+            Token operatorToken = context.tokens.read();
+            Expression right = parseBinary(operator.precedence() + 1);
             left = new Binary(
-                    left, operator, grammar.range(sign), right, left.range().to(right.range()));
+                    left, operator, context.range(operatorToken), right, left.range().to(right.range()));
             operator = nextOperator();
         }
         return left;
     }
 
     private @Nullable BinaryOperator nextOperator() {
-        Token token = grammar.tokens.peek();
-        return token.kind() == TokenKind.OPERATOR ? OPERATORS.get(grammar.tokens.written(token)) : null;
+        Token token = context.tokens.peek();
+        return token.kind() == TokenKind.OPERATOR ? OPERATORS.get(context.tokens.textOf(token)) : null;
     }
 
-    private Expression unary() {
+    private Expression parseUnary() {
         UnaryOperator operator =
-                grammar.tokens.at("-") ? UnaryOperator.NEGATE : grammar.tokens.at("!") ? UnaryOperator.NOT : null;
+                context.tokens.isAt("-") ? UnaryOperator.NEGATE : context.tokens.isAt("!") ? UnaryOperator.NOT : null;
         if (operator == null) {
-            return grammar.traversals.parse();
+            return context.traversals.parse();
         }
-        grammar.enter();
+        context.enter();
         try {
-            Token sign = grammar.tokens.read();
-            Expression operand = unary();
-            return new Unary(operator, operand, grammar.range(sign).to(operand.range()));
+            Token operatorToken = context.tokens.read();
+            Expression operand = parseUnary();
+            return new Unary(operator, operand, context.range(operatorToken).to(operand.range()));
         } finally {
-            grammar.leave();
+            context.leave();
         }
     }
 }

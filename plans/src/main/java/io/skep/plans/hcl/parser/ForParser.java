@@ -15,94 +15,94 @@ final class ForParser {
     static final String SUMMARY = "Invalid for-expression";
 
     /** The header {@code for key, value in collection}. The key is null if only one name is given. */
-    record Intro(@Nullable String key, String value, Expression collection) {}
+    record Header(@Nullable String key, String value, Expression collection) {}
 
-    private final ParseContext grammar;
+    private final ParseContext context;
 
-    ForParser(ParseContext grammar) {
-        this.grammar = grammar;
+    ForParser(ParseContext context) {
+        this.context = context;
     }
 
-    Expression tuple(Token open) {
-        Intro intro = introWithColon();
-        Expression value = grammar.expressions.parse();
-        if (grammar.tokens.at(TokenKind.ARROW)) {
-            throw grammar.fail(
+    Expression parseTuple(Token open) {
+        Header header = parseHeaderAndColon();
+        Expression value = context.expressions.parse();
+        if (context.tokens.isAt(TokenKind.ARROW)) {
+            throw context.fail(
                     SUMMARY,
                     "A for-expression in brackets produces a list, which has no keys. Use braces to produce an object.");
         }
-        Expression condition = condition();
-        Token close = close(TokenKind.BRACKET_CLOSE, "]", open);
+        Expression condition = parseCondition();
+        Token close = readClosingBracket(TokenKind.BRACKET_CLOSE, "]", open);
         return new ForTuple(
-                intro.key(), intro.value(), intro.collection(), value, condition, grammar.range(open, close));
+                header.key(), header.value(), header.collection(), value, condition, context.range(open, close));
     }
 
-    Expression object(Token open) {
-        Intro intro = introWithColon();
-        Expression key = grammar.expressions.parse();
-        grammar.expect(
+    Expression parseObject(Token open) {
+        Header header = parseHeaderAndColon();
+        Expression key = context.expressions.parse();
+        context.expect(
                 TokenKind.ARROW,
                 SUMMARY,
                 "A for-expression in braces produces an object and requires \"key => value\"." + " Use brackets to produce a list.");
-        Expression value = grammar.expressions.parse();
-        boolean grouping = grammar.tokens.at(TokenKind.ELLIPSIS);
+        Expression value = context.expressions.parse();
+        boolean grouping = context.tokens.isAt(TokenKind.ELLIPSIS);
         if (grouping) {
-            grammar.tokens.read();
+            context.tokens.read();
         }
-        Expression condition = condition();
-        Token close = close(TokenKind.BRACE_CLOSE, "}", open);
+        Expression condition = parseCondition();
+        Token close = readClosingBracket(TokenKind.BRACE_CLOSE, "}", open);
         return new ForObject(
-                intro.key(),
-                intro.value(),
-                intro.collection(),
+                header.key(),
+                header.value(),
+                header.collection(),
                 key,
                 value,
                 grouping,
                 condition,
-                grammar.range(open, close));
+                context.range(open, close));
     }
 
     /** Parses the header, from {@code for} to the end of the collection expression. */
-    Intro intro() {
-        grammar.tokens.read();
-        String first = name();
+    Header parseHeader() {
+        context.tokens.read();
+        String first = readVariableName();
         String second = null;
-        if (grammar.tokens.at(TokenKind.COMMA)) {
-            grammar.tokens.read();
-            second = name();
+        if (context.tokens.isAt(TokenKind.COMMA)) {
+            context.tokens.read();
+            second = readVariableName();
         }
-        if (!grammar.tokens.at("in")) {
-            throw grammar.fail(SUMMARY, "Expected \"in\" and a collection after the variable names.");
+        if (!context.tokens.isAt("in")) {
+            throw context.fail(SUMMARY, "Expected \"in\" and a collection after the variable names.");
         }
-        grammar.tokens.read();
-        Expression collection = grammar.expressions.parse();
-        return second == null ? new Intro(null, first, collection) : new Intro(first, second, collection);
+        context.tokens.read();
+        Expression collection = context.expressions.parse();
+        return second == null ? new Header(null, first, collection) : new Header(first, second, collection);
     }
 
-    private Intro introWithColon() {
-        Intro intro = intro();
-        grammar.expect(TokenKind.COLON, SUMMARY, "Expected a colon and the result expression after the collection.");
-        return intro;
+    private Header parseHeaderAndColon() {
+        Header header = parseHeader();
+        context.expect(TokenKind.COLON, SUMMARY, "Expected a colon and the result expression after the collection.");
+        return header;
     }
 
-    private String name() {
-        return grammar.tokens.written(grammar.expect(
+    private String readVariableName() {
+        return context.tokens.textOf(context.expect(
                 TokenKind.NAME, SUMMARY, "Expected one or two variable names, separated by a comma, after \"for\"."));
     }
 
-    private @Nullable Expression condition() {
-        if (!grammar.tokens.at("if")) {
+    private @Nullable Expression parseCondition() {
+        if (!context.tokens.isAt("if")) {
             return null;
         }
-        grammar.tokens.read();
-        return grammar.expressions.parse();
+        context.tokens.read();
+        return context.expressions.parse();
     }
 
-    private Token close(TokenKind kind, String bracket, Token open) {
-        return grammar.expect(
+    private Token readClosingBracket(TokenKind kind, String bracket, Token open) {
+        return context.expect(
                 kind,
                 SUMMARY,
                 "The for-expression opened on line "
-                        + grammar.range(open).start().line() + " must end with \"" + bracket + "\" here.");
+                        + context.range(open).start().line() + " must end with \"" + bracket + "\" here.");
     }
 }

@@ -24,9 +24,9 @@ public final class HclSyntax {
 
     /** Parses a whole file of attributes and blocks. */
     public static Document parseHcl(SourceFile source, Diagnostics diagnostics) {
-        Diagnostics found = new Diagnostics();
-        Body body = ParseContext.ofFile(SourceFragment.of(source), found).bodies.file();
-        diagnostics.addInOrderOfPlaces(found);
+        Diagnostics parseDiagnostics = new Diagnostics();
+        Body body = ParseContext.ofFile(SourceFragment.of(source), parseDiagnostics).bodies.parseFile();
+        diagnostics.addInSourceOrder(parseDiagnostics);
         return new Document(source, body);
     }
 
@@ -36,7 +36,7 @@ public final class HclSyntax {
      */
     public static List<Token> tokens(SourceFile source, Diagnostics diagnostics) {
         SyntaxErrors reporter = new SyntaxErrors(SourceFragment.of(source), diagnostics);
-        return CommentScanner.amid(source.text(), Lexer.code(source.text(), reporter));
+        return CommentScanner.insertComments(source.text(), Lexer.tokenizeCode(source.text(), reporter));
     }
 
     /** Parses a single expression, which may span several lines. Returns empty if it is invalid. */
@@ -46,11 +46,11 @@ public final class HclSyntax {
 
     /** Parses a single expression that is embedded in another syntax. */
     public static Optional<Expression> parseExpression(SourceFragment fragment, Diagnostics diagnostics) {
-        Diagnostics found = new Diagnostics();
-        ParseContext grammar = ParseContext.ofExpression(fragment, found);
-        Optional<Expression> expression = whole(grammar);
-        diagnostics.addInOrderOfPlaces(found);
-        return found.hasErrors() ? Optional.empty() : expression;
+        Diagnostics parseDiagnostics = new Diagnostics();
+        ParseContext context = ParseContext.ofExpression(fragment, parseDiagnostics);
+        Optional<Expression> expression = parseToEnd(context);
+        diagnostics.addInSourceOrder(parseDiagnostics);
+        return parseDiagnostics.hasErrors() ? Optional.empty() : expression;
     }
 
     /**
@@ -63,27 +63,27 @@ public final class HclSyntax {
 
     /** Parses a template that is embedded in another syntax. */
     public static Optional<Expression> parseTemplate(SourceFragment fragment, Diagnostics diagnostics) {
-        Diagnostics found = new Diagnostics();
-        ParseContext grammar = ParseContext.ofTemplate(fragment, found);
+        Diagnostics parseDiagnostics = new Diagnostics();
+        ParseContext context = ParseContext.ofTemplate(fragment, parseDiagnostics);
         Optional<Expression> template;
         try {
-            template = Optional.of(TreeDepth.checked(grammar, grammar.templates::bare));
-        } catch (ParseAbort reported) {
+            template = Optional.of(TreeDepth.parseAndCheck(context, context.templates::parseBare));
+        } catch (ParseAbort e) {
             template = Optional.empty();
         }
-        diagnostics.addInOrderOfPlaces(found);
-        return found.hasErrors() ? Optional.empty() : template;
+        diagnostics.addInSourceOrder(parseDiagnostics);
+        return parseDiagnostics.hasErrors() ? Optional.empty() : template;
     }
 
-    private static Optional<Expression> whole(ParseContext grammar) {
+    private static Optional<Expression> parseToEnd(ParseContext context) {
         try {
-            Expression expression = TreeDepth.checked(grammar, grammar.expressions::parse);
-            if (!grammar.tokens.at(TokenKind.END)) {
-                throw grammar.fail(
+            Expression expression = TreeDepth.parseAndCheck(context, context.expressions::parse);
+            if (!context.tokens.isAt(TokenKind.END)) {
+                throw context.fail(
                         "Extra characters after expression", "Expected the input to end after the expression.");
             }
             return Optional.of(expression);
-        } catch (ParseAbort reported) {
+        } catch (ParseAbort e) {
             return Optional.empty();
         }
     }

@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class ParseContext {
     /** The nesting limit, far above what handwritten files need. */
-    static final int DEEPEST = 200;
+    static final int MAX_DEPTH = 200;
 
     final TokenStream tokens;
     final SyntaxErrors reporter;
@@ -26,7 +26,7 @@ final class ParseContext {
     final TermParser terms;
     final TraversalParser traversals;
     final CollectionParser collections;
-    final ForParser loops;
+    final ForParser forExpressions;
     final CallParser calls;
     final TemplateParser templates;
     final BodyParser bodies;
@@ -40,7 +40,7 @@ final class ParseContext {
         this.terms = new TermParser(this);
         this.traversals = new TraversalParser(this);
         this.collections = new CollectionParser(this);
-        this.loops = new ForParser(this);
+        this.forExpressions = new ForParser(this);
         this.calls = new CallParser(this);
         this.templates = new TemplateParser(this);
         this.bodies = new BodyParser(this);
@@ -48,29 +48,29 @@ final class ParseContext {
 
     static ParseContext ofFile(SourceFragment fragment, Diagnostics diagnostics) {
         SyntaxErrors reporter = new SyntaxErrors(fragment, diagnostics);
-        List<Token> tokens = Lexer.code(fragment.text(), reporter);
+        List<Token> tokens = Lexer.tokenizeCode(fragment.text(), reporter);
         return new ParseContext(new TokenStream(fragment.text(), tokens, true), reporter);
     }
 
     static ParseContext ofExpression(SourceFragment fragment, Diagnostics diagnostics) {
         SyntaxErrors reporter = new SyntaxErrors(fragment, diagnostics);
-        List<Token> tokens = Lexer.code(fragment.text(), reporter);
+        List<Token> tokens = Lexer.tokenizeCode(fragment.text(), reporter);
         return new ParseContext(new TokenStream(fragment.text(), tokens, false), reporter);
     }
 
     static ParseContext ofTemplate(SourceFragment fragment, Diagnostics diagnostics) {
         SyntaxErrors reporter = new SyntaxErrors(fragment, diagnostics);
-        List<Token> tokens = Lexer.template(fragment.text(), reporter);
+        List<Token> tokens = Lexer.tokenizeTemplate(fragment.text(), reporter);
         return new ParseContext(new TokenStream(fragment.text(), tokens, true), reporter);
     }
 
     /** Enters one nesting level. Every call must be paired with {@link #leave} in a finally block. */
     void enter() {
         depth++;
-        if (depth > DEEPEST) {
+        if (depth > MAX_DEPTH) {
             reporter.error(
                     "Nested too deeply",
-                    "Expressions and blocks may be nested up to " + DEEPEST
+                    "Expressions and blocks may be nested up to " + MAX_DEPTH
                             + " levels deep. Use locals to split this up.",
                     range(tokens.peek()));
             reporter.stop();
@@ -93,7 +93,7 @@ final class ParseContext {
 
     /** Consumes a token of the given kind, or reports an error and aborts. */
     Token expect(TokenKind kind, String summary, String detail) {
-        if (!tokens.at(kind)) {
+        if (!tokens.isAt(kind)) {
             throw fail(summary, detail);
         }
         return tokens.read();
@@ -103,20 +103,20 @@ final class ParseContext {
      * Aborts if the file ends or an attribute starts before a bracket is closed. The error points at the opening
      * bracket.
      */
-    void refuseEnd(Token open, String what) {
+    void failIfUnclosed(Token open, String construct) {
         Token next = tokens.peek();
-        boolean attribute =
-                next.kind() == TokenKind.NAME && tokens.second().kind() == TokenKind.ASSIGN && !what.equals("object");
-        if (next.kind() == TokenKind.END || attribute || next.kind() == TokenKind.ASSIGN) {
-            if (next.kind() == TokenKind.END && reporter.restIsSwallowed()) {
+        boolean atAttribute =
+                next.kind() == TokenKind.NAME && tokens.peekSecond().kind() == TokenKind.ASSIGN && !construct.equals("object");
+        if (next.kind() == TokenKind.END || atAttribute || next.kind() == TokenKind.ASSIGN) {
+            if (next.kind() == TokenKind.END && reporter.restConsumed()) {
                 throw new ParseAbort();
             }
-            String place = next.kind() == TokenKind.END
+            String location = next.kind() == TokenKind.END
                     ? "the end of the file"
                     : "line " + range(next).start().line() + ", where an attribute seems to begin";
             throw fail(Diagnostic.error(
-                    "Unclosed " + what,
-                    "This " + what + " is not closed before " + place + ".",
+                    "Unclosed " + construct,
+                    "This " + construct + " is not closed before " + location + ".",
                     range(open)));
         }
     }

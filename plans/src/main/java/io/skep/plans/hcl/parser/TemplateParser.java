@@ -12,62 +12,62 @@ import java.util.List;
 
 /** Parses quoted strings, heredocs and bare templates. */
 final class TemplateParser {
-    private final ParseContext grammar;
+    private final ParseContext context;
 
-    TemplateParser(ParseContext grammar) {
-        this.grammar = grammar;
+    TemplateParser(ParseContext context) {
+        this.context = context;
     }
 
-    Expression quoted() {
-        Token open = grammar.tokens.read();
+    Expression parseQuoted() {
+        Token open = context.tokens.read();
         // Fast path: nearly all strings are a single text token.
-        if (grammar.tokens.at(TokenKind.TEXT) && grammar.tokens.second().kind() == TokenKind.QUOTE_CLOSE) {
-            String text = grammar.escapes.resolve(grammar.tokens.fullText(), grammar.tokens.read(), true);
-            return new Literal.Text(text, grammar.range(open, grammar.tokens.read()));
+        if (context.tokens.isAt(TokenKind.TEXT) && context.tokens.peekSecond().kind() == TokenKind.QUOTE_CLOSE) {
+            String text = context.escapes.resolve(context.tokens.fullText(), context.tokens.read(), true);
+            return new Literal.Text(text, context.range(open, context.tokens.read()));
         }
-        List<TemplatePiece> pieces = TemplatePieceReader.read(grammar, TokenKind.QUOTE_CLOSE, true, false);
-        Token close = grammar.tokens.read();
-        return unwrapped(pieces, grammar.range(open, close));
+        List<TemplatePiece> pieces = TemplatePieceReader.read(context, TokenKind.QUOTE_CLOSE, true, false);
+        Token close = context.tokens.read();
+        return buildOrUnwrap(pieces, context.range(open, close));
     }
 
-    Expression heredoc() {
-        Token open = grammar.tokens.read();
-        boolean dedent = grammar.tokens.written(open).startsWith("<<-");
-        List<TemplatePiece> pieces = TemplatePieceReader.read(grammar, TokenKind.HEREDOC_CLOSE, false, dedent);
-        Token close = grammar.tokens.read();
-        return expression(pieces, grammar.range(open, close));
+    Expression parseHeredoc() {
+        Token open = context.tokens.read();
+        boolean dedent = context.tokens.textOf(open).startsWith("<<-");
+        List<TemplatePiece> pieces = TemplatePieceReader.read(context, TokenKind.HEREDOC_CLOSE, false, dedent);
+        Token close = context.tokens.read();
+        return buildExpression(pieces, context.range(open, close));
     }
 
     /** Parses all remaining tokens as one template. */
-    Expression bare() {
-        List<TemplatePiece> pieces = TemplatePieceReader.read(grammar, TokenKind.END, false, false);
-        return unwrapped(
-                pieces, grammar.reporter.range(0, grammar.tokens.fullText().length()));
+    Expression parseBare() {
+        List<TemplatePiece> pieces = TemplatePieceReader.read(context, TokenKind.END, false, false);
+        return buildOrUnwrap(
+                pieces, context.reporter.range(0, context.tokens.fullText().length()));
     }
 
     /** Parses the directive after <code>%{</code>, without consuming the closing brace. */
-    TemplatePiece directive(Token open) {
-        SourceRange range = grammar.range(open);
-        Token keyword = grammar.tokens.peek();
-        String name = keyword.kind() == TokenKind.NAME ? grammar.tokens.written(keyword) : "";
+    TemplatePiece parseDirective(Token open) {
+        SourceRange range = context.range(open);
+        Token keyword = context.tokens.peek();
+        String name = keyword.kind() == TokenKind.NAME ? context.tokens.textOf(keyword) : "";
         return switch (name) {
-            case "for" -> new TemplatePiece.For(grammar.loops.intro(), range);
+            case "for" -> new TemplatePiece.For(context.forExpressions.parseHeader(), range);
             case "if" -> {
-                grammar.tokens.read();
-                yield new TemplatePiece.If(grammar.expressions.parse(), range);
+                context.tokens.read();
+                yield new TemplatePiece.If(context.expressions.parse(), range);
             }
-            case "else" -> keyword(new TemplatePiece.Else(range));
-            case "endif" -> keyword(new TemplatePiece.EndIf(range));
-            case "endfor" -> keyword(new TemplatePiece.EndFor(range));
+            case "else" -> consumeKeyword(new TemplatePiece.Else(range));
+            case "endif" -> consumeKeyword(new TemplatePiece.EndIf(range));
+            case "endfor" -> consumeKeyword(new TemplatePiece.EndFor(range));
             default ->
-                throw grammar.fail(
+                throw context.fail(
                         "Invalid template directive",
                         "Expected one of if, else, endif, for or endfor after \"%{\"." + " To use the characters \"%{\" literally, write \"%%{\".");
         };
     }
 
-    private TemplatePiece keyword(TemplatePiece piece) {
-        grammar.tokens.read();
+    private TemplatePiece consumeKeyword(TemplatePiece piece) {
+        context.tokens.read();
         return piece;
     }
 
@@ -75,15 +75,15 @@ final class TemplateParser {
      * Builds the expression for a template. A template that consists of a single interpolation has the value of that
      * interpolation.
      */
-    private Expression unwrapped(List<TemplatePiece> pieces, SourceRange range) {
-        boolean sole = pieces.size() == 1;
-        return sole && pieces.getFirst() instanceof TemplatePiece.Value value
+    private Expression buildOrUnwrap(List<TemplatePiece> pieces, SourceRange range) {
+        boolean singlePiece = pieces.size() == 1;
+        return singlePiece && pieces.getFirst() instanceof TemplatePiece.Interpolation value
                 ? new TemplateWrap(value.expression(), range)
-                : expression(pieces, range);
+                : buildExpression(pieces, range);
     }
 
-    private Expression expression(List<TemplatePiece> pieces, SourceRange range) {
-        List<TemplatePart> parts = new TemplateTreeBuilder(grammar, pieces).build();
+    private Expression buildExpression(List<TemplatePiece> pieces, SourceRange range) {
+        List<TemplatePart> parts = new TemplateTreeBuilder(context, pieces).build();
         if (parts.isEmpty()) {
             return new Literal.Text("", range);
         }

@@ -13,8 +13,8 @@ sealed interface TemplatePiece {
      * @param startsLine whether the text is at the start of a heredoc line
      */
     record Text(String value, boolean startsLine, SourceRange range) implements TemplatePiece {
-        Text with(String other) {
-            return new Text(other, startsLine, range);
+        Text withValue(String newValue) {
+            return new Text(newValue, startsLine, range);
         }
 
         boolean isBlankLine() {
@@ -22,7 +22,7 @@ sealed interface TemplatePiece {
         }
     }
 
-    record Value(Expression expression, SourceRange range) implements TemplatePiece {}
+    record Interpolation(Expression expression, SourceRange range) implements TemplatePiece {}
 
     record If(Expression condition, SourceRange range) implements TemplatePiece {}
 
@@ -30,7 +30,7 @@ sealed interface TemplatePiece {
 
     record EndIf(SourceRange range) implements TemplatePiece {}
 
-    record For(ForParser.Intro intro, SourceRange range) implements TemplatePiece {}
+    record For(ForParser.Header header, SourceRange range) implements TemplatePiece {}
 
     record EndFor(SourceRange range) implements TemplatePiece {}
 }

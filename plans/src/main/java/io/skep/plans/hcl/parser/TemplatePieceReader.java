@@ -13,40 +13,40 @@ import java.util.Set;
  * trim markers.
  */
 final class TemplatePieceReader {
-    private final ParseContext grammar;
+    private final ParseContext context;
     private final boolean quoted;
     private final List<TemplatePiece> pieces = new ArrayList<>();
     private final Set<Integer> trimmedAtStart = new HashSet<>();
     private final Set<Integer> trimmedAtEnd = new HashSet<>();
     private int smallestIndent = Integer.MAX_VALUE;
 
-    private TemplatePieceReader(ParseContext grammar, boolean quoted) {
-        this.grammar = grammar;
+    private TemplatePieceReader(ParseContext context, boolean quoted) {
+        this.context = context;
         this.quoted = quoted;
     }
 
     /** Reads pieces up to the closing token, without consuming it. */
-    static List<TemplatePiece> read(ParseContext grammar, TokenKind closing, boolean quoted, boolean dedent) {
-        TemplatePieceReader reader = new TemplatePieceReader(grammar, quoted);
-        boolean before = grammar.tokens.heedNewlines(true);
+    static List<TemplatePiece> read(ParseContext context, TokenKind closing, boolean quoted, boolean dedent) {
+        TemplatePieceReader reader = new TemplatePieceReader(context, quoted);
+        boolean previousMode = context.tokens.setNewlinesSignificant(true);
         try {
-            while (!grammar.tokens.at(closing) && !grammar.tokens.at(TokenKind.END)) {
-                reader.piece();
+            while (!context.tokens.isAt(closing) && !context.tokens.isAt(TokenKind.END)) {
+                reader.readPiece();
             }
         } finally {
-            grammar.tokens.heedNewlines(before);
+            context.tokens.setNewlinesSignificant(previousMode);
         }
         return reader.finish(dedent);
     }
 
-    private void piece() {
-        Token next = grammar.tokens.read();
-        boolean startsLine = next.start() > 0 && grammar.tokens.fullText().charAt(next.start() - 1) == '\n';
+    private void readPiece() {
+        Token next = context.tokens.read();
+        boolean startsLine = next.start() > 0 && context.tokens.fullText().charAt(next.start() - 1) == '\n';
         if (next.kind() == TokenKind.TEXT) {
-            String value = grammar.escapes.resolve(grammar.tokens.fullText(), next, quoted);
-            TemplatePiece.Text text = new TemplatePiece.Text(value, startsLine, grammar.range(next));
+            String value = context.escapes.resolve(context.tokens.fullText(), next, quoted);
+            TemplatePiece.Text text = new TemplatePiece.Text(value, startsLine, context.range(next));
             if (startsLine && !text.isBlankLine()) {
-                smallestIndent = Math.min(smallestIndent, indent(value));
+                smallestIndent = Math.min(smallestIndent, indentWidth(value));
             }
             pieces.add(text);
             return;
@@ -54,42 +54,42 @@ final class TemplatePieceReader {
         if (startsLine) {
             smallestIndent = 0;
         }
-        sequence(next);
+        readSequence(next);
     }
 
-    private void sequence(Token open) {
-        if (grammar.tokens.written(open).endsWith("~")) {
+    private void readSequence(Token open) {
+        if (context.tokens.textOf(open).endsWith("~")) {
             trimmedAtEnd.add(pieces.size() - 1);
         }
-        boolean before = grammar.tokens.heedNewlines(false);
+        boolean previousMode = context.tokens.setNewlinesSignificant(false);
         TemplatePiece piece;
         Token close;
         try {
             piece = open.kind() == TokenKind.INTERPOLATION_OPEN
-                    ? new TemplatePiece.Value(grammar.expressions.parse(), grammar.range(open))
-                    : grammar.templates.directive(open);
-            close = grammar.expect(
+                    ? new TemplatePiece.Interpolation(context.expressions.parse(), context.range(open))
+                    : context.templates.parseDirective(open);
+            close = context.expect(
                     TokenKind.SEQUENCE_CLOSE,
                     "Extra characters in template sequence",
-                    "Expected \"}\" to close the \"" + grammar.tokens.written(open) + "\" sequence.");
+                    "Expected \"}\" to close the \"" + context.tokens.textOf(open) + "\" sequence.");
         } finally {
-            grammar.tokens.heedNewlines(before);
+            context.tokens.setNewlinesSignificant(previousMode);
         }
-        pieces.add(withEnd(piece, open, close));
-        if (grammar.tokens.written(close).startsWith("~")) {
+        pieces.add(withFullRange(piece, open, close));
+        if (context.tokens.textOf(close).startsWith("~")) {
             trimmedAtStart.add(pieces.size());
         }
     }
 
-    private TemplatePiece withEnd(TemplatePiece piece, Token open, Token close) {
-        SourceRange range = grammar.range(open, close);
+    private TemplatePiece withFullRange(TemplatePiece piece, Token open, Token close) {
+        SourceRange range = context.range(open, close);
         return switch (piece) {
             case TemplatePiece.Text text -> text;
-            case TemplatePiece.Value value -> new TemplatePiece.Value(value.expression(), range);
-            case TemplatePiece.If choice -> new TemplatePiece.If(choice.condition(), range);
+            case TemplatePiece.Interpolation value -> new TemplatePiece.Interpolation(value.expression(), range);
+            case TemplatePiece.If conditional -> new TemplatePiece.If(conditional.condition(), range);
             case TemplatePiece.Else _ -> new TemplatePiece.Else(range);
             case TemplatePiece.EndIf _ -> new TemplatePiece.EndIf(range);
-            case TemplatePiece.For loop -> new TemplatePiece.For(loop.intro(), range);
+            case TemplatePiece.For loop -> new TemplatePiece.For(loop.header(), range);
             case TemplatePiece.EndFor _ -> new TemplatePiece.EndFor(range);
         };
     }
@@ -99,26 +99,26 @@ final class TemplatePieceReader {
         for (int index = 0; index < pieces.size(); index++) {
             TemplatePiece piece = pieces.get(index);
             if (piece instanceof TemplatePiece.Text text) {
-                piece = text.with(trimmed(dedent ? dedented(text) : text.value(), index));
+                piece = text.withValue(applyTrimMarkers(dedent ? removeIndent(text) : text.value(), index));
             }
             finished.add(piece);
         }
         return finished;
     }
 
-    private String dedented(TemplatePiece.Text text) {
-        boolean moves = text.startsLine() && !text.isBlankLine();
-        return moves
+    private String removeIndent(TemplatePiece.Text text) {
+        boolean isIndented = text.startsLine() && !text.isBlankLine();
+        return isIndented
                 ? text.value().substring(Math.min(smallestIndent, text.value().length()))
                 : text.value();
     }
 
-    private String trimmed(String value, int index) {
+    private String applyTrimMarkers(String value, int index) {
         String head = trimmedAtStart.contains(index) ? value.stripLeading() : value;
         return trimmedAtEnd.contains(index) ? head.stripTrailing() : head;
     }
 
-    private static int indent(String line) {
+    private static int indentWidth(String line) {
         int count = 0;
         while (count < line.length() && Character.isWhitespace(line.charAt(count))) {
             count++;

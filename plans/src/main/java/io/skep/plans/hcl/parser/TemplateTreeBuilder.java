@@ -9,100 +9,100 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds a tree from flat template pieces by nesting content inside its directives and merging adjacent text. */
 final class TemplateTreeBuilder {
-    private final ParseContext grammar;
+    private final ParseContext context;
     private final List<TemplatePiece> pieces;
-    private int next;
+    private int position;
 
-    TemplateTreeBuilder(ParseContext grammar, List<TemplatePiece> pieces) {
-        this.grammar = grammar;
+    TemplateTreeBuilder(ParseContext context, List<TemplatePiece> pieces) {
+        this.context = context;
         this.pieces = pieces;
     }
 
     List<TemplatePart> build() {
-        List<TemplatePart> parts = parts(null);
-        if (next < pieces.size()) {
-            throw grammar.fail(misplaced(pieces.get(next)));
+        List<TemplatePart> parts = buildParts(null);
+        if (position < pieces.size()) {
+            throw context.fail(misplacedError(pieces.get(position)));
         }
         return parts;
     }
 
     /** Builds parts up to the first piece that ends the enclosing directive or starts its else branch. */
-    private List<TemplatePart> parts(@Nullable TemplatePiece around) {
-        grammar.enter();
+    private List<TemplatePart> buildParts(@Nullable TemplatePiece enclosing) {
+        context.enter();
         try {
             List<TemplatePart> parts = new ArrayList<>();
-            while (next < pieces.size()) {
-                TemplatePiece piece = pieces.get(next);
+            while (position < pieces.size()) {
+                TemplatePiece piece = pieces.get(position);
                 switch (piece) {
-                    case TemplatePiece.Text _ -> texts(parts);
-                    case TemplatePiece.Value value -> {
-                        next++;
+                    case TemplatePiece.Text _ -> appendMergedText(parts);
+                    case TemplatePiece.Interpolation value -> {
+                        position++;
                         parts.add(new TemplatePart.Interpolation(value.expression(), value.range()));
                     }
-                    case TemplatePiece.If choice -> parts.add(ifDirective(choice));
-                    case TemplatePiece.For loop -> parts.add(forDirective(loop));
+                    case TemplatePiece.If conditional -> parts.add(buildIfDirective(conditional));
+                    case TemplatePiece.For loop -> parts.add(buildForDirective(loop));
                     case TemplatePiece.Else _, TemplatePiece.EndIf _, TemplatePiece.EndFor _ -> {
                         return parts;
                     }
                 }
             }
-            if (around != null) {
-                throw grammar.fail(unclosed(around));
+            if (enclosing != null) {
+                throw context.fail(unclosedError(enclosing));
             }
             return parts;
         } finally {
-            grammar.leave();
+            context.leave();
         }
     }
 
-    private void texts(List<TemplatePart> parts) {
+    private void appendMergedText(List<TemplatePart> parts) {
         StringBuilder joined = new StringBuilder();
-        SourceRange range = pieces.get(next).range();
-        while (next < pieces.size() && pieces.get(next) instanceof TemplatePiece.Text text) {
+        SourceRange range = pieces.get(position).range();
+        while (position < pieces.size() && pieces.get(position) instanceof TemplatePiece.Text text) {
             joined.append(text.value());
             range = range.to(text.range());
-            next++;
+            position++;
         }
         if (!joined.isEmpty()) {
             parts.add(new TemplatePart.Text(joined.toString(), range));
         }
     }
 
-    private TemplatePart ifDirective(TemplatePiece.If choice) {
-        next++;
-        List<TemplatePart> whenTrue = parts(choice);
+    private TemplatePart buildIfDirective(TemplatePiece.If conditional) {
+        position++;
+        List<TemplatePart> whenTrue = buildParts(conditional);
         List<TemplatePart> whenFalse = List.of();
-        if (pieces.get(next) instanceof TemplatePiece.Else) {
-            next++;
-            whenFalse = parts(choice);
+        if (pieces.get(position) instanceof TemplatePiece.Else) {
+            position++;
+            whenFalse = buildParts(conditional);
         }
-        TemplatePiece end = pieces.get(next);
+        TemplatePiece end = pieces.get(position);
         if (!(end instanceof TemplatePiece.EndIf)) {
-            throw grammar.fail(misplaced(end));
+            throw context.fail(misplacedError(end));
         }
-        next++;
+        position++;
         return new TemplatePart.IfDirective(
-                choice.condition(), whenTrue, whenFalse, choice.range().to(end.range()));
+                conditional.condition(), whenTrue, whenFalse, conditional.range().to(end.range()));
     }
 
-    private TemplatePart forDirective(TemplatePiece.For loop) {
-        next++;
-        List<TemplatePart> body = parts(loop);
-        TemplatePiece end = pieces.get(next);
+    private TemplatePart buildForDirective(TemplatePiece.For loop) {
+        position++;
+        List<TemplatePart> body = buildParts(loop);
+        TemplatePiece end = pieces.get(position);
         if (!(end instanceof TemplatePiece.EndFor)) {
-            throw grammar.fail(misplaced(end));
+            throw context.fail(misplacedError(end));
         }
-        next++;
-        ForParser.Intro intro = loop.intro();
+        position++;
+        ForParser.Header header = loop.header();
         return new TemplatePart.ForDirective(
-                intro.key(),
-                intro.value(),
-                intro.collection(),
+                header.key(),
+                header.value(),
+                header.collection(),
                 body,
                 loop.range().to(end.range()));
     }
 
-    private static Diagnostic unclosed(TemplatePiece directive) {
+    private static Diagnostic unclosedError(TemplatePiece directive) {
         boolean loop = directive instanceof TemplatePiece.For;
         return Diagnostic.error(
                 "Unclosed template directive",
@@ -110,20 +110,20 @@ final class TemplateTreeBuilder {
                 directive.range());
     }
 
-    private static Diagnostic misplaced(TemplatePiece piece) {
+    private static Diagnostic misplacedError(TemplatePiece piece) {
         return switch (piece) {
-            case TemplatePiece.EndFor _ -> misplaced(piece, "endfor", "for");
-            case TemplatePiece.EndIf _ -> misplaced(piece, "endif", "if");
-            case TemplatePiece.Else _ -> misplaced(piece, "else", "if");
-            case TemplatePiece.Text _, TemplatePiece.Value _, TemplatePiece.If _, TemplatePiece.For _ ->
+            case TemplatePiece.EndFor _ -> misplacedError(piece, "endfor", "for");
+            case TemplatePiece.EndIf _ -> misplacedError(piece, "endif", "if");
+            case TemplatePiece.Else _ -> misplacedError(piece, "else", "if");
+            case TemplatePiece.Text _, TemplatePiece.Interpolation _, TemplatePiece.If _, TemplatePiece.For _ ->
                 throw new IllegalStateException("Not an else, endif or endfor directive");
         };
     }
 
-    private static Diagnostic misplaced(TemplatePiece piece, String written, String opener) {
+    private static Diagnostic misplacedError(TemplatePiece piece, String keyword, String openingKeyword) {
         return Diagnostic.error(
                 "Unexpected template directive",
-                "This \"" + written + "\" has no matching \"%{ " + opener + " }\".",
+                "This \"" + keyword + "\" has no matching \"%{ " + openingKeyword + " }\".",
                 piece.range());
     }
 }

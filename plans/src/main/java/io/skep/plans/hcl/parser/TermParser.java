@@ -13,73 +13,73 @@ import io.skep.plans.text.SourceRange;
 final class TermParser {
     static final String LINE_BREAK_ADVICE = "To continue on another line, put parentheses around the whole expression.";
 
-    private final ParseContext grammar;
+    private final ParseContext context;
 
-    TermParser(ParseContext grammar) {
-        this.grammar = grammar;
+    TermParser(ParseContext context) {
+        this.context = context;
     }
 
     Expression parse() {
-        Token next = grammar.tokens.peek();
+        Token next = context.tokens.peek();
         return switch (next.kind()) {
-            case NUMBER -> number();
-            case NAME -> named();
-            case QUOTE_OPEN -> grammar.templates.quoted();
-            case HEREDOC_OPEN -> grammar.templates.heredoc();
-            case PARENTHESIS_OPEN -> parentheses();
-            case BRACKET_OPEN -> grammar.collections.tuple();
-            case BRACE_OPEN -> grammar.collections.object();
-            default -> throw missing(next);
+            case NUMBER -> parseNumber();
+            case NAME -> parseNameOrCall();
+            case QUOTE_OPEN -> context.templates.parseQuoted();
+            case HEREDOC_OPEN -> context.templates.parseHeredoc();
+            case PARENTHESIS_OPEN -> parseParentheses();
+            case BRACKET_OPEN -> context.collections.parseTuple();
+            case BRACE_OPEN -> context.collections.parseObject();
+            default -> throw failMissingExpression(next);
         };
     }
 
-    private Expression number() {
-        Token token = grammar.tokens.read();
-        return new Literal.Decimal(grammar.tokens.written(token), grammar.range(token));
+    private Expression parseNumber() {
+        Token token = context.tokens.read();
+        return new Literal.Decimal(context.tokens.textOf(token), context.range(token));
     }
 
-    private Expression named() {
-        Token after = grammar.tokens.second();
-        if (after.kind() == TokenKind.PARENTHESIS_OPEN || after.kind() == TokenKind.DOUBLE_COLON) {
-            return grammar.calls.parse();
+    private Expression parseNameOrCall() {
+        Token following = context.tokens.peekSecond();
+        if (following.kind() == TokenKind.PARENTHESIS_OPEN || following.kind() == TokenKind.DOUBLE_COLON) {
+            return context.calls.parse();
         }
-        Token name = grammar.tokens.read();
-        SourceRange range = grammar.range(name);
-        String written = grammar.tokens.written(name);
-        return switch (written) {
+        Token name = context.tokens.read();
+        SourceRange range = context.range(name);
+        String text = context.tokens.textOf(name);
+        return switch (text) {
             case "true" -> new Literal.Bool(true, range);
             case "false" -> new Literal.Bool(false, range);
             case "null" -> new Literal.Null(range);
-            default -> new Variable(written, range);
+            default -> new Variable(text, range);
         };
     }
 
-    private Expression parentheses() {
-        Token open = grammar.tokens.read();
-        boolean before = grammar.tokens.heedNewlines(false);
+    private Expression parseParentheses() {
+        Token open = context.tokens.read();
+        boolean previousMode = context.tokens.setNewlinesSignificant(false);
         try {
-            Expression inner = grammar.expressions.parse();
-            grammar.refuseEnd(open, "parenthesis");
-            Token close = grammar.expect(
+            Expression inner = context.expressions.parse();
+            context.failIfUnclosed(open, "parenthesis");
+            Token close = context.expect(
                     TokenKind.PARENTHESIS_CLOSE,
                     "Missing closing parenthesis",
                     "The parenthesis opened on line "
-                            + grammar.range(open).start().line() + " must be closed with \")\" here.");
-            return new Parentheses(inner, grammar.range(open, close));
+                            + context.range(open).start().line() + " must be closed with \")\" here.");
+            return new Parentheses(inner, context.range(open, close));
         } finally {
-            grammar.tokens.heedNewlines(before);
+            context.tokens.setNewlinesSignificant(previousMode);
         }
     }
 
-    private ParseAbort missing(Token found) {
+    private ParseAbort failMissingExpression(Token found) {
         String summary = "Missing expression";
         if (found.kind() == TokenKind.NEWLINE || found.kind() == TokenKind.END) {
-            return grammar.fail(Diagnostic.error(
+            return context.fail(Diagnostic.error(
                     summary,
-                    "Expected a value, but found " + grammar.tokens.describe(found) + ". " + LINE_BREAK_ADVICE,
-                    grammar.range(found)));
+                    "Expected a value, but found " + context.tokens.describe(found) + ". " + LINE_BREAK_ADVICE,
+                    context.range(found)));
         }
-        return grammar.fail(
+        return context.fail(
                 summary, "Expected a value, such as a quoted string, a number, a name or a list.");
     }
 }

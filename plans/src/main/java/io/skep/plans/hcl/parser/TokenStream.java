@@ -14,52 +14,52 @@ final class TokenStream {
     private final String text;
     private final Token[] tokens;
     /** Interns token text. A file repeats the same few names many times, and its syntax tree stores each only once. */
-    private final Map<String, String> words = new HashMap<>();
+    private final Map<String, String> internedText = new HashMap<>();
 
-    private int next;
-    private boolean heedsNewlines;
+    private int position;
+    private boolean newlinesSignificant;
 
-    TokenStream(String text, List<Token> tokens, boolean heedsNewlines) {
+    TokenStream(String text, List<Token> tokens, boolean newlinesSignificant) {
         this.text = text;
         this.tokens = tokens.toArray(Token[]::new);
-        this.heedsNewlines = heedsNewlines;
+        this.newlinesSignificant = newlinesSignificant;
     }
 
     /** Sets whether newlines are significant, and returns the previous setting. */
-    boolean heedNewlines(boolean heeds) {
-        boolean before = heedsNewlines;
-        heedsNewlines = heeds;
-        return before;
+    boolean setNewlinesSignificant(boolean significant) {
+        boolean previous = newlinesSignificant;
+        newlinesSignificant = significant;
+        return previous;
     }
 
     Token peek() {
-        return tokens[skipNewlines(next)];
+        return tokens[skipNewlines(position)];
     }
 
     /** Returns the token after {@link #peek}. */
-    Token second() {
-        int first = skipNewlines(next);
+    Token peekSecond() {
+        int first = skipNewlines(position);
         return tokens[skipNewlines(Math.min(first + 1, tokens.length - 1))];
     }
 
-    /** Returns the token after {@link #second}. Valid only while newlines are significant. */
-    Token third() {
-        return tokens[Math.min(next + 2, tokens.length - 1)];
+    /** Returns the token after {@link #peekSecond}. Valid only while newlines are significant. */
+    Token peekThird() {
+        return tokens[Math.min(position + 2, tokens.length - 1)];
     }
 
     Token read() {
-        int index = skipNewlines(next);
-        next = Math.min(index + 1, tokens.length - 1);
+        int index = skipNewlines(position);
+        position = Math.min(index + 1, tokens.length - 1);
         return tokens[index];
     }
 
     /** Returns the most recently consumed token. */
-    Token last() {
-        return tokens[Math.max(0, next - 1)];
+    Token lastRead() {
+        return tokens[Math.max(0, position - 1)];
     }
 
     private int skipNewlines(int from) {
-        if (heedsNewlines) {
+        if (newlinesSignificant) {
             return from;
         }
         int index = from;
@@ -69,24 +69,24 @@ final class TokenStream {
         return index;
     }
 
-    boolean at(TokenKind kind) {
+    boolean isAt(TokenKind kind) {
         return peek().kind() == kind;
     }
 
     /** Returns whether the next token is the given name or operator. */
-    boolean at(String written) {
-        return is(peek(), written);
+    boolean isAt(String expected) {
+        return matches(peek(), expected);
     }
 
-    boolean is(Token token, String written) {
+    boolean matches(Token token, String expected) {
         boolean comparable = token.kind() == TokenKind.NAME || token.kind() == TokenKind.OPERATOR;
-        return comparable && token.end() - token.start() == written.length() && text.startsWith(written, token.start());
+        return comparable && token.end() - token.start() == expected.length() && text.startsWith(expected, token.start());
     }
 
-    String written(Token token) {
-        String written = text.substring(token.start(), token.end());
-        String known = words.putIfAbsent(written, written);
-        return known == null ? written : known;
+    String textOf(Token token) {
+        String tokenText = text.substring(token.start(), token.end());
+        String interned = internedText.putIfAbsent(tokenText, tokenText);
+        return interned == null ? tokenText : interned;
     }
 
     String fullText() {
@@ -94,7 +94,7 @@ final class TokenStream {
     }
 
     int index() {
-        return next;
+        return position;
     }
 
     Token get(int index) {
@@ -106,7 +106,7 @@ final class TokenStream {
     }
 
     void jumpTo(int index) {
-        next = Math.min(index, tokens.length - 1);
+        position = Math.min(index, tokens.length - 1);
     }
 
     /** Describes a token for use in a message, either quoted as written or in words. */
@@ -119,9 +119,9 @@ final class TokenStream {
             case QUOTE_CLOSE -> "the end of the string";
             case HEREDOC_CLOSE -> "the end of the heredoc";
             case TEXT -> "text";
-            case NAME -> "the name \"" + written(token) + "\"";
-            case NUMBER -> "the number " + written(token);
-            default -> "\"" + written(token) + "\"";
+            case NAME -> "the name \"" + textOf(token) + "\"";
+            case NUMBER -> "the number " + textOf(token);
+            default -> "\"" + textOf(token) + "\"";
         };
     }
 }

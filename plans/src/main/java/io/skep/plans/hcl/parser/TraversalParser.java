@@ -14,124 +14,124 @@ import io.skep.plans.text.SourceRange;
 
 /** Parses a term and the traversal steps after it: attribute accesses, indexes and splats. */
 final class TraversalParser {
-    private static final String BAD_ATTRIBUTE = "Invalid attribute name";
+    private static final String INVALID_ATTRIBUTE_SUMMARY = "Invalid attribute name";
 
-    private final ParseContext grammar;
+    private final ParseContext context;
 
-    TraversalParser(ParseContext grammar) {
-        this.grammar = grammar;
+    TraversalParser(ParseContext context) {
+        this.context = context;
     }
 
     Expression parse() {
-        return steps(grammar.terms.parse());
+        return parseSteps(context.terms.parse());
     }
 
-    private Expression steps(Expression start) {
+    private Expression parseSteps(Expression start) {
         Expression source = start;
         while (true) {
-            if (grammar.tokens.at(TokenKind.BRACKET_OPEN)) {
-                source = bracket(source);
-            } else if (grammar.tokens.at(TokenKind.DOT)) {
-                source = dot(source);
+            if (context.tokens.isAt(TokenKind.BRACKET_OPEN)) {
+                source = parseBracketStep(source);
+            } else if (context.tokens.isAt(TokenKind.DOT)) {
+                source = parseDotStep(source);
             } else {
                 return source;
             }
         }
     }
 
-    private Expression dot(Expression source) {
-        Token dot = grammar.tokens.read();
-        if (!grammar.tokens.at("*")) {
-            return attribute(source, dot);
+    private Expression parseDotStep(Expression source) {
+        Token dot = context.tokens.read();
+        if (!context.tokens.isAt("*")) {
+            return parseAttribute(source, dot);
         }
-        Token star = grammar.tokens.read();
-        Expression each = new SplatItem(grammar.range(dot, star));
-        while (grammar.tokens.at(TokenKind.DOT)) {
-            Token next = grammar.tokens.read();
-            if (grammar.tokens.at("*")) {
-                throw grammar.fail(Diagnostic.error(
+        Token star = context.tokens.read();
+        Expression each = new SplatItem(context.range(dot, star));
+        while (context.tokens.isAt(TokenKind.DOT)) {
+            Token next = context.tokens.read();
+            if (context.tokens.isAt("*")) {
+                throw context.fail(Diagnostic.error(
                         "Splat inside a splat",
                         "\".*\" cannot follow another \".*\". Use \"[*]\", or a for-expression.",
-                        grammar.range(next, grammar.tokens.peek())));
+                        context.range(next, context.tokens.peek())));
             }
-            each = attribute(each, next);
+            each = parseAttribute(each, next);
         }
         return new AttributeSplat(source, each, source.range().to(each.range()));
     }
 
-    private Expression attribute(Expression source, Token dot) {
-        Token name = grammar.tokens.peek();
-        SourceRange range = grammar.range(name);
+    private Expression parseAttribute(Expression source, Token dot) {
+        Token name = context.tokens.peek();
+        SourceRange range = context.range(name);
         if (name.kind() == TokenKind.NUMBER) {
-            return legacyIndex(source, grammar.tokens.read());
+            return parseLegacyIndex(source, context.tokens.read());
         }
         if (name.kind() != TokenKind.NAME) {
             String detail = name.kind() == TokenKind.QUOTE_OPEN || name.kind() == TokenKind.INTERPOLATION_OPEN
                     ? "After a dot, write the attribute name without quotes. If the name contains other characters," + " use brackets instead of the dot: [\"name\"]."
-                    : "Expected an attribute name after the dot, but found " + grammar.tokens.describe(name) + ".";
-            throw grammar.fail(Diagnostic.error(BAD_ATTRIBUTE, detail, grammar.range(dot)));
+                    : "Expected an attribute name after the dot, but found " + context.tokens.describe(name) + ".";
+            throw context.fail(Diagnostic.error(INVALID_ATTRIBUTE_SUMMARY, detail, context.range(dot)));
         }
-        grammar.tokens.read();
+        context.tokens.read();
         return new GetAttribute(
-                source, grammar.tokens.written(name), range, source.range().to(range));
+                source, context.tokens.textOf(name), range, source.range().to(range));
     }
 
     /**
      * Parses the legacy index syntax {@code list.0}. In {@code list.0.1} the lexer sees the number 0.1, which is
      * rejected as in Terraform.
      */
-    private Expression legacyIndex(Expression source, Token number) {
-        String written = grammar.tokens.written(number);
-        SourceRange range = grammar.range(number);
+    private Expression parseLegacyIndex(Expression source, Token number) {
+        String text = context.tokens.textOf(number);
+        SourceRange range = context.range(number);
         if (source instanceof Literal.Decimal) {
-            throw grammar.fail(Diagnostic.error(
+            throw context.fail(Diagnostic.error(
                     "Missing quotes",
                     "This is neither a number nor a reference. Write addresses, versions and other text in quotes.",
                     source.range().to(range)));
         }
-        if (!written.chars().allMatch(Character::isDigit)) {
-            throw grammar.fail(Diagnostic.error(
-                    BAD_ATTRIBUTE,
-                    "Only a single whole number may follow a dot. Use brackets to index: " + "[" + written.replace(".", "][") + "].",
+        if (!text.chars().allMatch(Character::isDigit)) {
+            throw context.fail(Diagnostic.error(
+                    INVALID_ATTRIBUTE_SUMMARY,
+                    "Only a single whole number may follow a dot. Use brackets to index: " + "[" + text.replace(".", "][") + "].",
                     range));
         }
-        Expression key = new Literal.Decimal(written, range);
+        Expression key = new Literal.Decimal(text, range);
         return new GetIndex(source, key, true, source.range().to(range));
     }
 
-    private Expression bracket(Expression source) {
-        Token open = grammar.tokens.read();
-        boolean before = grammar.tokens.heedNewlines(false);
+    private Expression parseBracketStep(Expression source) {
+        Token open = context.tokens.read();
+        boolean previousMode = context.tokens.setNewlinesSignificant(false);
         Token close;
         try {
-            if (!grammar.tokens.at("*") || grammar.tokens.second().kind() != TokenKind.BRACKET_CLOSE) {
-                return index(source, open);
+            if (!context.tokens.isAt("*") || context.tokens.peekSecond().kind() != TokenKind.BRACKET_CLOSE) {
+                return parseIndex(source, open);
             }
-            grammar.tokens.read();
-            close = grammar.tokens.read();
+            context.tokens.read();
+            close = context.tokens.read();
         } finally {
-            grammar.tokens.heedNewlines(before);
+            context.tokens.setNewlinesSignificant(previousMode);
         }
-        return fullSplat(source, grammar.range(open, close));
+        return parseFullSplat(source, context.range(open, close));
     }
 
-    private Expression fullSplat(Expression source, SourceRange sign) {
-        grammar.enter();
+    private Expression parseFullSplat(Expression source, SourceRange operatorRange) {
+        context.enter();
         try {
-            Expression each = steps(new SplatItem(sign));
+            Expression each = parseSteps(new SplatItem(operatorRange));
             return new FullSplat(source, each, source.range().to(each.range()));
         } finally {
-            grammar.leave();
+            context.leave();
         }
     }
 
-    private Expression index(Expression source, Token open) {
-        Expression key = grammar.expressions.parse();
-        Token close = grammar.expect(
+    private Expression parseIndex(Expression source, Token open) {
+        Expression key = context.expressions.parse();
+        Token close = context.expect(
                 TokenKind.BRACKET_CLOSE,
                 "Missing closing bracket on index",
-                "The bracket opened on line " + grammar.range(open).start().line()
+                "The bracket opened on line " + context.range(open).start().line()
                         + " must be closed with \"]\" here.");
-        return new GetIndex(source, key, false, source.range().to(grammar.range(close)));
+        return new GetIndex(source, key, false, source.range().to(context.range(close)));
     }
 }

@@ -11,34 +11,34 @@ import java.util.function.Supplier;
  * tree as tall as the chain is long, which would overflow the stack of code that walks the tree recursively.
  */
 final class TreeDepth {
-    private static final int HIGHEST = 1000;
+    private static final int MAX_HEIGHT = 1000;
 
     private record Node(Expression expression, int height) {}
 
     private TreeDepth() {}
 
-    static Expression checked(ParseContext grammar, Supplier<Expression> parser) {
-        int start = grammar.tokens.index();
+    static Expression parseAndCheck(ParseContext context, Supplier<Expression> parser) {
+        int start = context.tokens.index();
         Expression expression = parser.get();
         // A tree cannot be taller than its number of tokens, so nearly all expressions skip the check.
-        if (grammar.tokens.index() - start > HIGHEST) {
-            check(grammar, expression);
+        if (context.tokens.index() - start > MAX_HEIGHT) {
+            check(context, expression);
         }
         return expression;
     }
 
-    private static void check(ParseContext grammar, Expression root) {
-        Deque<Node> open = new ArrayDeque<>();
-        open.push(new Node(root, 1));
-        while (!open.isEmpty()) {
-            Node node = open.pop();
-            if (node.height() > HIGHEST) {
-                throw grammar.fail(Diagnostic.error(
+    private static void check(ParseContext context, Expression root) {
+        Deque<Node> pending = new ArrayDeque<>();
+        pending.push(new Node(root, 1));
+        while (!pending.isEmpty()) {
+            Node node = pending.pop();
+            if (node.height() > MAX_HEIGHT) {
+                throw context.fail(Diagnostic.error(
                         "Expression too long",
-                        "This expression chains more than " + HIGHEST + " operators or traversal steps. Use a list or locals to split it up.",
+                        "This expression chains more than " + MAX_HEIGHT + " operators or traversal steps. Use a list or locals to split it up.",
                         root.range()));
             }
-            node.expression().children().forEach(child -> open.push(new Node(child, node.height() + 1)));
+            node.expression().children().forEach(child -> pending.push(new Node(child, node.height() + 1)));
         }
     }
 }

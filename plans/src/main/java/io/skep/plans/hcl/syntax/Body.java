@@ -19,9 +19,9 @@ public record Body(List<AttributeSyntax> attributes, List<Block> blocks, SourceR
 
     /** Returns the attribute with the given name, if present. */
     public Optional<AttributeSyntax> attribute(String name) {
-        for (AttributeSyntax each : attributes) { // Hot path, run for each name of each block: a stream would dominate the cost.
-            if (each.name().equals(name)) {
-                return Optional.of(each);
+        for (AttributeSyntax attribute : attributes) { // Hot path, run for each name of each block: a stream would dominate the cost.
+            if (attribute.name().equals(name)) {
+                return Optional.of(attribute);
             }
         }
         return Optional.empty();
@@ -29,12 +29,12 @@ public record Body(List<AttributeSyntax> attributes, List<Block> blocks, SourceR
 
     /** Returns all blocks of the given type in source order, as a new list that the caller may modify. */
     public List<Block> blocks(String type) {
-        List<Block> found = new ArrayList<>();
-        for (Block each : blocks) {
-            if (each.type().equals(type)) {
-                found.add(each);
+        List<Block> matches = new ArrayList<>();
+        for (Block block : blocks) {
+            if (block.type().equals(type)) {
+                matches.add(block);
             }
         }
-        return found;
+        return matches;
     }
 }

@@ -24,17 +24,17 @@ public record Documents(List<Document> documents) implements Sources {
     }
 
     @Override
-    public Optional<String> context(SourceRange place) {
+    public Optional<String> context(SourceRange range) {
         return documents.stream()
-                .flatMap(document -> innermost(document.body(), place).stream())
+                .flatMap(document -> innermostBlock(document.body(), range).stream())
                 .findFirst()
                 .map(Block::title);
     }
 
-    private static Optional<Block> innermost(Body body, SourceRange place) {
-        Optional<Block> around = body.blocks().stream()
-                .filter(block -> block.range().contains(place))
+    private static Optional<Block> innermostBlock(Body body, SourceRange range) {
+        Optional<Block> enclosing = body.blocks().stream()
+                .filter(block -> block.range().contains(range))
                 .findFirst();
-        return around.flatMap(block -> innermost(block.body(), place)).or(() -> around);
+        return enclosing.flatMap(block -> innermostBlock(block.body(), range)).or(() -> enclosing);
     }
 }

@@ -50,19 +50,19 @@ public sealed interface Expression
             case FunctionCall call -> call.arguments();
             case Unary unary -> List.of(unary.operand());
             case Binary binary -> List.of(binary.left(), binary.right());
-            case Conditional choice -> List.of(choice.condition(), choice.whenTrue(), choice.whenFalse());
+            case Conditional conditional -> List.of(conditional.condition(), conditional.whenTrue(), conditional.whenFalse());
             case TupleConstructor tuple -> tuple.items();
             case ObjectConstructor object ->
                 object.entries().stream()
                         .flatMap(entry -> Stream.of(entry.key(), entry.value()))
                         .toList();
-            case ForTuple loop -> present(loop.collection(), loop.value(), loop.condition());
-            case ForObject loop -> present(loop.collection(), loop.key(), loop.value(), loop.condition());
+            case ForTuple loop -> withoutNulls(loop.collection(), loop.value(), loop.condition());
+            case ForObject loop -> withoutNulls(loop.collection(), loop.key(), loop.value(), loop.condition());
             case Parentheses parentheses -> List.of(parentheses.inner());
         };
     }
 
-    private static List<Expression> present(@Nullable Expression... expressions) {
+    private static List<Expression> withoutNulls(@Nullable Expression... expressions) {
         return Stream.of(expressions).filter(Objects::nonNull).toList();
     }
 }

@@ -16,17 +16,17 @@ public sealed interface Literal extends Expression {
      * A number literal, stored exactly as written and never rounded. The text is in a format that {@link BigDecimal}
      * accepts, or has the YAML prefix {@code 0x} or {@code 0o}.
      */
-    record Decimal(String written, SourceRange range) implements Literal {
+    record Decimal(String sourceText, SourceRange range) implements Literal {
         /** Returns the exact numeric value. */
         public BigDecimal value() {
-            return hasPrefix()
-                    ? new BigDecimal(new BigInteger(written.substring(2), written.startsWith("0x") ? 16 : 8))
-                    : new BigDecimal(written);
+            return hasRadixPrefix()
+                    ? new BigDecimal(new BigInteger(sourceText.substring(2), sourceText.startsWith("0x") ? 16 : 8))
+                    : new BigDecimal(sourceText);
         }
 
         /** Returns whether the number is written in hexadecimal or octal. */
-        public boolean hasPrefix() {
-            return written.startsWith("0x") || written.startsWith("0o");
+        public boolean hasRadixPrefix() {
+            return sourceText.startsWith("0x") || sourceText.startsWith("0o");
         }
     }
 

@@ -6,9 +6,9 @@ import java.util.List;
 /**
  * An object expression, {@code {a = 1, (b) = 2}}.
  *
- * @param distinct whether a duplicate key is an error, as in YAML and JSON; in HCL the last entry wins
+ * @param requiresUniqueKeys whether a duplicate key is an error, as in YAML and JSON; in HCL the last entry wins
  */
-public record ObjectConstructor(List<ObjectEntry> entries, boolean distinct, SourceRange range) implements Expression {
+public record ObjectConstructor(List<ObjectEntry> entries, boolean requiresUniqueKeys, SourceRange range) implements Expression {
     public ObjectConstructor {
         entries = List.copyOf(entries);
     }

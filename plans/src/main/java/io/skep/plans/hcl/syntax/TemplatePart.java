@@ -51,10 +51,10 @@ public sealed interface TemplatePart {
         return switch (this) {
             case Text _ -> Stream.of();
             case Interpolation interpolation -> Stream.of(interpolation.expression());
-            case IfDirective choice ->
+            case IfDirective conditional ->
                 Stream.concat(
-                        Stream.of(choice.condition()),
-                        Stream.concat(choice.whenTrue().stream(), choice.whenFalse().stream())
+                        Stream.of(conditional.condition()),
+                        Stream.concat(conditional.whenTrue().stream(), conditional.whenFalse().stream())
                                 .flatMap(TemplatePart::expressions));
             case ForDirective loop ->
                 Stream.concat(Stream.of(loop.collection()), loop.body().stream().flatMap(TemplatePart::expressions));

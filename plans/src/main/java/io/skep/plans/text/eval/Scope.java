@@ -33,15 +33,15 @@ public final class Scope {
     }
 
     /** Returns an inner scope with additional names, which shadow existing ones. */
-    public Scope with(Map<String, ? extends Root> more) {
-        return new Scope(this, more);
+    public Scope with(Map<String, ? extends Root> bindings) {
+        return new Scope(this, bindings);
     }
 
     /** Returns an inner scope with additional names bound to values. */
     public Scope withValues(Map<String, ? extends Value> values) {
-        TreeMap<String, Root> plain = new TreeMap<>();
-        values.forEach((name, value) -> plain.put(name, new Root.Plain(value)));
-        return with(plain);
+        TreeMap<String, Root> bindings = new TreeMap<>();
+        values.forEach((name, value) -> bindings.put(name, new Root.Plain(value)));
+        return with(bindings);
     }
 
     /** Returns the binding of a name. */

@@ -27,7 +27,7 @@ final class BlockDeserializerModifier extends ValueDeserializerModifier {
     public ValueDeserializer<?> modifyDeserializer(
             DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> deserializer) {
         List<String> labels = LabelProperties.of(bean.get());
-        return labels.isEmpty() ? deserializer : new OfLabelled(deserializer, labels);
+        return labels.isEmpty() ? deserializer : new LabeledBlockDeserializer(deserializer, labels);
     }
 
     @Override
@@ -36,7 +36,7 @@ final class BlockDeserializerModifier extends ValueDeserializerModifier {
             CollectionType type,
             BeanDescription.Supplier bean,
             ValueDeserializer<?> deserializer) {
-        return new OfList(deserializer, labels(config, type.getContentType()));
+        return new BlockListDeserializer(deserializer, countLabels(config, type.getContentType()));
     }
 
     @Override
@@ -45,26 +45,26 @@ final class BlockDeserializerModifier extends ValueDeserializerModifier {
             ArrayType type,
             BeanDescription.Supplier bean,
             ValueDeserializer<?> deserializer) {
-        return new OfList(deserializer, labels(config, type.getContentType()));
+        return new BlockListDeserializer(deserializer, countLabels(config, type.getContentType()));
     }
 
-    private static int labels(DeserializationConfig config, JavaType element) {
+    private static int countLabels(DeserializationConfig config, JavaType element) {
         if (element.isPrimitive() || element.isContainerType() || element.isEnumType()) {
             return 0;
         }
-        BeanDescription bean = described(config, element);
+        BeanDescription bean = introspect(config, element);
         List<NamedType> subtypes = config.getAnnotationIntrospector().findSubtypes(config, bean.getClassInfo());
-        int ofSubtypes = subtypes == null
+        int maxSubtypeLabels = subtypes == null
                 ? 0
                 : subtypes.stream()
-                        .map(subtype -> described(config, config.constructType(subtype.getType())))
-                        .mapToInt(each -> LabelProperties.of(each).size())
+                        .map(subtype -> introspect(config, config.constructType(subtype.getType())))
+                        .mapToInt(description -> LabelProperties.of(description).size())
                         .max()
                         .orElse(0);
-        return Math.max(ofSubtypes, LabelProperties.of(bean).size());
+        return Math.max(maxSubtypeLabels, LabelProperties.of(bean).size());
     }
 
-    private static BeanDescription described(DeserializationConfig config, JavaType type) {
+    private static BeanDescription introspect(DeserializationConfig config, JavaType type) {
         ClassIntrospector introspector = config.classIntrospectorInstance();
         return introspector.introspectForDeserialization(type, introspector.introspectClassAnnotations(type));
     }
@@ -76,53 +76,53 @@ final class BlockDeserializerModifier extends ValueDeserializerModifier {
         }
         // After it resolves an object's type id, Jackson uses a sequence to replay buffered tokens before the rest of
         // the file.
-        boolean goesOn = parser instanceof JsonParserSequence;
-        return goesOn && context.getParser() instanceof HclParser hcl ? hcl : null;
+        boolean isSequence = parser instanceof JsonParserSequence;
+        return isSequence && context.getParser() instanceof HclParser hcl ? hcl : null;
     }
 
     /** Deserializes blocks into a collection or array. */
-    private static final class OfList extends DelegatingDeserializer {
-        private final int labels;
+    private static final class BlockListDeserializer extends DelegatingDeserializer {
+        private final int labelCount;
 
-        OfList(ValueDeserializer<?> list, int labels) {
+        BlockListDeserializer(ValueDeserializer<?> list, int labels) {
             super(list);
-            this.labels = labels;
+            this.labelCount = labels;
         }
 
         @Override
         protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> list) {
-            return new OfList(list, labels);
+            return new BlockListDeserializer(list, labelCount);
         }
 
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) {
             if (parser instanceof HclParser hcl) {
-                hcl.showBlocksAsList(labels);
+                hcl.presentBlocksAsList(labelCount);
             }
             return super.deserialize(parser, context);
         }
     }
 
     /** Deserializes a block into a class that has label properties. */
-    private static final class OfLabelled extends DelegatingDeserializer {
+    private static final class LabeledBlockDeserializer extends DelegatingDeserializer {
         private final List<String> labels;
 
-        OfLabelled(ValueDeserializer<?> bean, List<String> labels) {
+        LabeledBlockDeserializer(ValueDeserializer<?> bean, List<String> labels) {
             super(bean);
             this.labels = labels;
         }
 
         @Override
         protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> bean) {
-            return new OfLabelled(bean, labels);
+            return new LabeledBlockDeserializer(bean, labels);
         }
 
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) {
             HclParser hcl = parserOf(parser, context);
             if (hcl != null) {
-                hcl.showOnlyBlock(labels.size());
-                if (hcl.isInBlock() && !hcl.showLabelsAs(labels)) {
+                hcl.presentSingleBlock(labels.size());
+                if (hcl.isInBlock() && !hcl.presentLabelsAs(labels)) {
                     return context.reportInputMismatch(
                             handledType(),
                             "A block with " + labels.size() + " label(s) is expected here: "

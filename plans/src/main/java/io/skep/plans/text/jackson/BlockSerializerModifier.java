@@ -21,13 +21,13 @@ final class BlockSerializerModifier extends ValueSerializerModifier {
     public List<BeanPropertyWriter> changeProperties(
             SerializationConfig config, BeanDescription.Supplier bean, List<BeanPropertyWriter> properties) {
         List<String> labels = LabelProperties.of(bean.get());
-        return properties.stream().map(property -> changed(property, labels)).toList();
+        return properties.stream().map(property -> wrap(property, labels)).toList();
     }
 
-    private static BeanPropertyWriter changed(BeanPropertyWriter property, List<String> labels) {
-        int label = labels.indexOf(property.getName());
-        if (label >= 0) {
-            return new LabelWriter(property, label);
+    private static BeanPropertyWriter wrap(BeanPropertyWriter property, List<String> labels) {
+        int labelIndex = labels.indexOf(property.getName());
+        if (labelIndex >= 0) {
+            return new LabelWriter(property, labelIndex);
         }
         return isBlock(property) ? new BlockWriter(property) : property;
     }
@@ -54,11 +54,11 @@ final class BlockSerializerModifier extends ValueSerializerModifier {
         public void serializeAsProperty(Object bean, JsonGenerator generator, SerializationContext context)
                 throws Exception {
             if (generator instanceof HclGenerator hcl) {
-                hcl.nextIsLabel(index);
+                hcl.markNextAsLabel(index);
             }
             super.serializeAsProperty(bean, generator, context);
             if (generator instanceof HclGenerator hcl) {
-                hcl.nextIsPlain();
+                hcl.clearPropertyFlags();
             }
         }
     }
@@ -75,11 +75,11 @@ final class BlockSerializerModifier extends ValueSerializerModifier {
         public void serializeAsProperty(Object bean, JsonGenerator generator, SerializationContext context)
                 throws Exception {
             if (generator instanceof HclGenerator hcl) {
-                hcl.nextIsBlock();
+                hcl.markNextAsBlock();
             }
             super.serializeAsProperty(bean, generator, context);
             if (generator instanceof HclGenerator hcl) {
-                hcl.nextIsPlain();
+                hcl.clearPropertyFlags();
             }
         }
     }

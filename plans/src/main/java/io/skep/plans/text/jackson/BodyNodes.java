@@ -7,10 +7,10 @@ import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Label;
 import io.skep.plans.text.SourcePosition;
 import io.skep.plans.text.SourceRange;
-import io.skep.plans.text.jackson.HclNode.Entries;
 import io.skep.plans.text.jackson.HclNode.Entry;
-import io.skep.plans.text.jackson.HclNode.Items;
 import io.skep.plans.text.jackson.HclNode.Kind;
+import io.skep.plans.text.jackson.HclNode.ListNode;
+import io.skep.plans.text.jackson.HclNode.ObjectValueNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,81 +19,81 @@ import java.util.function.Function;
 
 /** Converts HCL bodies to object nodes, following the rules in the package documentation. */
 final class BodyNodes {
-    private final Function<Expression, HclNode> values;
+    private final Function<Expression, HclNode> expressionConverter;
 
-    BodyNodes(Function<Expression, HclNode> values) {
-        this.values = values;
+    BodyNodes(Function<Expression, HclNode> expressionConverter) {
+        this.expressionConverter = expressionConverter;
     }
 
-    Entries of(Body body) {
+    ObjectValueNode of(Body body) {
         return of(body, body.range(), List.of());
     }
 
-    private Entries of(Body body, SourceRange range, List<HclNode.Label> labels) {
+    private ObjectValueNode of(Body body, SourceRange range, List<HclNode.Label> labels) {
         List<Entry> entries = new ArrayList<>();
         for (AttributeSyntax attribute : body.attributes()) {
-            entries.add(new Entry(attribute.name(), attribute.nameRange(), values.apply(attribute.expression())));
+            entries.add(new Entry(attribute.name(), attribute.nameRange(), expressionConverter.apply(attribute.expression())));
         }
-        Map<String, List<Block>> types = new LinkedHashMap<>();
+        Map<String, List<Block>> blocksByType = new LinkedHashMap<>();
         body.blocks()
-                .forEach(block -> types.computeIfAbsent(block.type(), _ -> new ArrayList<>())
+                .forEach(block -> blocksByType.computeIfAbsent(block.type(), _ -> new ArrayList<>())
                         .add(block));
-        types.forEach((type, blocks) -> {
-            SourceRange place = blocks.getFirst().typeRange();
+        blocksByType.forEach((type, blocks) -> {
+            SourceRange typeRange = blocks.getFirst().typeRange();
             if (body.attribute(type).isPresent()) {
-                throw new HclReadException("\"" + type + "\" is defined as both an attribute and a block in the same body.", place);
+                throw new HclReadException("\"" + type + "\" is defined as both an attribute and a block in the same body.", typeRange);
             }
-            entries.add(new Entry(type, place, together(blocks)));
+            entries.add(new Entry(type, typeRange, groupBlocks(blocks)));
         });
-        return new Entries(entries, Kind.BODY, labels, range);
+        return new ObjectValueNode(entries, Kind.BODY, labels, range);
     }
 
-    private HclNode together(List<Block> blocks) {
-        boolean alike =
+    private HclNode groupBlocks(List<Block> blocks) {
+        boolean sameLabelCount =
                 blocks.stream().map(block -> block.labels().size()).distinct().count() == 1;
-        if (alike) {
-            return nested(blocks, 0);
+        if (sameLabelCount) {
+            return nestByLabel(blocks, 0);
         }
-        List<HclNode> each =
-                blocks.stream().map(block -> nested(List.of(block), 0)).toList();
-        return new Items(each, true, around(blocks));
+        List<HclNode> nodes =
+                blocks.stream().map(block -> nestByLabel(List.of(block), 0)).toList();
+        return new ListNode(nodes, true, rangeOf(blocks));
     }
 
-    private HclNode nested(List<Block> blocks, int depth) {
+    private HclNode nestByLabel(List<Block> blocks, int depth) {
         if (depth == blocks.getFirst().labels().size()) {
-            List<HclNode> bodies = blocks.stream().<HclNode>map(this::body).toList();
-            return bodies.size() == 1 ? bodies.getFirst() : new Items(bodies, true, around(blocks));
+            List<HclNode> bodies = blocks.stream().<HclNode>map(this::convertBlockBody).toList();
+            return bodies.size() == 1 ? bodies.getFirst() : new ListNode(bodies, true, rangeOf(blocks));
         }
         Map<String, List<Block>> byLabel = new LinkedHashMap<>();
         blocks.forEach(
                 block -> byLabel.computeIfAbsent(block.labels().get(depth).text(), _ -> new ArrayList<>())
                         .add(block));
         List<Entry> entries = new ArrayList<>();
-        byLabel.forEach((label, same) ->
-                entries.add(new Entry(label, same.getFirst().labels().get(depth).range(), nested(same, depth + 1))));
-        return new Entries(entries, Kind.LABELS, List.of(), around(blocks));
+        byLabel.forEach((label, group) ->
+                entries.add(new Entry(label, group.getFirst().labels().get(depth).range(), nestByLabel(group, depth + 1))));
+        return new ObjectValueNode(entries, Kind.LABELS, List.of(), rangeOf(blocks));
     }
 
-    private Entries body(Block block) {
-        List<HclNode.Label> labels = block.labels().stream().map(BodyNodes::label).toList();
-        SourceRange inside = block.body().range();
+    private ObjectValueNode convertBlockBody(Block block) {
+        List<HclNode.Label> labels = block.labels().stream().map(BodyNodes::convertLabel).toList();
+        SourceRange bodyRange = block.body().range();
         return of(
                 block.body(),
-                new SourceRange(inside.file(), before(inside), block.range().end()),
+                new SourceRange(bodyRange.file(), openingBracePosition(bodyRange), block.range().end()),
                 labels);
     }
 
     /** Returns the position of the opening brace, one char before the range of the body. */
-    private static SourcePosition before(SourceRange inside) {
-        SourcePosition start = inside.start();
+    private static SourcePosition openingBracePosition(SourceRange bodyRange) {
+        SourcePosition start = bodyRange.start();
         return new SourcePosition(start.line(), start.column() - 1, start.offset() - 1);
     }
 
-    private static HclNode.Label label(Label label) {
+    private static HclNode.Label convertLabel(Label label) {
         return new HclNode.Label(label.text(), label.range());
     }
 
-    private static SourceRange around(List<Block> blocks) {
+    private static SourceRange rangeOf(List<Block> blocks) {
         return blocks.getFirst().range().to(blocks.getLast().range());
     }
 }

@@ -16,10 +16,10 @@ import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
-import io.skep.plans.text.jackson.HclNode.Entries;
 import io.skep.plans.text.jackson.HclNode.Entry;
-import io.skep.plans.text.jackson.HclNode.Items;
 import io.skep.plans.text.jackson.HclNode.Kind;
+import io.skep.plans.text.jackson.HclNode.ListNode;
+import io.skep.plans.text.jackson.HclNode.ObjectValueNode;
 import io.skep.plans.text.jackson.HclNode.Scalar;
 import io.skep.plans.text.value.Value;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * function becomes the equivalent template string of HCL's JSON syntax.
  */
 final class ExpressionNodes {
-    private static final Evaluation CONSTANTS = new Evaluation(Scope.EMPTY, Functions.in(Path.of("")));
+    private static final Evaluation CONSTANTS_ONLY = new Evaluation(Scope.EMPTY, Functions.in(Path.of("")));
 
     private final SourceFile source;
     private final @Nullable Evaluation evaluation;
@@ -42,25 +42,25 @@ final class ExpressionNodes {
     ExpressionNodes(SourceFile source, @Nullable Evaluation evaluation) {
         this.source = source;
         this.evaluation = evaluation;
-        this.evaluator = new Evaluator((evaluation == null ? CONSTANTS : evaluation).functions());
+        this.evaluator = new Evaluator((evaluation == null ? CONSTANTS_ONLY : evaluation).functions());
     }
 
     HclNode of(Expression expression) {
         return switch (expression) {
             case TupleConstructor tuple ->
-                new Items(tuple.items().stream().map(this::of).toList(), false, tuple.range());
+                new ListNode(tuple.items().stream().map(this::of).toList(), false, tuple.range());
             case ObjectConstructor object
-            when hasPlainKeys(object) ->
-                new Entries(object.entries().stream().map(this::entry).toList(), Kind.VALUE, List.of(), object.range());
+            when hasDistinctLiteralKeys(object) ->
+                new ObjectValueNode(object.entries().stream().map(this::convertEntry).toList(), Kind.VALUE, List.of(), object.range());
             case Literal.Decimal decimal -> new Scalar(decimal.value(), decimal.range());
             default ->
                 evaluation == null && !isConstant(expression)
-                        ? new Scalar(template(expression), expression.range())
-                        : node(value(expression), expression.range());
+                        ? new Scalar(toTemplateString(expression), expression.range())
+                        : toNode(evaluate(expression), expression.range());
         };
     }
 
-    private Entry entry(ObjectEntry entry) {
+    private Entry convertEntry(ObjectEntry entry) {
         String key = ((Literal.Text) entry.key()).value();
         return new Entry(key, entry.key().range(), of(entry.value()));
     }
@@ -69,7 +69,7 @@ final class ExpressionNodes {
      * Returns whether all keys are distinct literals. Computed keys may collide, so other objects are evaluated as a
      * whole, if possible.
      */
-    private boolean hasPlainKeys(ObjectConstructor object) {
+    private boolean hasDistinctLiteralKeys(ObjectConstructor object) {
         List<ObjectEntry> entries = object.entries();
         return entries.stream().allMatch(entry -> entry.key() instanceof Literal.Text)
                 && entries.stream()
@@ -88,26 +88,26 @@ final class ExpressionNodes {
      * Returns an expression as a template string. In a template, all escapes except the template escapes are resolved.
      * Any other expression is wrapped in <code>${</code> and <code>}</code>.
      */
-    private String template(Expression expression) {
+    private String toTemplateString(Expression expression) {
         return switch (expression) {
             case Template template ->
                 template.parts().stream()
                         .map(part -> part instanceof TemplatePart.Text text
                                 ? text.value().replace("${", "$${").replace("%{", "%%{")
-                                : written(part.range()))
+                                : sourceText(part.range()))
                         .collect(Collectors.joining());
-            case TemplateWrap wrap -> template(wrap.inner());
-            default -> "${" + written(expression.range()) + "}";
+            case TemplateWrap wrap -> toTemplateString(wrap.inner());
+            default -> "${" + sourceText(expression.range()) + "}";
         };
     }
 
-    private String written(SourceRange range) {
+    private String sourceText(SourceRange range) {
         return source.text().substring(range.start().offset(), range.end().offset());
     }
 
-    private Value value(Expression expression) {
+    private Value evaluate(Expression expression) {
         try {
-            return evaluator.value(expression, (evaluation == null ? CONSTANTS : evaluation).scope());
+            return evaluator.evaluateOrThrow(expression, (evaluation == null ? CONSTANTS_ONLY : evaluation).scope());
         } catch (EvaluationFailure failure) {
             throw failure.diagnostics().stream()
                     .findFirst()
@@ -118,31 +118,31 @@ final class ExpressionNodes {
         }
     }
 
-    private HclNode node(Value value, SourceRange range) {
+    private HclNode toNode(Value value, SourceRange range) {
         return switch (value) {
             case Value.Text(String text) -> new Scalar(text, range);
             case Value.Numeric number -> new Scalar(number.number(), range);
-            case Value.Bool(boolean truth) -> new Scalar(truth, range);
+            case Value.Bool(boolean bool) -> new Scalar(bool, range);
             case Value.Nothing _ -> new Scalar(null, range);
             case Value.Items(List<Value> items) ->
-                new Items(items.stream().map(each -> node(each, range)).toList(), false, range);
+                new ListNode(items.stream().map(element -> toNode(element, range)).toList(), false, range);
             case Value.Unique(var members) ->
-                new Items(
+                new ListNode(
                         members.stream()
-                                .<HclNode>map(each -> new Scalar(each, range))
+                                .<HclNode>map(element -> new Scalar(element, range))
                                 .toList(),
                         false,
                         range);
             case Value.Entries(var entries) ->
-                new Entries(
+                new ObjectValueNode(
                         entries.entrySet().stream()
-                                .map(each -> new Entry(each.getKey(), range, node(each.getValue(), range)))
+                                .map(element -> new Entry(element.getKey(), range, toNode(element.getValue(), range)))
                                 .toList(),
                         Kind.VALUE,
                         List.of(),
                         range);
             case Value.Secret secret
-            when evaluation != null && evaluation.revealsSecrets() -> node(secret.inner(), range);
+            when evaluation != null && evaluation.revealsSecrets() -> toNode(secret.inner(), range);
             case Value.Secret _ ->
                 throw new HclReadException(
                         "The value is a secret. To read secrets in plain text, use Evaluation.revealingSecrets().",

@@ -89,67 +89,67 @@ public final class HclFactory extends TextualTSFactory {
     }
 
     @Override
-    protected JsonParser _createParser(ObjectReadContext reading, IOContext io, InputStream input) {
+    protected JsonParser _createParser(ObjectReadContext readContext, IOContext ioContext, InputStream input) {
         try {
             byte[] content = input.readAllBytes();
-            return _createParser(reading, io, content, 0, content.length);
-        } catch (IOException failed) {
-            throw JacksonIOException.construct(failed, null);
+            return _createParser(readContext, ioContext, content, 0, content.length);
+        } catch (IOException e) {
+            throw JacksonIOException.construct(e, null);
         }
     }
 
     @Override
-    protected JsonParser _createParser(ObjectReadContext reading, IOContext io, Reader input) {
+    protected JsonParser _createParser(ObjectReadContext readContext, IOContext ioContext, Reader input) {
         try {
             StringBuilder text = new StringBuilder();
             char[] buffer = new char[8192];
             for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
                 text.append(buffer, 0, count);
             }
-            return parser(reading, io, text.toString());
-        } catch (IOException failed) {
-            throw JacksonIOException.construct(failed, null);
+            return newParser(readContext, ioContext, text.toString());
+        } catch (IOException e) {
+            throw JacksonIOException.construct(e, null);
         }
     }
 
     @Override
     protected JsonParser _createParser(
-            ObjectReadContext reading, IOContext io, byte[] content, int offset, int length) {
+            ObjectReadContext readContext, IOContext ioContext, byte[] content, int offset, int length) {
         try {
-            return parser(
-                    reading,
-                    io,
+            return newParser(
+                    readContext,
+                    ioContext,
                     StandardCharsets.UTF_8
                             .newDecoder()
                             .decode(ByteBuffer.wrap(content, offset, length))
                             .toString());
-        } catch (CharacterCodingException notText) {
-            throw new StreamReadException(null, "The input is not valid UTF-8.", null, notText);
+        } catch (CharacterCodingException e) {
+            throw new StreamReadException(null, "The input is not valid UTF-8.", null, e);
         }
     }
 
     @Override
     protected JsonParser _createParser(
-            ObjectReadContext reading, IOContext io, char[] content, int offset, int length, boolean recyclable) {
-        return parser(reading, io, new String(content, offset, length));
+            ObjectReadContext readContext, IOContext ioContext, char[] content, int offset, int length, boolean recyclable) {
+        return newParser(readContext, ioContext, new String(content, offset, length));
     }
 
     @Override
-    protected JsonParser _createParser(ObjectReadContext reading, IOContext io, DataInput input) {
+    protected JsonParser _createParser(ObjectReadContext readContext, IOContext ioContext, DataInput input) {
         return _unsupported();
     }
 
-    private HclParser parser(ObjectReadContext reading, IOContext io, String text) {
-        return new HclParser(reading, io, reading.getStreamReadFeatures(_streamReadFeatures), text, evaluation);
+    private HclParser newParser(ObjectReadContext readContext, IOContext ioContext, String text) {
+        return new HclParser(readContext, ioContext, readContext.getStreamReadFeatures(_streamReadFeatures), text, evaluation);
     }
 
     @Override
-    protected JsonGenerator _createGenerator(ObjectWriteContext writing, IOContext io, Writer output) {
-        return new HclGenerator(writing, io, writing.getStreamWriteFeatures(_streamWriteFeatures), output);
+    protected JsonGenerator _createGenerator(ObjectWriteContext writeContext, IOContext ioContext, Writer output) {
+        return new HclGenerator(writeContext, ioContext, writeContext.getStreamWriteFeatures(_streamWriteFeatures), output);
     }
 
     @Override
-    protected JsonGenerator _createUTF8Generator(ObjectWriteContext writing, IOContext io, OutputStream output) {
-        return _createGenerator(writing, io, _createWriter(io, output, JsonEncoding.UTF8));
+    protected JsonGenerator _createUTF8Generator(ObjectWriteContext writeContext, IOContext ioContext, OutputStream output) {
+        return _createGenerator(writeContext, ioContext, _createWriter(ioContext, output, JsonEncoding.UTF8));
     }
 }

@@ -25,8 +25,8 @@ public final class HclFactoryBuilder extends DecorableTSFBuilder<HclFactory, Hcl
     }
 
     /** Sets the scope and functions used to evaluate expressions. */
-    public HclFactoryBuilder evaluation(Evaluation given) {
-        evaluation = given;
+    public HclFactoryBuilder evaluation(Evaluation newEvaluation) {
+        evaluation = newEvaluation;
         return this;
     }
 

@@ -4,9 +4,9 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.format.HclFormatter;
 import io.skep.plans.hcl.lexer.HclQuoting;
 import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.jackson.PendingNode.Entries;
-import io.skep.plans.text.jackson.PendingNode.Items;
-import io.skep.plans.text.jackson.PendingNode.Written;
+import io.skep.plans.text.jackson.PendingNode.PendingList;
+import io.skep.plans.text.jackson.PendingNode.PendingObject;
+import io.skep.plans.text.jackson.PendingNode.Scalar;
 import java.io.IOException;
 import java.io.Writer;
 import java.math.BigDecimal;
@@ -38,65 +38,65 @@ public final class HclGenerator extends GeneratorBase {
     private static final int NO_LABEL = -1;
 
     private final Writer output;
-    private final Deque<PendingNode> open = new ArrayDeque<>();
+    private final Deque<PendingNode> openNodes = new ArrayDeque<>();
     private SimpleStreamWriteContext context = SimpleStreamWriteContext.createRootContext(null);
-    private int label = NO_LABEL;
-    private boolean block;
+    private int pendingLabelIndex = NO_LABEL;
+    private boolean pendingBlock;
 
-    HclGenerator(ObjectWriteContext writing, IOContext io, int features, Writer output) {
-        super(writing, io, features);
+    HclGenerator(ObjectWriteContext writeContext, IOContext ioContext, int features, Writer output) {
+        super(writeContext, ioContext, features);
         this.output = output;
     }
 
     // Block and label hints from databind
 
     /** Marks the next property as a label of the current object. */
-    void nextIsLabel(int index) {
-        label = index;
+    void markNextAsLabel(int index) {
+        pendingLabelIndex = index;
     }
 
     /** Marks the next property as a block. */
-    void nextIsBlock() {
-        block = true;
+    void markNextAsBlock() {
+        pendingBlock = true;
     }
 
     /** Clears the label and block flags, which remain set if the flagged property was omitted. */
-    void nextIsPlain() {
-        label = NO_LABEL;
-        block = false;
+    void clearPropertyFlags() {
+        pendingLabelIndex = NO_LABEL;
+        pendingBlock = false;
     }
 
     // Structure
 
     @Override
     public JsonGenerator writeStartArray() {
-        return start(new Items(), null);
+        return startContainer(new PendingList(), null);
     }
 
     @Override
     public JsonGenerator writeStartArray(Object value) {
-        return start(new Items(), value);
+        return startContainer(new PendingList(), value);
     }
 
     @Override
     public JsonGenerator writeStartObject() {
-        return start(new Entries(), null);
+        return startContainer(new PendingObject(), null);
     }
 
     @Override
     public JsonGenerator writeStartObject(Object value) {
-        return start(new Entries(), value);
+        return startContainer(new PendingObject(), value);
     }
 
-    private JsonGenerator start(PendingNode draft, @Nullable Object value) {
-        if (open.isEmpty() && draft instanceof Items) {
+    private JsonGenerator startContainer(PendingNode node, @Nullable Object value) {
+        if (openNodes.isEmpty() && node instanceof PendingList) {
             throw new StreamWriteException(this, "The root value of an HCL file must be an object, not a list.");
         }
-        if (!open.isEmpty()) {
-            add(draft);
+        if (!openNodes.isEmpty()) {
+            add(node);
         }
-        open.push(draft);
-        context = draft instanceof Items
+        openNodes.push(node);
+        context = node instanceof PendingList
                 ? context.createChildArrayContext(value)
                 : context.createChildObjectContext(value);
         streamWriteConstraints().validateNestingDepth(context.getNestingDepth());
@@ -105,39 +105,39 @@ public final class HclGenerator extends GeneratorBase {
 
     @Override
     public JsonGenerator writeEndArray() {
-        end(context.inArray(), "list");
+        endContainer(context.inArray(), "list");
         return this;
     }
 
     @Override
     public JsonGenerator writeEndObject() {
-        end(context.inObject(), "object");
+        endContainer(context.inObject(), "object");
         return this;
     }
 
-    private void end(boolean fits, String what) {
-        if (!fits) {
-            throw new StreamWriteException(this, "Cannot end the " + what + ": the current context is " + context.typeDesc() + ".");
+    private void endContainer(boolean matchesContext, String containerKind) {
+        if (!matchesContext) {
+            throw new StreamWriteException(this, "Cannot end the " + containerKind + ": the current context is " + context.typeDesc() + ".");
         }
-        PendingNode ended = open.pop();
+        PendingNode ended = openNodes.pop();
         context = context.clearAndGetParent();
-        if (open.isEmpty() && ended instanceof Entries file) {
+        if (openNodes.isEmpty() && ended instanceof PendingObject file) {
             print(file);
         }
     }
 
-    private void print(Entries file) {
+    private void print(PendingObject file) {
         try {
-            Diagnostics problems = new Diagnostics();
-            String text = HclFormatter.format(new SourceFile("hcl", HclPrinter.of(file)), problems)
+            Diagnostics diagnostics = new Diagnostics();
+            String text = HclFormatter.format(new SourceFile("hcl", HclPrinter.print(file)), diagnostics)
                     .orElseThrow(() -> new StreamWriteException(
                             this,
-                            "A raw value is not a valid expression: " + problems.list().getFirst()));
+                            "A raw value is not a valid expression: " + diagnostics.list().getFirst()));
             output.write(text);
-        } catch (HclPrinter.Unwritable unwritable) {
-            throw new StreamWriteException(this, Objects.requireNonNull(unwritable.getMessage()));
-        } catch (IOException failed) {
-            throw _wrapIOFailure(failed);
+        } catch (HclPrinter.UnrepresentableException e) {
+            throw new StreamWriteException(this, Objects.requireNonNull(e.getMessage()));
+        } catch (IOException e) {
+            throw _wrapIOFailure(e);
         }
     }
 
@@ -154,38 +154,38 @@ public final class HclGenerator extends GeneratorBase {
         return writeName(Long.toString(id));
     }
 
-    private void add(PendingNode draft) {
+    private void add(PendingNode node) {
         _verifyValueWrite("write a value");
-        switch (open.getFirst()) {
-            case Items list -> list.items().add(draft);
-            case Entries object -> {
+        switch (openNodes.getFirst()) {
+            case PendingList list -> list.items().add(node);
+            case PendingObject object -> {
                 String name = context.currentName();
-                if (label != NO_LABEL) {
-                    object.labels().put(label, draft);
-                } else if (object.entries().put(name, draft) != null) {
+                if (pendingLabelIndex != NO_LABEL) {
+                    object.labels().put(pendingLabelIndex, node);
+                } else if (object.entries().put(name, node) != null) {
                     throw new StreamWriteException(this, "The property \"" + name + "\" is written twice.");
                 }
-                if (block) {
+                if (pendingBlock) {
                     object.blocks().add(name);
                 }
-                nextIsPlain();
+                clearPropertyFlags();
             }
-            case Written _ -> throw new IllegalStateException("A scalar cannot be an open container");
+            case Scalar _ -> throw new IllegalStateException("A scalar cannot be an open container");
         }
     }
 
-    private JsonGenerator write(String text) {
-        if (open.isEmpty()) {
+    private JsonGenerator writeScalar(String text) {
+        if (openNodes.isEmpty()) {
             throw new StreamWriteException(this, "The root value of an HCL file must be an object, not " + text + ".");
         }
-        add(new Written(text));
+        add(new Scalar(text));
         return this;
     }
 
     @Override
-    protected void _verifyValueWrite(String what) {
+    protected void _verifyValueWrite(String description) {
         if (!context.writeValue()) {
-            throw new StreamWriteException(this, "Cannot " + what + ": expected a property name.");
+            throw new StreamWriteException(this, "Cannot " + description + ": expected a property name.");
         }
     }
 
@@ -193,7 +193,7 @@ public final class HclGenerator extends GeneratorBase {
 
     @Override
     public JsonGenerator writeString(@Nullable String text) {
-        return text == null ? writeNull() : write(HclQuoting.quoted(text));
+        return text == null ? writeNull() : writeScalar(HclQuoting.quote(text));
     }
 
     @Override
@@ -233,7 +233,7 @@ public final class HclGenerator extends GeneratorBase {
 
     @Override
     public JsonGenerator writeRawValue(String expression) {
-        return write(expression.lines().count() == 1 ? expression : "(" + expression + ")");
+        return writeScalar(expression.lines().count() == 1 ? expression : "(" + expression + ")");
     }
 
     @Override
@@ -253,56 +253,56 @@ public final class HclGenerator extends GeneratorBase {
 
     @Override
     public JsonGenerator writeNumber(short number) {
-        return write(Short.toString(number));
+        return writeScalar(Short.toString(number));
     }
 
     @Override
     public JsonGenerator writeNumber(int number) {
-        return write(Integer.toString(number));
+        return writeScalar(Integer.toString(number));
     }
 
     @Override
     public JsonGenerator writeNumber(long number) {
-        return write(Long.toString(number));
+        return writeScalar(Long.toString(number));
     }
 
     @Override
     public JsonGenerator writeNumber(@Nullable BigInteger number) {
-        return number == null ? writeNull() : write(number.toString());
+        return number == null ? writeNull() : writeScalar(number.toString());
     }
 
     @Override
     public JsonGenerator writeNumber(double number) {
-        return Double.isFinite(number) ? write(Double.toString(number)) : writeNumber(Double.toString(number));
+        return Double.isFinite(number) ? writeScalar(Double.toString(number)) : writeNumber(Double.toString(number));
     }
 
     @Override
     public JsonGenerator writeNumber(float number) {
-        return Float.isFinite(number) ? write(Float.toString(number)) : writeNumber(Float.toString(number));
+        return Float.isFinite(number) ? writeScalar(Float.toString(number)) : writeNumber(Float.toString(number));
     }
 
     @Override
     public JsonGenerator writeNumber(@Nullable BigDecimal number) {
-        return number == null ? writeNull() : write(number.toString());
+        return number == null ? writeNull() : writeScalar(number.toString());
     }
 
     @Override
     public JsonGenerator writeNumber(String number) {
         try {
             return writeNumber(new BigDecimal(number));
-        } catch (NumberFormatException notANumber) {
-            throw new StreamWriteException(this, "HCL cannot represent the number " + number + ".", notANumber);
+        } catch (NumberFormatException e) {
+            throw new StreamWriteException(this, "HCL cannot represent the number " + number + ".", e);
         }
     }
 
     @Override
-    public JsonGenerator writeBoolean(boolean truth) {
-        return write(Boolean.toString(truth));
+    public JsonGenerator writeBoolean(boolean value) {
+        return writeScalar(Boolean.toString(value));
     }
 
     @Override
     public JsonGenerator writeNull() {
-        return write("null");
+        return writeScalar("null");
     }
 
     // Remaining JsonGenerator methods
@@ -346,8 +346,8 @@ public final class HclGenerator extends GeneratorBase {
     public void flush() {
         try {
             output.flush();
-        } catch (IOException failed) {
-            throw _wrapIOFailure(failed);
+        } catch (IOException e) {
+            throw _wrapIOFailure(e);
         }
     }
 

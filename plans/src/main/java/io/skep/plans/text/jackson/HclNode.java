@@ -12,10 +12,10 @@ sealed interface HclNode {
     record Scalar(@Nullable Object value, SourceRange range) implements HclNode {}
 
     /** A list. {@code ofBlocks} is set if it represents several blocks. */
-    record Items(List<HclNode> items, boolean ofBlocks, SourceRange range) implements HclNode {}
+    record ListNode(List<HclNode> items, boolean ofBlocks, SourceRange range) implements HclNode {}
 
     /** An object. */
-    record Entries(List<Entry> entries, Kind kind, List<Label> labels, SourceRange range) implements HclNode {}
+    record ObjectValueNode(List<Entry> entries, Kind kind, List<Label> labels, SourceRange range) implements HclNode {}
 
     /** One property of an object. */
     record Entry(String name, SourceRange nameRange, HclNode value) {}

@@ -35,12 +35,12 @@ public final class HclParser extends ParserMinimalBase {
     private final SourceFile source;
     private final @Nullable Evaluation evaluation;
     private SimpleStreamReadContext context = SimpleStreamReadContext.createRootContext(null);
-    private @Nullable NodeCursor walk;
+    private @Nullable NodeCursor cursor;
     private int charsCounted;
     private long bytesCounted;
 
-    HclParser(ObjectReadContext reading, IOContext io, int features, String text, @Nullable Evaluation evaluation) {
-        super(reading, io, features);
+    HclParser(ObjectReadContext readContext, IOContext ioContext, int features, String text, @Nullable Evaluation evaluation) {
+        super(readContext, ioContext, features);
         this.source = new SourceFile("hcl", text);
         this.evaluation = evaluation;
     }
@@ -50,15 +50,15 @@ public final class HclParser extends ParserMinimalBase {
         if (isClosed()) {
             return null;
         }
-        NodeCursor through = walk();
-        JsonToken token = through.advance();
+        NodeCursor nodes = cursor();
+        JsonToken token = nodes.advance();
         if (token == null) {
             _updateTokenToNull();
             close();
             return null;
         }
         switch (token) {
-            case PROPERTY_NAME -> context.setCurrentName(through.name());
+            case PROPERTY_NAME -> context.setCurrentName(nodes.name());
             case START_OBJECT -> context = context.createChildObjectContext(line(), column());
             case START_ARRAY -> context = context.createChildArrayContext(line(), column());
             case END_OBJECT, END_ARRAY -> context = context.getParent();
@@ -67,69 +67,69 @@ public final class HclParser extends ParserMinimalBase {
         return _updateToken(token);
     }
 
-    private NodeCursor walk() {
-        if (walk == null) {
-            Diagnostics problems = new Diagnostics();
-            Body body = HclSyntax.parseHcl(source, problems).body();
-            List<Diagnostic> found = problems.list();
-            if (problems.hasErrors()) {
-                Diagnostic first = found.getFirst();
-                String more = found.size() > 1 ? " (and " + (found.size() - 1) + " more)" : "";
-                throw failure(
-                        first.summary() + ": " + first.detail() + more,
+    private NodeCursor cursor() {
+        if (cursor == null) {
+            Diagnostics diagnostics = new Diagnostics();
+            Body body = HclSyntax.parseHcl(source, diagnostics).body();
+            List<Diagnostic> reported = diagnostics.list();
+            if (diagnostics.hasErrors()) {
+                Diagnostic first = reported.getFirst();
+                String moreSuffix = reported.size() > 1 ? " (and " + (reported.size() - 1) + " more)" : "";
+                throw readException(
+                        first.summary() + ": " + first.detail() + moreSuffix,
                         first.subject().orElse(body.range()));
             }
             try {
-                walk = new NodeCursor(new BodyNodes(new ExpressionNodes(source, evaluation)::of).of(body));
-            } catch (HclReadException unreadable) {
-                throw failure(Objects.requireNonNull(unreadable.getMessage()), unreadable.place());
+                cursor = new NodeCursor(new BodyNodes(new ExpressionNodes(source, evaluation)::of).of(body));
+            } catch (HclReadException e) {
+                throw readException(Objects.requireNonNull(e.getMessage()), e.range());
             }
         }
-        return walk;
+        return cursor;
     }
 
-    private StreamReadException failure(String message, SourceRange place) {
-        return new StreamReadException(this, message, location(place.start()));
+    private StreamReadException readException(String message, SourceRange range) {
+        return new StreamReadException(this, message, location(range.start()));
     }
 
     // Block handling for databind
 
-    /** Presents the blocks just entered as a list of blocks. See {@link NodeCursor#asList}. */
-    void showBlocksAsList(int labels) {
-        if (_currToken == JsonToken.START_OBJECT && walk().asList(labels)) {
+    /** Presents the blocks just entered as a list of blocks. See {@link NodeCursor#convertToList}. */
+    void presentBlocksAsList(int labelCount) {
+        if (_currToken == JsonToken.START_OBJECT && cursor().convertToList(labelCount)) {
             context = context.getParent().createChildArrayContext(line(), column());
             _updateToken(JsonToken.START_ARRAY);
         }
     }
 
     /** Presents the single block under the labels just entered as an object. */
-    void showOnlyBlock(int labels) {
+    void presentSingleBlock(int labelCount) {
         if (_currToken == JsonToken.START_OBJECT) {
             try {
-                walk().asBlock(labels);
-            } catch (HclReadException unreadable) {
-                throw failure(Objects.requireNonNull(unreadable.getMessage()), unreadable.place());
+                cursor().convertToSingleBlock(labelCount);
+            } catch (HclReadException e) {
+                throw readException(Objects.requireNonNull(e.getMessage()), e.range());
             }
         }
     }
 
     /** Returns whether the object that is open, or that ends at the current token, is the body of a block or file. */
     boolean isInBlock() {
-        return walk().isInBody();
+        return cursor().isInBody();
     }
 
     /**
      * Adds the labels of the current block as properties with the given names. If the block has more labels than names,
      * uses the last labels. Returns false if it has too few.
      */
-    boolean showLabelsAs(List<String> properties) {
-        NodeCursor through = walk();
-        List<HclNode.Label> labels = through.labels();
+    boolean presentLabelsAs(List<String> properties) {
+        NodeCursor nodes = cursor();
+        List<HclNode.Label> labels = nodes.labels();
         int first = labels.size() - properties.size();
         if (first < 0) {
             return false;
         }
-        through.insert(IntStream.range(0, properties.size())
+        nodes.insert(IntStream.range(0, properties.size())
                 .mapToObj(index -> {
                     HclNode.Label label = labels.get(first + index);
                     return new HclNode.Entry(
@@ -147,20 +147,20 @@ public final class HclParser extends ParserMinimalBase {
 
     @Override
     public TokenStreamLocation currentTokenLocation() {
-        return location(walk == null ? SourcePosition.START : walk.place().start());
+        return location(cursor == null ? SourcePosition.START : cursor.range().start());
     }
 
     @Override
     public TokenStreamLocation currentLocation() {
-        return location(walk == null ? SourcePosition.START : walk.place().end());
+        return location(cursor == null ? SourcePosition.START : cursor.range().end());
     }
 
     private int line() {
-        return walk().place().start().line();
+        return cursor().range().start().line();
     }
 
     private int column() {
-        return walk().place().start().column();
+        return cursor().range().start().column();
     }
 
     private TokenStreamLocation location(SourcePosition position) {
@@ -203,8 +203,8 @@ public final class HclParser extends ParserMinimalBase {
 
     @Override
     public @Nullable String currentName() {
-        boolean starts = _currToken == JsonToken.START_OBJECT || _currToken == JsonToken.START_ARRAY;
-        return (starts ? context.getParent() : context).currentName();
+        boolean atContainerStart = _currToken == JsonToken.START_OBJECT || _currToken == JsonToken.START_ARRAY;
+        return (atContainerStart ? context.getParent() : context).currentName();
     }
 
     // Values
@@ -213,14 +213,14 @@ public final class HclParser extends ParserMinimalBase {
     public @Nullable String getString() {
         return switch (_currToken) {
             case null -> null;
-            case PROPERTY_NAME -> walk().name();
+            case PROPERTY_NAME -> cursor().name();
             case VALUE_STRING, VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> scalarText();
             default -> _currToken.asString();
         };
     }
 
     private String scalarText() {
-        Object value = walk().value();
+        Object value = cursor().value();
         return value instanceof BigDecimal number ? number.toPlainString() : String.valueOf(value);
     }
 
@@ -245,7 +245,7 @@ public final class HclParser extends ParserMinimalBase {
     }
 
     private BigDecimal number() throws InputCoercionException {
-        if (_currToken != null && _currToken.isNumeric() && walk().value() instanceof BigDecimal number) {
+        if (_currToken != null && _currToken.isNumeric() && cursor().value() instanceof BigDecimal number) {
             return number;
         }
         throw _constructNotNumericType(_currToken, 0);
@@ -275,20 +275,20 @@ public final class HclParser extends ParserMinimalBase {
 
     @Override
     public int getIntValue() {
-        BigInteger whole = number().toBigInteger();
-        if (whole.bitLength() >= 32) {
+        BigInteger integer = number().toBigInteger();
+        if (integer.bitLength() >= 32) {
             _reportOverflowInt();
         }
-        return whole.intValue();
+        return integer.intValue();
     }
 
     @Override
     public long getLongValue() {
-        BigInteger whole = number().toBigInteger();
-        if (whole.bitLength() >= 64) {
+        BigInteger integer = number().toBigInteger();
+        if (integer.bitLength() >= 64) {
             _reportOverflowLong();
         }
-        return whole.longValue();
+        return integer.longValue();
     }
 
     @Override

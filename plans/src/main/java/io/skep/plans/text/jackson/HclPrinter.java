@@ -1,9 +1,9 @@
 package io.skep.plans.text.jackson;
 
 import io.skep.plans.hcl.lexer.HclQuoting;
-import io.skep.plans.text.jackson.PendingNode.Entries;
-import io.skep.plans.text.jackson.PendingNode.Items;
-import io.skep.plans.text.jackson.PendingNode.Written;
+import io.skep.plans.text.jackson.PendingNode.PendingList;
+import io.skep.plans.text.jackson.PendingNode.PendingObject;
+import io.skep.plans.text.jackson.PendingNode.Scalar;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,87 +15,87 @@ final class HclPrinter {
     private HclPrinter() {}
 
     /** Thrown when a node cannot be represented in HCL. */
-    static final class Unwritable extends RuntimeException {
+    static final class UnrepresentableException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Unwritable(String message) {
+        UnrepresentableException(String message) {
             super(message, null, false, false);
         }
     }
 
-    static String of(Entries file) {
-        HclPrinter text = new HclPrinter();
-        text.body(file);
-        return text.out.toString();
+    static String print(PendingObject file) {
+        HclPrinter printer = new HclPrinter();
+        printer.printBody(file);
+        return printer.out.toString();
     }
 
-    private void body(Entries body) {
+    private void printBody(PendingObject body) {
         boolean first = true;
         for (Map.Entry<String, PendingNode> entry : body.entries().entrySet()) {
             String name = entry.getKey();
-            if (!HclQuoting.isName(name)) {
-                throw new Unwritable("\"" + name + "\" is not a valid attribute or block name.");
+            if (!HclQuoting.isIdentifier(name)) {
+                throw new UnrepresentableException("\"" + name + "\" is not a valid attribute or block name.");
             }
-            if (body.blocks().contains(name) || isLabelled(entry.getValue())) {
+            if (body.blocks().contains(name) || isLabeled(entry.getValue())) {
                 out.append(first ? "" : "\n");
-                blocks(name, entry.getValue(), List.of());
+                printBlocks(name, entry.getValue(), List.of());
             } else {
                 out.append(name).append(" = ");
-                value(entry.getValue());
+                printValue(entry.getValue());
                 out.append('\n');
             }
             first = false;
         }
     }
 
-    private static boolean isLabelled(PendingNode draft) {
-        return switch (draft) {
-            case Written _ -> false;
-            case Items list -> !list.items().isEmpty() && list.items().stream().allMatch(HclPrinter::isLabelled);
-            case Entries object ->
+    private static boolean isLabeled(PendingNode node) {
+        return switch (node) {
+            case Scalar _ -> false;
+            case PendingList list -> !list.items().isEmpty() && list.items().stream().allMatch(HclPrinter::isLabeled);
+            case PendingObject object ->
                 !object.labels().isEmpty()
                         || (!object.entries().isEmpty()
-                                && object.entries().values().stream().allMatch(HclPrinter::isLabelled));
+                                && object.entries().values().stream().allMatch(HclPrinter::isLabeled));
         };
     }
 
     /** Prints one block, or all blocks of a list or map. {@code labels} holds the keys of the enclosing maps. */
-    private void blocks(String type, PendingNode draft, List<String> labels) {
-        switch (draft) {
-            case Written(String text) -> {
+    private void printBlocks(String type, PendingNode node, List<String> labels) {
+        switch (node) {
+            case Scalar(String text) -> {
                 if (!text.equals("null")) {
-                    throw new Unwritable("The value of block \"" + type + "\" must be an object, not " + text + ".");
+                    throw new UnrepresentableException("The value of block \"" + type + "\" must be an object, not " + text + ".");
                 }
             }
-            case Items list -> {
-                String between = "";
+            case PendingList list -> {
+                String separator = "";
                 for (PendingNode item : list.items()) {
-                    out.append(between);
-                    blocks(type, item, labels);
-                    between = "\n";
+                    out.append(separator);
+                    printBlocks(type, item, labels);
+                    separator = "\n";
                 }
             }
-            case Entries object
-            when object.labels().isEmpty() && isLabelled(object) -> {
-                String between = "";
+            case PendingObject object
+            when object.labels().isEmpty() && isLabeled(object) -> {
+                String separator = "";
                 for (Map.Entry<String, PendingNode> entry : object.entries().entrySet()) {
-                    out.append(between);
-                    blocks(type, entry.getValue(), with(labels, HclQuoting.quoted(entry.getKey())));
-                    between = "\n";
+                    out.append(separator);
+                    printBlocks(type, entry.getValue(), append(labels, HclQuoting.quote(entry.getKey())));
+                    separator = "\n";
                 }
             }
-            case Entries object -> block(type, object, labels);
+            case PendingObject object -> printBlock(type, object, labels);
         }
     }
 
-    private void block(String type, Entries object, List<String> keys) {
+    private void printBlock(String type, PendingObject object, List<String> keys) {
         List<String> labels =
-                object.labels().values().stream().map(HclPrinter::label).toList();
+                object.labels().values().stream().map(HclPrinter::quoteLabel).toList();
         int common = Math.min(keys.size(), labels.size());
         if (!labels.isEmpty()
                 && !keys.subList(keys.size() - common, keys.size())
                         .equals(labels.subList(labels.size() - common, labels.size()))) {
-            throw new Unwritable(
+            throw new UnrepresentableException(
                     "The map keys " + keys + " of the \"" + type + "\" blocks do not match their labels " + labels + ".");
         }
         out.append(type);
@@ -106,53 +106,53 @@ final class HclPrinter {
             return;
         }
         out.append(" {\n");
-        body(object);
+        printBody(object);
         out.append("}\n");
     }
 
-    private static String label(PendingNode draft) {
-        return switch (draft) {
-            case Written(String text) when text.startsWith("\"") -> text;
-            case Written(String text) when !text.equals("null") -> HclQuoting.quoted(text);
-            case Written _, Items _, Entries _ -> throw new Unwritable("A block label must be a non-null string.");
+    private static String quoteLabel(PendingNode node) {
+        return switch (node) {
+            case Scalar(String text) when text.startsWith("\"") -> text;
+            case Scalar(String text) when !text.equals("null") -> HclQuoting.quote(text);
+            case Scalar _, PendingList _, PendingObject _ -> throw new UnrepresentableException("A block label must be a non-null string.");
         };
     }
 
-    private static List<String> with(List<String> labels, String label) {
-        List<String> more = new ArrayList<>(labels);
-        more.add(label);
-        return more;
+    private static List<String> append(List<String> labels, String label) {
+        List<String> extended = new ArrayList<>(labels);
+        extended.add(label);
+        return extended;
     }
 
-    private void value(PendingNode draft) {
-        switch (draft) {
-            case Written(String text) -> out.append(text);
-            case Items list -> items(list);
-            case Entries object -> object(object);
+    private void printValue(PendingNode node) {
+        switch (node) {
+            case Scalar(String text) -> out.append(text);
+            case PendingList list -> printList(list);
+            case PendingObject object -> printObject(object);
         }
     }
 
-    private void items(Items list) {
-        boolean lines = !list.items().stream().allMatch(Written.class::isInstance);
-        out.append(lines ? "[\n" : "[");
+    private void printList(PendingList list) {
+        boolean multiline = !list.items().stream().allMatch(Scalar.class::isInstance);
+        out.append(multiline ? "[\n" : "[");
         for (int index = 0; index < list.items().size(); index++) {
-            value(list.items().get(index));
+            printValue(list.items().get(index));
             boolean last = index == list.items().size() - 1;
-            out.append(lines ? ",\n" : last ? "" : ", ");
+            out.append(multiline ? ",\n" : last ? "" : ", ");
         }
         out.append(']');
     }
 
-    private void object(Entries object) {
+    private void printObject(PendingObject object) {
         if (object.entries().isEmpty()) {
             out.append("{}");
             return;
         }
         out.append("{\n");
-        object.entries().forEach((name, draft) -> {
-            boolean plain = HclQuoting.isName(name) && !name.equals("for");
-            out.append(plain ? name : HclQuoting.quoted(name)).append(" = ");
-            value(draft);
+        object.entries().forEach((name, node) -> {
+            boolean isBareKey = HclQuoting.isIdentifier(name) && !name.equals("for");
+            out.append(isBareKey ? name : HclQuoting.quote(name)).append(" = ");
+            printValue(node);
             out.append('\n');
         });
         out.append('}');

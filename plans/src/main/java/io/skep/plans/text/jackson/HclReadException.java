@@ -9,14 +9,14 @@ import io.skep.plans.text.SourceRange;
 final class HclReadException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient SourceRange place;
+    private final transient SourceRange range;
 
-    HclReadException(String message, SourceRange place) {
+    HclReadException(String message, SourceRange range) {
         super(message, null, false, false);
-        this.place = place;
+        this.range = range;
     }
 
-    SourceRange place() {
-        return place;
+    SourceRange range() {
+        return range;
     }
 }

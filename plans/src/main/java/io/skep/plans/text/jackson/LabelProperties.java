@@ -16,14 +16,14 @@ final class LabelProperties {
     /** Returns the names of the label properties, in label order. */
     static List<String> of(BeanDescription bean) {
         return bean.findProperties().stream()
-                .filter(property -> label(property) != null)
+                .filter(property -> findLabelAnnotation(property) != null)
                 .sorted(Comparator.comparingInt(
-                        property -> Objects.requireNonNull(label(property)).value()))
+                        property -> Objects.requireNonNull(findLabelAnnotation(property)).value()))
                 .map(BeanPropertyDefinition::getName)
                 .toList();
     }
 
-    private static @Nullable HclLabel label(BeanPropertyDefinition property) {
+    private static @Nullable HclLabel findLabelAnnotation(BeanPropertyDefinition property) {
         return Stream.<@Nullable AnnotatedMember>of(
                         property.getConstructorParameter(),
                         property.getField(),

@@ -1,10 +1,10 @@
 package io.skep.plans.text.jackson;
 
 import io.skep.plans.text.SourceRange;
-import io.skep.plans.text.jackson.HclNode.Entries;
 import io.skep.plans.text.jackson.HclNode.Entry;
-import io.skep.plans.text.jackson.HclNode.Items;
 import io.skep.plans.text.jackson.HclNode.Kind;
+import io.skep.plans.text.jackson.HclNode.ListNode;
+import io.skep.plans.text.jackson.HclNode.ObjectValueNode;
 import io.skep.plans.text.jackson.HclNode.Scalar;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
@@ -24,36 +24,36 @@ final class NodeCursor {
      * An open object or list and its remaining children. It stays on the stack until after its end token has been
      * returned.
      */
-    private static final class Open {
+    private static final class Frame {
         private final HclNode node;
-        private final Deque<Object> left;
+        private final Deque<Object> remaining;
 
-        Open(HclNode node) {
+        Frame(HclNode node) {
             this.node = node;
-            this.left = new ArrayDeque<>(
+            this.remaining = new ArrayDeque<>(
                     switch (node) {
-                        case Entries object -> object.entries();
-                        case Items list -> list.items();
+                        case ObjectValueNode object -> object.entries();
+                        case ListNode list -> list.items();
                         case Scalar _ -> List.of();
                     });
         }
     }
 
-    private final Deque<Open> open = new ArrayDeque<>();
+    private final Deque<Frame> stack = new ArrayDeque<>();
     private @Nullable HclNode next;
-    private boolean ended;
-    private SourceRange place;
+    private boolean atEndToken;
+    private SourceRange range;
     private String name = "";
     private @Nullable Object value;
 
     NodeCursor(HclNode root) {
         next = root;
-        place = root.range();
+        range = root.range();
     }
 
     /** Returns the source range of the current token. */
-    SourceRange place() {
-        return place;
+    SourceRange range() {
+        return range;
     }
 
     /** Returns the current or most recent property name. */
@@ -70,71 +70,71 @@ final class NodeCursor {
     /** Advances to the next token and returns it, or returns null at the end. */
     @Nullable
     JsonToken advance() {
-        if (ended) {
-            open.pop();
-            ended = false;
+        if (atEndToken) {
+            stack.pop();
+            atEndToken = false;
         }
         HclNode node = next;
         if (node != null) {
             next = null;
             return enter(node);
         }
-        Open inside = open.peek();
-        if (inside == null) {
+        Frame frame = stack.peek();
+        if (frame == null) {
             return null;
         }
-        return switch (inside.left.poll()) {
+        return switch (frame.remaining.poll()) {
             case Entry entry -> {
                 next = entry.value();
                 name = entry.name();
-                place = entry.nameRange();
+                range = entry.nameRange();
                 yield JsonToken.PROPERTY_NAME;
             }
             case HclNode item -> enter(item);
             case null, default -> {
-                ended = true;
-                place = inside.node.range().atEnd();
-                yield inside.node instanceof Items ? JsonToken.END_ARRAY : JsonToken.END_OBJECT;
+                atEndToken = true;
+                range = frame.node.range().atEnd();
+                yield frame.node instanceof ListNode ? JsonToken.END_ARRAY : JsonToken.END_OBJECT;
             }
         };
     }
 
     private JsonToken enter(HclNode node) {
-        place = node.range();
+        range = node.range();
         if (node instanceof Scalar scalar) {
             value = scalar.value();
             return switch (value) {
                 case BigDecimal number ->
                     number.scale() <= 0 ? JsonToken.VALUE_NUMBER_INT : JsonToken.VALUE_NUMBER_FLOAT;
-                case Boolean truth -> truth ? JsonToken.VALUE_TRUE : JsonToken.VALUE_FALSE;
+                case Boolean bool -> bool ? JsonToken.VALUE_TRUE : JsonToken.VALUE_FALSE;
                 case null -> JsonToken.VALUE_NULL;
                 default -> JsonToken.VALUE_STRING;
             };
         }
-        open.push(new Open(node));
-        return node instanceof Items ? JsonToken.START_ARRAY : JsonToken.START_OBJECT;
+        stack.push(new Frame(node));
+        return node instanceof ListNode ? JsonToken.START_ARRAY : JsonToken.START_OBJECT;
     }
 
     /** Returns whether the open object is the body of a block or file. */
     boolean isInBody() {
-        return justEntered()
-                .filter(node -> node instanceof Entries object && object.kind() == Kind.BODY)
+        return currentNode()
+                .filter(node -> node instanceof ObjectValueNode object && object.kind() == Kind.BODY)
                 .isPresent();
     }
 
     /** Returns the labels of the block whose body is open. */
     List<HclNode.Label> labels() {
-        return justEntered().orElseThrow() instanceof Entries object ? object.labels() : List.of();
+        return currentNode().orElseThrow() instanceof ObjectValueNode object ? object.labels() : List.of();
     }
 
     /**
      * If the node just entered represents blocks, replaces it with a list of those blocks, flattening the given number
      * of label levels. Returns whether the node was replaced.
      */
-    boolean asList(int labels) {
-        return justEntered()
-                .filter(node -> node instanceof Entries object && object.kind() != Kind.VALUE)
-                .map(node -> replaced(new Items(blocks(node, labels), true, node.range())))
+    boolean convertToList(int labelCount) {
+        return currentNode()
+                .filter(node -> node instanceof ObjectValueNode object && object.kind() != Kind.VALUE)
+                .map(node -> replaceCurrent(new ListNode(collectBlocks(node, labelCount), true, node.range())))
                 .isPresent();
     }
 
@@ -142,49 +142,49 @@ final class NodeCursor {
      * If the node just entered is a level of labels, replaces it with the single block under it, and throws if there
      * are several. Returns whether the node was replaced.
      */
-    boolean asBlock(int labels) {
-        Optional<HclNode> labelled =
-                justEntered().filter(node -> node instanceof Entries object && object.kind() == Kind.LABELS);
-        if (labelled.isEmpty()) {
+    boolean convertToSingleBlock(int labelCount) {
+        Optional<HclNode> labeled =
+                currentNode().filter(node -> node instanceof ObjectValueNode object && object.kind() == Kind.LABELS);
+        if (labeled.isEmpty()) {
             return false;
         }
-        List<HclNode> blocks = blocks(labelled.get(), labels);
+        List<HclNode> blocks = collectBlocks(labeled.get(), labelCount);
         if (blocks.size() != 1) {
             throw new HclReadException(
                     "Expected one block, but found " + blocks.size() + ".",
                     blocks.get(1).range());
         }
-        replaced(blocks.getFirst());
+        replaceCurrent(blocks.getFirst());
         return true;
     }
 
     /** Inserts properties into the open object, even if its end token was the last token returned. */
     void insert(List<Entry> entries) {
-        Open inside = open.getFirst();
-        entries.reversed().forEach(inside.left::push);
-        ended = false;
+        Frame frame = stack.getFirst();
+        entries.reversed().forEach(frame.remaining::push);
+        atEndToken = false;
     }
 
-    private Optional<HclNode> justEntered() {
-        return Optional.ofNullable(open.peek()).map(inside -> inside.node);
+    private Optional<HclNode> currentNode() {
+        return Optional.ofNullable(stack.peek()).map(frame -> frame.node);
     }
 
-    private HclNode replaced(HclNode node) {
-        open.pop();
-        open.push(new Open(node));
-        place = node.range();
+    private HclNode replaceCurrent(HclNode node) {
+        stack.pop();
+        stack.push(new Frame(node));
+        range = node.range();
         return node;
     }
 
-    private static List<HclNode> blocks(HclNode node, int labels) {
-        List<HclNode> found = new ArrayList<>();
+    private static List<HclNode> collectBlocks(HclNode node, int labelCount) {
+        List<HclNode> result = new ArrayList<>();
         switch (node) {
-            case Entries object
-            when object.kind() == Kind.LABELS && labels > 0 ->
-                object.entries().forEach(entry -> found.addAll(blocks(entry.value(), labels - 1)));
-            case Items list when list.ofBlocks() -> list.items().forEach(item -> found.addAll(blocks(item, labels)));
-            case Entries _, Items _, Scalar _ -> found.add(node);
+            case ObjectValueNode object
+            when object.kind() == Kind.LABELS && labelCount > 0 ->
+                object.entries().forEach(entry -> result.addAll(collectBlocks(entry.value(), labelCount - 1)));
+            case ListNode list when list.ofBlocks() -> list.items().forEach(item -> result.addAll(collectBlocks(item, labelCount)));
+            case ObjectValueNode _, ListNode _, Scalar _ -> result.add(node);
         }
-        return found;
+        return result;
     }
 }

@@ -9,11 +9,11 @@ import java.util.TreeMap;
 /** A value that {@link HclGenerator} has buffered but not yet printed. */
 sealed interface PendingNode {
     /** A scalar or raw value, already in HCL syntax. */
-    record Written(String text) implements PendingNode {}
+    record Scalar(String text) implements PendingNode {}
 
     /** A list. */
-    record Items(List<PendingNode> items) implements PendingNode {
-        Items() {
+    record PendingList(List<PendingNode> items) implements PendingNode {
+        PendingList() {
             this(new ArrayList<>());
         }
     }
@@ -24,8 +24,8 @@ sealed interface PendingNode {
      * @param labels the properties marked as labels, by label index
      * @param blocks the names of the properties to write as blocks
      */
-    record Entries(Map<String, PendingNode> entries, Map<Integer, PendingNode> labels, List<String> blocks) implements PendingNode {
-        Entries() {
+    record PendingObject(Map<String, PendingNode> entries, Map<Integer, PendingNode> labels, List<String> blocks) implements PendingNode {
+        PendingObject() {
             this(new LinkedHashMap<>(), new TreeMap<>(), new ArrayList<>());
         }
     }

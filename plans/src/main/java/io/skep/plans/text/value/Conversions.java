@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class Conversions {
 
     /** The maximum precision and scale of a number. Larger numbers are rejected everywhere. */
-    public static final int LARGEST_NUMBER = 2_000;
+    public static final int MAX_DIGITS = 2_000;
 
     private Conversions() {}
 
@@ -23,7 +23,7 @@ public final class Conversions {
         return switch (value) {
             case Text text -> Optional.of(text);
             case Numeric number -> Optional.of(new Text(number.plain()));
-            case Bool(boolean truth) -> Optional.of(new Text(Boolean.toString(truth)));
+            case Bool(boolean bool) -> Optional.of(new Text(Boolean.toString(bool)));
             case Value.Nothing _,
                     Value.Items _,
                     Value.Unique _,
@@ -38,7 +38,7 @@ public final class Conversions {
     public static Optional<Numeric> toNumber(Value value) {
         return switch (value) {
             case Numeric number -> Optional.of(number);
-            case Text(String text) -> number(text);
+            case Text(String text) -> parseNumber(text);
             case Bool _,
                     Value.Nothing _,
                     Value.Items _,
@@ -56,7 +56,7 @@ public final class Conversions {
      */
     public static Optional<Bool> toBool(Value value) {
         return switch (value) {
-            case Bool truth -> Optional.of(truth);
+            case Bool bool -> Optional.of(bool);
             case Text(String text) when text.equals("true") || text.equals("1") -> Optional.of(new Bool(true));
             case Text(String text) when text.equals("false") || text.equals("0") -> Optional.of(new Bool(false));
             case Text _,
@@ -89,22 +89,22 @@ public final class Conversions {
     }
 
     /** Returns whether a number is within the digit limit. */
-    public static boolean fits(Numeric number) {
-        return number.whole().isPresent() || fits(number.number());
+    public static boolean isWithinLimit(Numeric number) {
+        return number.whole().isPresent() || isWithinLimit(number.number());
     }
 
     /** Returns whether a number is within the digit limit. */
-    public static boolean fits(BigDecimal number) {
-        return number.precision() <= LARGEST_NUMBER && Math.abs((long) number.scale()) <= LARGEST_NUMBER;
+    public static boolean isWithinLimit(BigDecimal number) {
+        return number.precision() <= MAX_DIGITS && Math.abs((long) number.scale()) <= MAX_DIGITS;
     }
 
-    private static Optional<Numeric> number(String text) {
-        if (text.isEmpty() || text.length() > LARGEST_NUMBER || !startsLikeANumber(text)) {
+    private static Optional<Numeric> parseNumber(String text) {
+        if (text.isEmpty() || text.length() > MAX_DIGITS || !startsLikeANumber(text)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(Numeric.spelled(text)).filter(Conversions::fits);
-        } catch (NumberFormatException notANumber) {
+            return Optional.of(Numeric.spelled(text)).filter(Conversions::isWithinLimit);
+        } catch (NumberFormatException e) {
             return Optional.empty();
         }
     }

@@ -18,41 +18,41 @@ public final class OpaqueValues {
     private OpaqueValues() {}
 
     /** Returns whether the value itself is unknown. A masked secret counts as unknown. */
-    public static boolean isLater(Value value) {
+    public static boolean isUnknown(Value value) {
         return value instanceof Later || value instanceof Masked;
     }
 
     /** Returns whether the value or any part of it is unknown. */
-    public static boolean hasLater(Value value) {
-        return any(value, OpaqueValues::isLater);
+    public static boolean containsUnknown(Value value) {
+        return anyMatch(value, OpaqueValues::isUnknown);
     }
 
     /** Returns whether the value or any part of it is sensitive. */
-    public static boolean hasSecret(Value value) {
-        return any(value, part -> part instanceof Secret || part instanceof Masked);
+    public static boolean containsSecret(Value value) {
+        return anyMatch(value, part -> part instanceof Secret || part instanceof Masked);
     }
 
     /** Returns the resource outputs that the unknown parts of the values depend on. */
     public static SortedSet<Origin> origins(Collection<? extends Value> values) {
         TreeSet<Origin> origins = new TreeSet<>();
-        values.forEach(value -> collect(value, origins));
+        values.forEach(value -> collectOrigins(value, origins));
         return origins;
     }
 
     /** Replaces every secret in the value with its content. The caller must not expose the result. */
-    public static Value revealed(Value value) {
+    public static Value reveal(Value value) {
         return switch (value) {
-            case Secret secret -> revealed(secret.inner());
+            case Secret secret -> reveal(secret.inner());
             case Items(var items) ->
-                hasSecret(value)
-                        ? new Items(items.stream().map(OpaqueValues::revealed).toList())
+                containsSecret(value)
+                        ? new Items(items.stream().map(OpaqueValues::reveal).toList())
                         : value;
             case Entries(var entries) -> {
-                if (!hasSecret(value)) {
+                if (!containsSecret(value)) {
                     yield value;
                 }
                 TreeMap<String, Value> copy = new TreeMap<>();
-                entries.forEach((key, inner) -> copy.put(key, revealed(inner)));
+                entries.forEach((key, inner) -> copy.put(key, reveal(inner)));
                 yield new Entries(copy);
             }
             case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _, Later _, Masked _ ->
@@ -60,12 +60,12 @@ public final class OpaqueValues {
         };
     }
 
-    private static boolean any(Value value, Predicate<Value> test) {
-        return test.test(value)
+    private static boolean anyMatch(Value value, Predicate<Value> predicate) {
+        return predicate.test(value)
                 || switch (value) {
-                    case Items(var items) -> items.stream().anyMatch(item -> any(item, test));
-                    case Entries(var entries) -> entries.values().stream().anyMatch(inner -> any(inner, test));
-                    case Secret secret -> any(secret.inner(), test);
+                    case Items(var items) -> items.stream().anyMatch(item -> anyMatch(item, predicate));
+                    case Entries(var entries) -> entries.values().stream().anyMatch(inner -> anyMatch(inner, predicate));
+                    case Secret secret -> anyMatch(secret.inner(), predicate);
                     case Value.Text _,
                             Value.Numeric _,
                             Value.Bool _,
@@ -76,12 +76,12 @@ public final class OpaqueValues {
                 };
     }
 
-    private static void collect(Value value, SortedSet<Origin> origins) {
+    private static void collectOrigins(Value value, SortedSet<Origin> origins) {
         switch (value) {
             case Later later -> origins.addAll(later.origins());
-            case Items(var items) -> items.forEach(item -> collect(item, origins));
-            case Entries(var entries) -> entries.values().forEach(inner -> collect(inner, origins));
-            case Secret secret -> collect(secret.inner(), origins);
+            case Items(var items) -> items.forEach(item -> collectOrigins(item, origins));
+            case Entries(var entries) -> entries.values().forEach(inner -> collectOrigins(inner, origins));
+            case Secret secret -> collectOrigins(secret.inner(), origins);
             case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _, Masked _ -> {}
         }
     }

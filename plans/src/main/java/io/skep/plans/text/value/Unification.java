@@ -27,32 +27,32 @@ public final class Unification {
     private Unification() {}
 
     /** Converts the first value to the type it has in common with the other. Returns empty if there is none. */
-    public static Optional<Value> beside(Value value, Value other) {
-        return all(List.of(value, other)).map(List::getFirst);
+    public static Optional<Value> unifyWith(Value value, Value other) {
+        return unify(List.of(value, other)).map(List::getFirst);
     }
 
     /**
      * Converts the values to a common type, keeping their order. Returns empty if there is none. Numbers and booleans
      * unify with each other only if a string is present, and then become strings.
      */
-    public static Optional<List<Value>> all(List<Value> values) {
-        List<Value> concrete = values.stream().filter(value -> !fitsAll(value)).toList();
+    public static Optional<List<Value>> unify(List<Value> values) {
+        List<Value> concrete = values.stream().filter(value -> !matchesAnyType(value)).toList();
         if (concrete.size() < 2) {
             return Optional.of(values);
         }
-        if (concrete.stream().allMatch(Unification::primitive)) {
-            return primitives(values, concrete);
+        if (concrete.stream().allMatch(Unification::isPrimitive)) {
+            return unifyPrimitives(values, concrete);
         }
         if (concrete.stream().allMatch(value -> value instanceof Items || value instanceof Unique)) {
-            return Optional.of(lists(values, concrete));
+            return Optional.of(unifyLists(values, concrete));
         }
         if (concrete.stream().allMatch(Entries.class::isInstance)) {
-            return Optional.of(objects(values));
+            return Optional.of(unifyObjects(values));
         }
         return Optional.empty();
     }
 
-    private static Optional<List<Value>> primitives(List<Value> values, List<Value> concrete) {
+    private static Optional<List<Value>> unifyPrimitives(List<Value> values, List<Value> concrete) {
         Class<?> first = concrete.getFirst().getClass();
         if (concrete.stream().allMatch(value -> value.getClass().equals(first))) {
             return Optional.of(values);
@@ -62,20 +62,20 @@ public final class Unification {
                 : Optional.empty();
     }
 
-    private static List<Value> lists(List<Value> values, List<Value> concrete) {
+    private static List<Value> unifyLists(List<Value> values, List<Value> concrete) {
         if (concrete.stream().anyMatch(Unique.class::isInstance)) {
             return values;
         }
         List<List<Value>> lists =
                 concrete.stream().map(value -> ((Items) value).items()).toList();
         boolean sameSize = lists.stream().map(List::size).distinct().count() == 1;
-        Optional<List<List<Value>>> unified = sameSize ? byPlace(lists) : together(lists);
+        Optional<List<List<Value>>> unified = sameSize ? unifyColumns(lists) : unifyAllElements(lists);
         return unified.map(rows ->
-                        putBack(values, rows.stream().<Value>map(Items::new).toList()))
+                        replaceConcrete(values, rows.stream().<Value>map(Items::new).toList()))
                 .orElse(values);
     }
 
-    private static List<Value> objects(List<Value> values) {
+    private static List<Value> unifyObjects(List<Value> values) {
         List<TreeMap<String, Value>> objects = values.stream()
                 .filter(Entries.class::isInstance)
                 .map(value -> new TreeMap<>(((Entries) value).entries()))
@@ -84,19 +84,19 @@ public final class Unification {
         List<List<Value>> rows = objects.stream()
                 .<List<Value>>map(object -> new ArrayList<>(object.values()))
                 .toList();
-        Optional<List<List<Value>>> unified = sameKeys ? byPlace(rows) : together(rows);
+        Optional<List<List<Value>>> unified = sameKeys ? unifyColumns(rows) : unifyAllElements(rows);
         if (unified.isEmpty()) {
             return values;
         }
         List<Value> rebuilt = new ArrayList<>();
         for (int index = 0; index < objects.size(); index++) {
-            rebuilt.add(entries(
+            rebuilt.add(toEntries(
                     new TreeSet<>(objects.get(index).keySet()), unified.get().get(index)));
         }
-        return putBack(values, rebuilt);
+        return replaceConcrete(values, rebuilt);
     }
 
-    private static Entries entries(SortedSet<String> keys, List<Value> row) {
+    private static Entries toEntries(SortedSet<String> keys, List<Value> row) {
         TreeMap<String, Value> entries = new TreeMap<>();
         int next = 0;
         for (String key : keys) {
@@ -107,26 +107,26 @@ public final class Unification {
     }
 
     /** Unifies each column of rows that have equal length. */
-    private static Optional<List<List<Value>>> byPlace(List<List<Value>> rows) {
+    private static Optional<List<List<Value>>> unifyColumns(List<List<Value>> rows) {
         List<List<Value>> unified = new ArrayList<>();
         rows.forEach(_ -> unified.add(new ArrayList<>()));
-        for (int place = 0; place < rows.getFirst().size(); place++) {
-            int column = place;
-            Optional<List<Value>> one =
-                    all(rows.stream().map(row -> row.get(column)).toList());
-            if (one.isEmpty()) {
+        for (int index = 0; index < rows.getFirst().size(); index++) {
+            int column = index;
+            Optional<List<Value>> unifiedColumn =
+                    unify(rows.stream().map(row -> row.get(column)).toList());
+            if (unifiedColumn.isEmpty()) {
                 return Optional.empty();
             }
             for (int row = 0; row < rows.size(); row++) {
-                unified.get(row).add(one.get().get(row));
+                unified.get(row).add(unifiedColumn.get().get(row));
             }
         }
         return Optional.of(unified);
     }
 
     /** Unifies all elements of all rows to a single type. */
-    private static Optional<List<List<Value>>> together(List<List<Value>> rows) {
-        return all(rows.stream().flatMap(List::stream).toList()).map(unified -> {
+    private static Optional<List<List<Value>>> unifyAllElements(List<List<Value>> rows) {
+        return unify(rows.stream().flatMap(List::stream).toList()).map(unified -> {
             List<List<Value>> split = new ArrayList<>();
             int from = 0;
             for (List<Value> row : rows) {
@@ -137,11 +137,11 @@ public final class Unification {
         });
     }
 
-    private static List<Value> putBack(List<Value> values, List<Value> unified) {
+    private static List<Value> replaceConcrete(List<Value> values, List<Value> unified) {
         List<Value> result = new ArrayList<>();
         int next = 0;
         for (Value value : values) {
-            if (fitsAll(value)) {
+            if (matchesAnyType(value)) {
                 result.add(value);
             } else {
                 result.add(unified.get(next));
@@ -155,11 +155,11 @@ public final class Unification {
         return Conversions.toText(value).<Value>map(text -> text).orElse(value);
     }
 
-    private static boolean primitive(Value value) {
+    private static boolean isPrimitive(Value value) {
         return value instanceof Text || value instanceof Numeric || value instanceof Bool;
     }
 
-    private static boolean fitsAll(Value value) {
+    private static boolean matchesAnyType(Value value) {
         return value instanceof Nothing
                 || value instanceof Value.Later
                 || value instanceof Value.Secret

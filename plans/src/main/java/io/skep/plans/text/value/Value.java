@@ -32,28 +32,28 @@ public sealed interface Value {
      * because loading {@link BigDecimal} takes 20 ms, longer than validating a small topology.
      */
     final class Numeric implements Value {
-        private static final int WHOLE_DIGITS = 18;
-        private static final long LARGEST_WHOLE = 999_999_999_999_999_999L;
+        private static final int MAX_LONG_DIGITS = 18;
+        private static final long MAX_LONG_VALUE = 999_999_999_999_999_999L;
 
         private final long whole;
-        private final @Nullable BigDecimal other; // null if the number is stored as a long
+        private final @Nullable BigDecimal decimal; // null if the number is stored as a long
 
         public Numeric(BigDecimal number) {
-            BigDecimal shortest = number.signum() == 0 ? BigDecimal.ZERO : number.stripTrailingZeros();
-            boolean small = shortest.scale() <= 0 && shortest.precision() - (long) shortest.scale() <= WHOLE_DIGITS;
-            whole = small ? shortest.longValue() : 0;
-            other = small ? null : shortest;
+            BigDecimal stripped = number.signum() == 0 ? BigDecimal.ZERO : number.stripTrailingZeros();
+            boolean fitsLong = stripped.scale() <= 0 && stripped.precision() - (long) stripped.scale() <= MAX_LONG_DIGITS;
+            whole = fitsLong ? stripped.longValue() : 0;
+            decimal = fitsLong ? null : stripped;
         }
 
         private Numeric(long whole) {
             this.whole = whole;
-            this.other = null;
+            this.decimal = null;
         }
 
         /** Creates a number from a long. */
         public static Numeric of(long number) {
-            boolean small = -LARGEST_WHOLE <= number && number <= LARGEST_WHOLE;
-            return small ? new Numeric(number) : new Numeric(BigDecimal.valueOf(number));
+            boolean fitsLong = -MAX_LONG_VALUE <= number && number <= MAX_LONG_VALUE;
+            return fitsLong ? new Numeric(number) : new Numeric(BigDecimal.valueOf(number));
         }
 
         /**
@@ -62,36 +62,36 @@ public sealed interface Value {
          * @throws NumberFormatException if the text is not a number
          */
         public static Numeric spelled(String text) {
-            boolean digits = !text.isEmpty() && text.length() <= WHOLE_DIGITS;
-            for (int at = 0; digits && at < text.length(); at++) {
-                digits = '0' <= text.charAt(at) && text.charAt(at) <= '9';
+            boolean isAllDigits = !text.isEmpty() && text.length() <= MAX_LONG_DIGITS;
+            for (int index = 0; isAllDigits && index < text.length(); index++) {
+                isAllDigits = '0' <= text.charAt(index) && text.charAt(index) <= '9';
             }
-            return digits ? new Numeric(Long.parseLong(text)) : new Numeric(new BigDecimal(text));
+            return isAllDigits ? new Numeric(Long.parseLong(text)) : new Numeric(new BigDecimal(text));
         }
 
         /** Returns the number. One that has a fraction or more than 18 digits has its trailing zeros stripped. */
         public BigDecimal number() {
-            return other == null ? BigDecimal.valueOf(whole) : other;
+            return decimal == null ? BigDecimal.valueOf(whole) : decimal;
         }
 
         /** Returns the number if it is an integer of up to 18 digits. */
         public OptionalLong whole() {
-            return other == null ? OptionalLong.of(whole) : OptionalLong.empty();
+            return decimal == null ? OptionalLong.of(whole) : OptionalLong.empty();
         }
 
         /** Returns the number in plain notation, without an exponent. */
         public String plain() {
-            return other == null ? Long.toString(whole) : other.toPlainString();
+            return decimal == null ? Long.toString(whole) : decimal.toPlainString();
         }
 
         @Override
-        public boolean equals(@Nullable Object another) {
-            return another instanceof Numeric numeric && whole == numeric.whole && Objects.equals(other, numeric.other);
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Numeric numeric && whole == numeric.whole && Objects.equals(decimal, numeric.decimal);
         }
 
         @Override
         public int hashCode() {
-            return other == null ? Long.hashCode(whole) : other.hashCode();
+            return decimal == null ? Long.hashCode(whole) : decimal.hashCode();
         }
 
         @Override
@@ -154,12 +154,12 @@ public sealed interface Value {
         }
 
         /** Returns a copy updated with newer entries. Keys whose value is then {@link Nothing} are removed. */
-        public Entries learned(Entries more) {
-            Entries both = overlaidWith(more);
-            if (!both.entries.containsValue(NOTHING)) {
-                return both;
+        public Entries learned(Entries updates) {
+            Entries merged = overlaidWith(updates);
+            if (!merged.entries.containsValue(NOTHING)) {
+                return merged;
             }
-            TreeMap<String, Value> copy = new TreeMap<>(both.entries);
+            TreeMap<String, Value> copy = new TreeMap<>(merged.entries);
             copy.values().removeIf(Nothing.class::isInstance);
             return new Entries(copy);
         }

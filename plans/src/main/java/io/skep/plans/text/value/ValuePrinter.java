@@ -15,23 +15,23 @@ import java.util.stream.Collectors;
  */
 public final class ValuePrinter {
 
-    private static final int LONGEST_BRIEF = 60;
+    private static final int MAX_SUMMARY_LENGTH = 60;
 
     private ValuePrinter() {}
 
     /** Prints the value on one line, such as {@code {a = 1, b = ["x"]}}. */
-    public static String line(Value value) {
+    public static String print(Value value) {
         return switch (value) {
-            case Text(String text) -> quoted(text);
+            case Text(String text) -> quote(text);
             case Value.Numeric number -> number.plain();
-            case Value.Bool(boolean truth) -> Boolean.toString(truth);
+            case Value.Bool(boolean bool) -> Boolean.toString(bool);
             case Value.Nothing _ -> "null";
-            case Items(var items) -> items.stream().map(ValuePrinter::line).collect(Collectors.joining(", ", "[", "]"));
+            case Items(var items) -> items.stream().map(ValuePrinter::print).collect(Collectors.joining(", ", "[", "]"));
             case Value.Unique(var members) ->
-                members.stream().map(ValuePrinter::quoted).collect(Collectors.joining(", ", "toset([", "])"));
+                members.stream().map(ValuePrinter::quote).collect(Collectors.joining(", ", "toset([", "])"));
             case Entries(var entries) ->
                 entries.entrySet().stream()
-                        .map(entry -> key(entry.getKey()) + " = " + line(entry.getValue()))
+                        .map(entry -> printKey(entry.getKey()) + " = " + print(entry.getValue()))
                         .collect(Collectors.joining(", ", "{", "}"));
             case Later _ -> "(known after apply)";
             case Secret _, Masked _ -> "(sensitive value)";
@@ -42,21 +42,21 @@ public final class ValuePrinter {
      * Prints the value for a diagnostic. A long string is truncated, and a large collection is reduced to its type and
      * size.
      */
-    public static String brief(Value value) {
-        if (value instanceof Text(String text) && text.length() > LONGEST_BRIEF) {
-            return quoted(text.substring(0, LONGEST_BRIEF)) + "...";
+    public static String summarize(Value value) {
+        if (value instanceof Text(String text) && text.length() > MAX_SUMMARY_LENGTH) {
+            return quote(text.substring(0, MAX_SUMMARY_LENGTH)) + "...";
         }
-        if (size(value, LONGEST_BRIEF) > LONGEST_BRIEF) {
-            return sized(value);
+        if (estimateSize(value, MAX_SUMMARY_LENGTH) > MAX_SUMMARY_LENGTH) {
+            return describeSize(value);
         }
-        String full = line(value);
-        return full.length() <= LONGEST_BRIEF + 2 || !(value instanceof Items || value instanceof Entries)
+        String full = print(value);
+        return full.length() <= MAX_SUMMARY_LENGTH + 2 || !(value instanceof Items || value instanceof Entries)
                 ? full
-                : sized(value);
+                : describeSize(value);
     }
 
     /** Returns the type of the value for messages, such as {@code a string} or {@code a list}. */
-    public static String kind(Value value) {
+    public static String describeType(Value value) {
         return switch (value) {
             case Text _ -> "a string";
             case Value.Numeric _ -> "a number";
@@ -71,24 +71,24 @@ public final class ValuePrinter {
     }
 
     /** Returns the string as a quoted and escaped HCL literal. */
-    public static String quoted(String text) {
+    public static String quote(String text) {
         StringBuilder quoted = new StringBuilder("\"");
         for (int index = 0; index < text.length(); index++) {
-            char letter = text.charAt(index);
-            boolean opens = index + 1 < text.length() && text.charAt(index + 1) == '{';
-            switch (letter) {
+            char c = text.charAt(index);
+            boolean precedesBrace = index + 1 < text.length() && text.charAt(index + 1) == '{';
+            switch (c) {
                 case '"' -> quoted.append("\\\"");
                 case '\\' -> quoted.append("\\\\");
                 case '\n' -> quoted.append("\\n");
                 case '\r' -> quoted.append("\\r");
                 case '\t' -> quoted.append("\\t");
-                case '$' -> quoted.append(opens ? "$$" : "$");
-                case '%' -> quoted.append(opens ? "%%" : "%");
+                case '$' -> quoted.append(precedesBrace ? "$$" : "$");
+                case '%' -> quoted.append(precedesBrace ? "%%" : "%");
                 default -> {
-                    if (Character.isISOControl(letter)) {
-                        quoted.append("\\u%04x".formatted((int) letter));
+                    if (Character.isISOControl(c)) {
+                        quoted.append("\\u%04x".formatted((int) c));
                     } else {
-                        quoted.append(letter);
+                        quoted.append(c);
                     }
                 }
             }
@@ -97,36 +97,36 @@ public final class ValuePrinter {
     }
 
     /** Prints an object key, quoting it only if necessary. */
-    public static String key(String key) {
-        return isName(key) && !key.equals("for") ? key : quoted(key);
+    public static String printKey(String key) {
+        return isIdentifier(key) && !key.equals("for") ? key : quote(key);
     }
 
     /** Returns whether the text is a valid HCL identifier. */
-    public static boolean isName(String text) {
+    public static boolean isIdentifier(String text) {
         for (int index = 0; index < text.length(); index++) {
-            char letter = text.charAt(index);
-            if (letter != '-' && !Character.isUnicodeIdentifierPart(letter)) {
+            char c = text.charAt(index);
+            if (c != '-' && !Character.isUnicodeIdentifierPart(c)) {
                 return false;
             }
         }
         return !text.isEmpty() && Character.isUnicodeIdentifierStart(text.charAt(0));
     }
 
-    private static String sized(Value value) {
+    private static String describeSize(Value value) {
         return switch (value) {
-            case Items(var items) -> "a list with " + counted(items.size(), "element");
-            case Value.Unique(var members) -> "a set with " + counted(members.size(), "element");
-            case Entries(var entries) -> "an object with " + counted(entries.size(), "attribute");
-            case Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Later _, Secret _, Masked _ -> line(value);
+            case Items(var items) -> "a list with " + pluralize(items.size(), "element");
+            case Value.Unique(var members) -> "a set with " + pluralize(members.size(), "element");
+            case Entries(var entries) -> "an object with " + pluralize(entries.size(), "attribute");
+            case Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Later _, Secret _, Masked _ -> print(value);
         };
     }
 
-    private static String counted(int count, String what) {
-        return count + " " + what + (count == 1 ? "" : "s");
+    private static String pluralize(int count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
     }
 
     /** Estimates the number of nested elements, stopping once it exceeds the limit so that huge values stay cheap. */
-    private static int size(Value value, int limit) {
+    private static int estimateSize(Value value, int limit) {
         int size = 1;
         Iterable<Value> parts = switch (value) {
             case Items(var items) -> items;
@@ -135,7 +135,7 @@ public final class ValuePrinter {
                 List.of();
         };
         for (Value part : parts) {
-            size += size(part, limit - size);
+            size += estimateSize(part, limit - size);
             if (size > limit) {
                 break;
             }

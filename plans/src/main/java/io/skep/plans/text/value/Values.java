@@ -24,8 +24,8 @@ public final class Values {
         return Numeric.of(number);
     }
 
-    public static Bool bool(boolean truth) {
-        return new Bool(truth);
+    public static Bool bool(boolean value) {
+        return new Bool(value);
     }
 
     /** Creates a list of strings. */
@@ -48,7 +48,7 @@ public final class Values {
         return switch (revealed(entries.get(key))) {
             case Text(String text) -> Optional.of(text);
             case Numeric number -> Optional.of(number.plain());
-            case Bool(boolean truth) -> Optional.of(Boolean.toString(truth));
+            case Bool(boolean value) -> Optional.of(Boolean.toString(value));
             case Value.Nothing _, Items _, Value.Unique _, Entries _, Value.Later _, Value.Secret _, Value.Masked _ ->
                 Optional.empty();
         };
@@ -63,7 +63,7 @@ public final class Values {
 
     /** Returns the boolean for a key, if present. */
     public static Optional<Boolean> boolOf(Entries entries, String key) {
-        return revealed(entries.get(key)) instanceof Bool(boolean truth) ? Optional.of(truth) : Optional.empty();
+        return revealed(entries.get(key)) instanceof Bool(boolean value) ? Optional.of(value) : Optional.empty();
     }
 
     /** Returns the map for a key, or an empty map if the key is absent. */

@@ -34,42 +34,42 @@ class HttpStateTest extends StateStoreContract {
         server.close();
     }
 
-    private static HttpBackend depot(StateServer server, String token) {
+    private static HttpBackend createBackend(StateServer server, String token) {
         return new HttpBackend(
                 server.settings(),
-                HttpSettings.headers(Map.of("SKEP_HTTP_TOKEN", token)),
+                HttpSettings.authHeaders(Map.of("SKEP_HTTP_TOKEN", token)),
                 JdkHttpTransport.forBackend(Duration.ofSeconds(20)));
     }
 
     @Override
-    protected Backend shelf() {
-        return new RemoteBackendAdapter(depot(server, "token"), new EagerPace());
+    protected Backend backend() {
+        return new RemoteBackendAdapter(createBackend(server, "token"), new EagerPace());
     }
 
     @Test
     void journals_each_entry_once_despite_lost_responses_errors_and_conflicts() {
         BackendStateStore store = store();
-        State state = store.begin("shop", "lineage");
-        Journal journal = store.open(state, "shop", "plan");
+        State state = store.create("shop", "lineage");
+        Journal journal = store.openJournal(state, "shop", "plan");
         for (int number = 0; number < 4; number++) {
-            server.fail(0, 500, 412, 503);
+            server.failNextWrites(0, 500, 412, 503);
             journal.append(List.of(new JournalEntry.Closed("round " + number)));
         }
 
-        assertThat(shelf().read("journal-1.jsonl").orElseThrow()).asString().hasLineCount(6);
+        assertThat(backend().read("journal-1.jsonl").orElseThrow()).asString().hasLineCount(6);
     }
 
     @Test
     void rejects_a_server_without_concurrency_control() throws Exception {
-        try (StateServer blind = new StateServer(false, false);
-                StateServer careless = new StateServer(true, false)) {
-            depot(careless, "token").add("state-0.json", new byte[0]);
-            careless.looksAtConditions = false;
+        try (StateServer withoutEtags = new StateServer(false, false);
+                StateServer ignoringConditions = new StateServer(true, false)) {
+            createBackend(ignoringConditions, "token").create("state-0.json", new byte[0]);
+            ignoringConditions.honorsConditions = false;
 
-            assertThatThrownBy(() -> depot(blind, "token").add("state-0.json", new byte[0]))
+            assertThatThrownBy(() -> createBackend(withoutEtags, "token").create("state-0.json", new byte[0]))
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("lock_address");
-            assertThatThrownBy(() -> depot(careless, "token").add("state-1.json", new byte[0]))
+            assertThatThrownBy(() -> createBackend(ignoringConditions, "token").create("state-1.json", new byte[0]))
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("If-Match");
         }
@@ -77,14 +77,14 @@ class HttpStateTest extends StateStoreContract {
 
     @Test
     void reports_a_foreign_document_a_newer_format_and_an_invalid_token() {
-        HttpBackend depot = depot(server, "token");
-        server.keep("{\"version\": 4, \"serial\": 1, \"resources\": []}");
-        assertThatThrownBy(() -> depot.names(""))
+        HttpBackend backend = createBackend(server, "token");
+        server.setDocument("{\"version\": 4, \"serial\": 1, \"resources\": []}");
+        assertThatThrownBy(() -> backend.list(""))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("not written by skep");
-        server.keep("{\"skep_format\": 2, \"kept\": {}}");
-        assertThatThrownBy(() -> depot.names("")).isInstanceOf(UserError.class).hasMessageContaining("newer skep");
-        assertThatThrownBy(() -> depot(server, "CANARY").names(""))
+        server.setDocument("{\"skep_format\": 2, \"kept\": {}}");
+        assertThatThrownBy(() -> backend.list("")).isInstanceOf(UserError.class).hasMessageContaining("newer skep");
+        assertThatThrownBy(() -> createBackend(server, "CANARY").list(""))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("SKEP_HTTP_TOKEN")
                 .hasMessageNotContaining("CANARY");

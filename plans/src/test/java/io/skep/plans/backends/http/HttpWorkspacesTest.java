@@ -20,30 +20,30 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HttpWorkspacesTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private BackendStateStore store(StateServer server, String workspace) {
         StateSettings settings = new StateSettings(
                 "shop",
                 workspace,
-                Optional.of(new StateSettings.Place(
+                Optional.of(new StateSettings.BackendConfig(
                         "http",
                         new TreeMap<>(
                                 Map.of("address", server.settings().address().toString())))),
                 StateSettings.Encryption.NONE);
-        return Backends.of(
+        return Backends.createStore(
                 settings,
-                folder,
+                directory,
                 new StateCodec(new ResourceTypes(List.of()), StateEncryption.NONE),
-                Backends.around(Map.of("SKEP_HTTP_TOKEN", "token"), folder, new EagerPace()));
+                Backends.baseConfig(Map.of("SKEP_HTTP_TOKEN", "token"), directory, new EagerPace()));
     }
 
     @Test
     void workspaces_with_one_address_do_not_share_a_state() throws IOException {
         try (StateServer server = new StateServer(true, false)) {
-            store(server, "default").begin("shop", "first");
+            store(server, "default").create("shop", "first");
             assertThat(store(server, "staging").load()).isEmpty();
-            store(server, "staging").begin("shop-staging", "second");
+            store(server, "staging").create("shop-staging", "second");
 
             assertThat(store(server, "default").load().orElseThrow().lineage()).isEqualTo("first");
             assertThat(store(server, "staging").load().orElseThrow().lineage()).isEqualTo("second");

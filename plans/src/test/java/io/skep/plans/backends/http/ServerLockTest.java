@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The lock of an HTTP server never expires, so skep must not leave it behind and must be able to release it. */
 class ServerLockTest {
 
-    private static Backend shelf(StateServer server) {
+    private static Backend backend(StateServer server) {
         return new RemoteBackendAdapter(
                 new HttpBackend(
                         server.settings(),
@@ -39,23 +39,23 @@ class ServerLockTest {
 
     private static BackendStateStore store(StateServer server) {
         return new BackendStateStore(
-                shelf(server), new StateCodec(new ResourceTypes(List.of())), new EagerPace(), 3, Duration.ofHours(1));
+                backend(server), new StateCodec(new ResourceTypes(List.of())), new EagerPace(), 3, Duration.ofHours(1));
     }
 
-    private static void hold(StateServer server, ProcessIdentity process) {
-        server.hold(new String(
-                LockInfo.bytes(new ServerLock("stale-id", "write", "ann", "", Optional.of(process))),
+    private static void lockAs(StateServer server, ProcessIdentity process) {
+        server.holdLock(new String(
+                LockInfo.toBytes(new ServerLock("stale-id", "write", "ann", "", Optional.of(process))),
                 StandardCharsets.UTF_8));
     }
 
     @ParameterizedTest
     @CsvSource({"1, 0, true", "3, 0, true", "0, 1, true", "1, 1, true", "1, 0, false", "0, 1, false"})
-    void failed_lock_requests_leave_no_lock(int unlocks, int lockAnswers, boolean described) throws IOException {
+    void failed_lock_requests_leave_no_lock(int failingUnlocks, int lostLockResponses, boolean describesLocks) throws IOException {
         try (StateServer server = new StateServer(false, true)) {
-            server.describesLocks = described;
-            server.failLocking(unlocks, lockAnswers);
+            server.describesLocks = describesLocks;
+            server.failLocking(failingUnlocks, lostLockResponses);
 
-            assertThat(shelf(server).keep("state-0.json", new byte[] {1})).isTrue();
+            assertThat(backend(server).create("state-0.json", new byte[] {1})).isTrue();
 
             assertThat(server.isLocked()).isFalse();
         }
@@ -65,13 +65,13 @@ class ServerLockTest {
     @ValueSource(booleans = {false, true})
     void the_lock_of_a_dead_process_is_released_by_the_next_write(boolean entityTags) throws IOException {
         try (StateServer server = new StateServer(entityTags, true)) {
-            shelf(server).keep("state-0.json", new byte[0]);
-            ProcessIdentity here = ProcessIdentity.now();
-            hold(
+            backend(server).create("state-0.json", new byte[0]);
+            ProcessIdentity current = ProcessIdentity.current();
+            lockAs(
                     server,
-                    new ProcessIdentity(here.machineName(), here.machine(), here.boot(), here.ids(), Integer.MAX_VALUE, 1));
+                    new ProcessIdentity(current.machineName(), current.machine(), current.boot(), current.ids(), Integer.MAX_VALUE, 1));
 
-            assertThat(shelf(server).keep("state-1.json", new byte[0])).isTrue();
+            assertThat(backend(server).create("state-1.json", new byte[0])).isTrue();
 
             assertThat(server.isLocked()).isFalse();
         }
@@ -79,16 +79,16 @@ class ServerLockTest {
 
     @ParameterizedTest
     @CsvSource({"true, stale-id", "false, unknown"})
-    void keeps_the_lock_of_another_machine_until_it_is_force_unlocked(boolean described, String id) throws Exception {
+    void keeps_the_lock_of_another_machine_until_it_is_force_unlocked(boolean describesLocks, String id) throws Exception {
         try (StateServer server = new StateServer(false, true)) {
-            server.describesLocks = described;
-            hold(server, new ProcessIdentity("runner", "another-machine", "boot", "ids", 7, 1));
+            server.describesLocks = describesLocks;
+            lockAs(server, new ProcessIdentity("runner", "another-machine", "boot", "ids", 7, 1));
             BackendStateStore store = store(server);
 
             assertThatThrownBy(() -> store.lock("apply", Duration.ZERO))
                     .isInstanceOf(StateLockedException.class)
                     .hasMessageContaining("skep force-unlock " + id);
-            store.leases().force(store.leases().serverLock().orElseThrow());
+            store.leases().forceUnlock(store.leases().serverLock().orElseThrow());
 
             store.lock("apply", Duration.ZERO).close();
         }
@@ -99,13 +99,13 @@ class ServerLockTest {
     void either_id_releases_both_locks_of_one_process(boolean byLease) throws Exception {
         try (StateServer server = new StateServer(false, true);
                 StateLock _ = store(server).lock("apply", Duration.ZERO)) {
-            hold(server, ProcessIdentity.now());
+            lockAs(server, ProcessIdentity.current());
             Leases leases = store(server).leases();
 
             if (byLease) {
-                leases.force(leases.holder().orElseThrow().record().id());
+                leases.forceUnlock(leases.holder().orElseThrow().record().id());
             } else {
-                leases.force(leases.serverLock().orElseThrow());
+                leases.forceUnlock(leases.serverLock().orElseThrow());
             }
 
             assertThat(leases.holder()).isEmpty();

@@ -18,47 +18,47 @@ import java.util.concurrent.Executors;
 
 /** A mock server for Terraform's HTTP backend protocol, with configurable entity tags, locking and faults. */
 final class StateServer implements AutoCloseable {
-    final boolean tags;
-    final boolean locks;
-    boolean looksAtConditions = true;
+    final boolean sendsEtags;
+    final boolean supportsLocking;
+    boolean honorsConditions = true;
 
     private final HttpServer server;
     private final Deque<Integer> failures = new ArrayDeque<>();
     private final Map<String, byte[]> documents = new TreeMap<>();
     private Optional<String> holder = Optional.empty();
-    private int written;
+    private int writeCount;
     private String holderInfo = "";
     private int failingUnlocks;
-    private int lostLockAnswers;
+    private int lostLockResponses;
     boolean describesLocks = true;
 
-    StateServer(boolean tags, boolean locks) throws IOException {
-        this.tags = tags;
-        this.locks = locks;
+    StateServer(boolean sendsEtags, boolean supportsLocking) throws IOException {
+        this.sendsEtags = sendsEtags;
+        this.supportsLocking = supportsLocking;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/shop", this::answer);
+        server.createContext("/shop", this::handle);
         server.start();
     }
 
     HttpSettings settings() {
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/shop");
-        return new HttpSettings(address, locks ? Optional.of(address) : Optional.empty(), "LOCK", "UNLOCK", "POST");
+        return new HttpSettings(address, supportsLocking ? Optional.of(address) : Optional.empty(), "LOCK", "UNLOCK", "POST");
     }
 
     /** Makes the next writes fail with these status codes. For 0, the write succeeds but its response is lost. */
-    synchronized void fail(int... codes) {
+    synchronized void failNextWrites(int... codes) {
         for (int code : codes) {
             failures.add(code);
         }
     }
 
-    synchronized void keep(String text) {
+    synchronized void setDocument(String text) {
         documents.put("/shop", text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Acquires the lock on behalf of another process. */
-    synchronized void hold(String info) {
+    synchronized void holdLock(String info) {
         holder = Optional.of(info.replaceFirst(".*\"ID\":\"([^\"]*)\".*", "$1"));
         holderInfo = info;
     }
@@ -68,9 +68,9 @@ final class StateServer implements AutoCloseable {
     }
 
     /** Makes the next unlock requests fail, and the next lock requests take effect but respond with an error. */
-    synchronized void failLocking(int unlocks, int lockAnswers) {
+    synchronized void failLocking(int unlocks, int lockResponses) {
         failingUnlocks = unlocks;
-        lostLockAnswers = lockAnswers;
+        lostLockResponses = lockResponses;
     }
 
     /** Returns the paths of the stored documents. */
@@ -83,7 +83,7 @@ final class StateServer implements AutoCloseable {
         server.stop(0);
     }
 
-    private synchronized void answer(HttpExchange exchange) throws IOException {
+    private synchronized void handle(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
         if (!"Bearer token".equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
             send(exchange, 401, new byte[0]);
@@ -108,8 +108,8 @@ final class StateServer implements AutoCloseable {
 
     private void get(HttpExchange exchange) throws IOException {
         Optional<byte[]> document = document(exchange);
-        if (tags) {
-            document.ifPresent(bytes -> exchange.getResponseHeaders().set("ETag", tag(bytes)));
+        if (sendsEtags) {
+            document.ifPresent(bytes -> exchange.getResponseHeaders().set("ETag", etag(bytes)));
         }
         send(exchange, document.isPresent() ? 200 : 404, document.orElse(new byte[0]));
     }
@@ -120,13 +120,13 @@ final class StateServer implements AutoCloseable {
 
     private void post(HttpExchange exchange, byte[] body) throws IOException {
         Optional<byte[]> document = document(exchange);
-        String match = exchange.getRequestHeaders().getFirst("If-Match");
+        String ifMatch = exchange.getRequestHeaders().getFirst("If-Match");
         boolean mustBeNew = "*".equals(exchange.getRequestHeaders().getFirst("If-None-Match"));
-        boolean stale = (match != null && !document.map(this::tag).equals(Optional.of(match)))
+        boolean stale = (ifMatch != null && !document.map(this::etag).equals(Optional.of(ifMatch)))
                 || (mustBeNew && document.isPresent());
         Optional<String> id =
                 Optional.ofNullable(exchange.getRequestURI().getQuery()).map(text -> text.replace("ID=", ""));
-        if (tags && looksAtConditions && stale) {
+        if (sendsEtags && honorsConditions && stale) {
             send(exchange, 412, new byte[0]);
         } else if (holder.isPresent() && !holder.equals(id)) {
             send(exchange, 423, new byte[0]);
@@ -134,7 +134,7 @@ final class StateServer implements AutoCloseable {
             Integer failure = failures.poll();
             if (failure == null || failure == 0) {
                 documents.put(exchange.getRequestURI().getPath(), body);
-                written++;
+                writeCount++;
             }
             if (failure != null && failure == 0) {
                 exchange.close();
@@ -148,13 +148,13 @@ final class StateServer implements AutoCloseable {
         if (holder.isPresent()) {
             send(exchange, 423, (describesLocks ? holderInfo : "locked").getBytes(StandardCharsets.UTF_8));
         } else {
-            hold(info);
-            send(exchange, lostLockAnswers-- > 0 ? 502 : 200, new byte[0]);
+            holdLock(info);
+            send(exchange, lostLockResponses-- > 0 ? 502 : 200, new byte[0]);
         }
     }
 
-    private String tag(byte[] bytes) {
-        return "\"" + written + "-" + Sha256.hex(bytes) + "\"";
+    private String etag(byte[] bytes) {
+        return "\"" + writeCount + "-" + Sha256.hex(bytes) + "\"";
     }
 
     private static void send(HttpExchange exchange, int status, byte[] body) throws IOException {

@@ -13,7 +13,7 @@ import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.LockHolder;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.soak.Child;
+import io.skep.plans.soak.ChildJvm;
 import io.skep.plans.soak.Soak;
 import io.skep.plans.soak.Tally;
 import io.skep.plans.text.value.Value.Entries;
@@ -36,10 +36,10 @@ class FrozenHolderTest {
     private static final Duration LEASE = Duration.ofMillis(100);
 
     @TempDir
-    Path folder;
+    Path directory;
 
-    private static LocalStateStore store(Path folder) {
-        return new LocalStateStore(folder.resolve(".skep"), new ResourceTypes(List.of()), Pace.real(), LEASE);
+    private static LocalStateStore store(Path directory) {
+        return new LocalStateStore(directory.resolve(".skep"), new ResourceTypes(List.of()), Pace.real(), LEASE);
     }
 
     private static JournalEntry entry(String kind, long serial, int number) {
@@ -52,17 +52,17 @@ class FrozenHolderTest {
         private Writer() {}
 
         public static void main(String[] arguments) throws Exception {
-            Path folder = Path.of(arguments[0]);
-            boolean losesItsGate = Boolean.parseBoolean(arguments[1]);
-            Tally tally = new Tally(folder.resolve("tally"));
-            LocalStateStore store = store(folder);
+            Path directory = Path.of(arguments[0]);
+            boolean losesProcessLock = Boolean.parseBoolean(arguments[1]);
+            Tally tally = new Tally(directory.resolve("tally"));
+            LocalStateStore store = store(directory);
             while (System.in.read() >= 0) {
                 try (StateLock _ = store.lock("apply", Duration.ZERO)) {
-                    if (losesItsGate) {
-                        loseTheGate(folder);
+                    if (losesProcessLock) {
+                        loseProcessLock(directory);
                     }
                     write(store, tally);
-                } catch (StateLockedException refused) {
+                } catch (StateLockedException e) {
                     System.out.println("refused");
                 }
             }
@@ -72,17 +72,17 @@ class FrozenHolderTest {
          * Loses the operating system's lock, as happens when the process closes the same file elsewhere, or on some
          * network file systems.
          */
-        private static void loseTheGate(Path folder) throws Exception {
-            for (java.io.File gate :
-                    folder.resolve(".skep/state").toFile().listFiles((_, name) -> name.startsWith("gate-"))) {
-                new FileOutputStream(gate, true).close();
+        private static void loseProcessLock(Path directory) throws Exception {
+            for (java.io.File lockFile :
+                    directory.resolve(".skep/state").toFile().listFiles((_, name) -> name.startsWith("gate-"))) {
+                new FileOutputStream(lockFile, true).close();
             }
         }
 
         private static void write(LocalStateStore store, Tally tally) {
             for (int apply = 0; true; apply++) {
                 State state = store.load().orElseThrow();
-                Journal journal = store.open(state, "shop", "plan");
+                Journal journal = store.openJournal(state, "shop", "plan");
                 if (apply == 0) {
                     System.out.println("writing");
                 }
@@ -98,7 +98,7 @@ class FrozenHolderTest {
     @Test
     void a_suspended_holder_cannot_write_after_a_force_unlock() throws Exception {
         int rounds = Soak.size(12, 300);
-        freeze(rounds, false);
+        suspendAndTakeOver(rounds, false);
         Soak.report(rounds + " holders suspended past their lease, force-unlocked and resumed: 0 stale writes accepted");
     }
 
@@ -106,62 +106,62 @@ class FrozenHolderTest {
     void a_suspended_holder_that_lost_its_process_lock_cannot_write_after_a_takeover()
             throws Exception {
         int rounds = Soak.size(12, 300);
-        freeze(rounds, true);
+        suspendAndTakeOver(rounds, true);
         Soak.report(rounds + " holders suspended past their lease, taken over and resumed: 0 stale writes accepted");
     }
 
-    private void freeze(int rounds, boolean losesItsGate) throws Exception {
+    private void suspendAndTakeOver(int rounds, boolean losesProcessLock) throws Exception {
         Random random = new Random(Soak.seed());
-        LocalStateStore store = store(folder);
-        store.begin("shop", "lineage");
-        Tally tally = new Tally(folder.resolve("tally"));
-        try (Child child = Child.of(Writer.class, folder.toString(), Boolean.toString(losesItsGate))) {
+        LocalStateStore store = store(directory);
+        store.create("shop", "lineage");
+        Tally tally = new Tally(directory.resolve("tally"));
+        try (ChildJvm child = ChildJvm.start(Writer.class, directory.toString(), Boolean.toString(losesProcessLock))) {
             for (int round = 0; round < rounds; round++) {
-                child.tell("");
-                assertThat(child.line()).isEqualTo("writing");
+                child.writeLine("");
+                assertThat(child.readLine()).isEqualTo("writing");
                 Thread.sleep(random.nextInt(100));
                 child.signal("STOP");
                 Thread.sleep(LEASE.multipliedBy(2));
-                if (!losesItsGate) {
-                    breakTheLock(store);
+                if (!losesProcessLock) {
+                    forceUnlock(store);
                 }
-                State taken;
+                State state;
                 try (StateLock _ = store.lock("apply", Duration.ZERO)) {
-                    taken = store.load().orElseThrow();
-                    mustHoldWhatWasDurable(taken, tally);
-                    Journal journal = store.open(taken, "shop", "plan");
+                    state = store.load().orElseThrow();
+                    assertContainsDurableEntries(state, tally);
+                    Journal journal = store.openJournal(state, "shop", "plan");
                     journal.append(List.of(entry("new", journal.serial(), 0)));
                     child.signal("CONT");
-                    assertThat(child.line()).isEqualTo("refused");
+                    assertThat(child.readLine()).isEqualTo("refused");
                     journal.append(List.of(entry("new", journal.serial(), 1)));
-                    taken = taken.with(recorded(journal.serial(), 0)).with(recorded(journal.serial(), 1));
-                    journal.close(new State("lineage", journal.serial(), "shop", taken.resources(), taken.outputs()));
+                    state = state.with(resourceState(journal.serial(), 0)).with(resourceState(journal.serial(), 1));
+                    journal.close(new State("lineage", journal.serial(), "shop", state.resources(), state.outputs()));
                 }
                 State after = store.load().orElseThrow();
-                assertThat(after.resources()).as("round %d", round).isEqualTo(taken.resources());
+                assertThat(after.resources()).as("round %d", round).isEqualTo(state.resources());
             }
         }
     }
 
-    private static ResourceState recorded(long serial, int number) {
-        return ((JournalEntry.Settled) entry("new", serial, number)).recorded();
+    private static ResourceState resourceState(long serial, int number) {
+        return ((JournalEntry.Settled) entry("new", serial, number)).resourceState();
     }
 
-    private static void mustHoldWhatWasDurable(State state, Tally tally) {
+    private static void assertContainsDurableEntries(State state, Tally tally) {
         for (int number = 1; number <= tally.second(); number++) {
             Address address = Address.of("old", "s" + tally.first() + "-n" + number);
-            assertThat(state.recorded(address)).as("%s", address).isPresent();
+            assertThat(state.resource(address)).as("%s", address).isPresent();
         }
     }
 
-    private void breakTheLock(LocalStateStore store) {
-        LockHolder holding = store.leases().holder().orElseThrow();
+    private void forceUnlock(LocalStateStore store) {
+        LockHolder holder = store.leases().holder().orElseThrow();
         assertThatThrownBy(() -> store.lock("apply", Duration.ZERO))
                 .as("a live process keeps its lock, however long it is suspended")
                 .isInstanceOf(StateLockedException.class)
-                .hasMessageContaining("skep force-unlock " + holding.record().id());
-        assertThat(store.leases().health(holding)).isEqualTo(LockHolder.Health.SILENT);
-        store.leases().force(holding.record().id());
+                .hasMessageContaining("skep force-unlock " + holder.record().id());
+        assertThat(store.leases().health(holder)).isEqualTo(LockHolder.Health.SILENT);
+        store.leases().forceUnlock(holder.record().id());
         assertThat(store.leases().holder()).isEmpty();
     }
 }

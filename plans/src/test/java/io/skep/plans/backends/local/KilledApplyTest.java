@@ -3,15 +3,15 @@ package io.skep.plans.backends.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.apply.Pace;
-import io.skep.plans.core.apply.Asked;
-import io.skep.plans.core.apply.Bench;
+import io.skep.plans.core.apply.CoreFixture;
+import io.skep.plans.core.apply.FakeTopologyBuilder;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.core.store.StateCodec;
-import io.skep.plans.soak.Child;
+import io.skep.plans.soak.ChildJvm;
 import io.skep.plans.soak.Soak;
 import io.skep.plans.soak.Tally;
 import java.nio.file.Files;
@@ -27,28 +27,28 @@ import org.junit.jupiter.api.io.TempDir;
 /** Kills real processes at random moments while they apply in a loop, and checks the state. */
 @Tag("soak")
 class KilledApplyTest {
-    private static final int LONGEST_LIFE_MILLIS = 250;
+    private static final int MAX_LIFETIME_MILLIS = 250;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     /** Applies one topology after another and counts the entries that the store reported as durable. */
-    static final class Applies {
-        private Applies() {}
+    static final class ApplyLoop {
+        private ApplyLoop() {}
 
         public static void main(String[] arguments) {
-            Path folder = Path.of(arguments[0]);
-            Tally tally = new Tally(folder.resolve("tally"));
-            Bench bench = new Bench(folder);
-            bench.around = _ -> new Counted(new LocalStateStore(folder.resolve(".skep"), Bench.TYPES, Pace.real()), tally);
+            Path directory = Path.of(arguments[0]);
+            Tally tally = new Tally(directory.resolve("tally"));
+            CoreFixture bench = new CoreFixture(directory);
+            bench.storeDecorator = _ -> new CountingStore(new LocalStateStore(directory.resolve(".skep"), CoreFixture.TYPES, Pace.real()), tally);
             for (int round = 0; true; round++) {
-                Asked asked = new Asked();
+                FakeTopologyBuilder desired = new FakeTopologyBuilder();
                 for (int host = 0; host < 5; host++) {
-                    asked.thing("host.h[\"" + host + "\"]", "size", "s" + round);
-                    asked.thing("service.s" + (host + round) % 7, "color", "c" + round)
-                            .needing("host.h[\"" + host + "\"]");
+                    desired.resource("host.h[\"" + host + "\"]", "size", "s" + round);
+                    desired.resource("service.s" + (host + round) % 7, "color", "c" + round)
+                            .dependsOn("host.h[\"" + host + "\"]");
                 }
-                bench.apply(asked);
+                bench.apply(desired);
                 if (round == 0) {
                     System.out.println("warm");
                 }
@@ -57,20 +57,20 @@ class KilledApplyTest {
     }
 
     /** A store that sets the tally to the serial and the number of durable entries after each successful write. */
-    private record Counted(StateStore store, Tally tally) implements StateStore {
+    private record CountingStore(StateStore store, Tally tally) implements StateStore {
         @Override
         public Optional<State> load() {
             return store.load();
         }
 
         @Override
-        public State begin(String topology, String lineage) {
-            return store.begin(topology, lineage);
+        public State create(String topology, String lineage) {
+            return store.create(topology, lineage);
         }
 
         @Override
-        public Journal open(State state, String topology, String plan) {
-            Journal journal = store.open(state, topology, plan);
+        public Journal openJournal(State state, String topology, String plan) {
+            Journal journal = store.openJournal(state, topology, plan);
             tally.set(journal.serial(), 1);
             return new Journal() {
                 private int entries = 1;
@@ -81,9 +81,9 @@ class KilledApplyTest {
                 }
 
                 @Override
-                public synchronized void append(List<JournalEntry> more) {
-                    journal.append(more);
-                    entries += more.size();
+                public synchronized void append(List<JournalEntry> newEntries) {
+                    journal.append(newEntries);
+                    entries += newEntries.size();
                     tally.set(serial(), entries);
                 }
 
@@ -100,8 +100,8 @@ class KilledApplyTest {
         }
 
         @Override
-        public StateLock lock(String operation, Duration patience) throws InterruptedException {
-            return store.lock(operation, patience);
+        public StateLock lock(String operation, Duration timeout) throws InterruptedException {
+            return store.lock(operation, timeout);
         }
     }
 
@@ -109,34 +109,34 @@ class KilledApplyTest {
     void killing_an_apply_never_corrupts_the_state_or_loses_an_entry() throws Exception {
         int kills = Soak.size(12, 200);
         Random random = new Random(Soak.seed());
-        Tally tally = new Tally(folder.resolve("tally"));
-        LocalStateStore store = new LocalStateStore(folder.resolve(".skep"), Bench.TYPES, Pace.real());
-        long torn = 0;
+        Tally tally = new Tally(directory.resolve("tally"));
+        LocalStateStore store = new LocalStateStore(directory.resolve(".skep"), CoreFixture.TYPES, Pace.real());
+        long truncatedLines = 0;
         long before = -1;
         String lineage = "";
         for (int kill = 0; kill < kills; kill++) {
-            try (Child child = Child.of(Applies.class, folder.toString())) {
-                assertThat(child.line()).isEqualTo("warm");
-                Thread.sleep(random.nextInt(LONGEST_LIFE_MILLIS));
+            try (ChildJvm child = ChildJvm.start(ApplyLoop.class, directory.toString())) {
+                assertThat(child.readLine()).isEqualTo("warm");
+                Thread.sleep(random.nextInt(MAX_LIFETIME_MILLIS));
                 child.signal("KILL");
-                child.ended();
+                child.awaitExit();
             }
             State state = store.load().orElseThrow();
-            torn += store.remarks().size();
+            truncatedLines += store.warnings().size();
             assertThat(state.serial()).as("kill %d", kill).isGreaterThan(before).isGreaterThanOrEqualTo(tally.first());
             assertThat(lineage).isIn("", state.lineage());
-            byte[] journal = Files.readAllBytes(folder.resolve(".skep/state/journal-" + tally.first() + ".jsonl"));
-            long kept = new StateCodec(Bench.TYPES)
+            byte[] journal = Files.readAllBytes(directory.resolve(".skep/state/journal-" + tally.first() + ".jsonl"));
+            long storedEntries = new StateCodec(CoreFixture.TYPES)
                     .journal("")
                     .read(journal, "it")
                     .lines()
                     .size();
-            assertThat(kept)
+            assertThat(storedEntries)
                     .as("kill %d: entries that were reported as durable", kill)
                     .isGreaterThanOrEqualTo(tally.second());
             lineage = state.lineage();
             before = state.serial();
         }
-        Soak.report(kills + " applies killed: 0 corrupt states, 0 lost entries, " + torn + " truncated last lines, serial " + before);
+        Soak.report(kills + " applies killed: 0 corrupt states, 0 lost entries, " + truncatedLines + " truncated last lines, serial " + before);
     }
 }

@@ -15,40 +15,40 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LocalBackendTest extends BackendContract {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Override
-    protected Backend shelf() {
-        return new LocalBackend(folder.resolve("state"));
+    protected Backend backend() {
+        return new LocalBackend(directory.resolve("state"));
     }
 
     @Test
     void a_process_lock_is_exclusive() {
-        try (Backend.Gate _ = shelf().pass("gate-0").orElseThrow()) {
-            assertThat(shelf().pass("gate-0")).isEmpty();
-            assertThat(shelf().pass("gate-1")).hasValueSatisfying(Backend.Gate::close);
+        try (Backend.ProcessLock _ = backend().tryProcessLock("gate-0").orElseThrow()) {
+            assertThat(backend().tryProcessLock("gate-0")).isEmpty();
+            assertThat(backend().tryProcessLock("gate-1")).hasValueSatisfying(Backend.ProcessLock::close);
         }
     }
 
     @Test
     void an_unreadable_file_is_an_error_rather_than_absent() throws Exception {
-        Files.createDirectories(folder.resolve("state/state-1.json"));
+        Files.createDirectories(directory.resolve("state/state-1.json"));
 
-        assertThatThrownBy(() -> shelf().read("state-1.json"))
+        assertThatThrownBy(() -> backend().read("state-1.json"))
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining("state-1.json");
     }
 
     @Test
     void hides_temporary_files_and_deletes_stale_ones() throws Exception {
-        shelf().keep("state-1.json", new byte[0]);
-        Path left = Files.writeString(folder.resolve("state/.state-2.json.4711-1.new"), "{");
-        Path longAgo = Files.writeString(folder.resolve("state/.state-2.json.4712-1.new"), "{");
-        Files.setLastModifiedTime(longAgo, FileTime.from(Instant.EPOCH));
+        backend().create("state-1.json", new byte[0]);
+        Path recent = Files.writeString(directory.resolve("state/.state-2.json.4711-1.new"), "{");
+        Path stale = Files.writeString(directory.resolve("state/.state-2.json.4712-1.new"), "{");
+        Files.setLastModifiedTime(stale, FileTime.from(Instant.EPOCH));
 
-        assertThat(shelf().names()).containsExactly("state-1.json");
-        shelf().keep("state-2.json", new byte[0]);
-        assertThat(left).exists();
-        assertThat(longAgo).doesNotExist();
+        assertThat(backend().names()).containsExactly("state-1.json");
+        backend().create("state-2.json", new byte[0]);
+        assertThat(recent).exists();
+        assertThat(stale).doesNotExist();
     }
 }

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LocalLockTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private LocalStateStore store() {
-        return new LocalStateStore(folder, new ResourceTypes(List.of()), new FakePace());
+        return new LocalStateStore(directory, new ResourceTypes(List.of()), new FakePace());
     }
 
     /** A process that acquires the lock, prints "held", and holds the lock until its input ends. */
@@ -50,8 +50,8 @@ class LocalLockTest {
                     .hasMessageContaining("Waited 3s")
                     .hasMessageContaining("-lock-timeout");
         }
-        try (StateLock again = store().lock("plan", Duration.ZERO)) {
-            assertThat(again).isNotNull();
+        try (StateLock lock = store().lock("plan", Duration.ZERO)) {
+            assertThat(lock).isNotNull();
         }
         assertThat(store().leases().holder()).isEmpty();
     }
@@ -63,12 +63,12 @@ class LocalLockTest {
                         "-cp",
                         System.getProperty("java.class.path"),
                         Holder.class.getName(),
-                        folder.toString())
+                        directory.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        try (BufferedReader said =
+        try (BufferedReader output =
                 new BufferedReader(new InputStreamReader(holder.getInputStream(), StandardCharsets.UTF_8))) {
-            assertThat(said.readLine()).isEqualTo("held");
+            assertThat(output.readLine()).isEqualTo("held");
             assertThatThrownBy(() -> store().lock("apply", Duration.ZERO))
                     .isInstanceOf(StateLockedException.class)
                     .hasMessageContaining("process " + holder.pid());
@@ -76,10 +76,10 @@ class LocalLockTest {
             holder.destroyForcibly().waitFor();
         }
         assertThat(store().leases().holder().orElseThrow().record().pid()).isEqualTo(holder.pid());
-        try (StateLock mine = store().lock("apply", Duration.ZERO)) {
+        try (StateLock lock = store().lock("apply", Duration.ZERO)) {
             assertThat(store().leases().holder().orElseThrow().record().pid())
                     .isEqualTo(ProcessHandle.current().pid());
-            assertThat(mine).isNotNull();
+            assertThat(lock).isNotNull();
         }
     }
 }

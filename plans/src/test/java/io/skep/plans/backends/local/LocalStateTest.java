@@ -7,10 +7,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LocalStateTest extends StateStoreContract {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Override
-    protected Backend shelf() {
-        return new LocalBackend(folder.resolve("state"));
+    protected Backend backend() {
+        return new LocalBackend(directory.resolve("state"));
     }
 }

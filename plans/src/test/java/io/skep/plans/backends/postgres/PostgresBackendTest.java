@@ -3,7 +3,7 @@ package io.skep.plans.backends.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.backends.remote.CuttingProxy;
+import io.skep.plans.backends.remote.FaultInjectingProxy;
 import io.skep.plans.backends.remote.RemoteBackendContract;
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.failure.UserError;
@@ -21,7 +21,7 @@ class PostgresBackendTest extends RemoteBackendContract {
             Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD);
 
     private static PostgresServer server;
-    private static int states;
+    private static int stateCount;
 
     private String state = "";
 
@@ -36,8 +36,8 @@ class PostgresBackendTest extends RemoteBackendContract {
     }
 
     @BeforeEach
-    void another() {
-        state = "shop " + states++;
+    void useNewState() {
+        state = "shop " + stateCount++;
     }
 
     private PostgresSettings settings(int port) {
@@ -45,58 +45,58 @@ class PostgresBackendTest extends RemoteBackendContract {
     }
 
     @Override
-    protected PostgresBackend depot() {
+    protected PostgresBackend newClient() {
         return new PostgresBackend(settings(server.port()), ENVIRONMENT);
     }
 
     @Test
     void states_in_one_schema_are_isolated() throws Exception {
-        depot().add("state-1.json", new byte[] {1});
+        newClient().create("state-1.json", new byte[] {1});
         PostgresSettings other = new PostgresSettings(settings(server.port()).url(), "skep", state + " other");
 
-        assertThat(new PostgresBackend(other, ENVIRONMENT).names("")).isEmpty();
+        assertThat(new PostgresBackend(other, ENVIRONMENT).list("")).isEmpty();
     }
 
     @Test
     void a_process_lock_is_held_until_it_is_closed_or_its_connection_ends() throws Exception {
-        try (CuttingProxy proxy = new CuttingProxy(server.port())) {
-            PostgresBackend distant = new PostgresBackend(settings(proxy.port()), ENVIRONMENT);
-            Backend.Gate gate = distant.pass("gate-0").orElseThrow();
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(server.port())) {
+            PostgresBackend proxied = new PostgresBackend(settings(proxy.port()), ENVIRONMENT);
+            Backend.ProcessLock processLock = proxied.tryProcessLock("gate-0").orElseThrow();
 
-            assertThat(depot().pass("gate-0")).isEmpty();
-            assertThat(depot().pass("gate-1")).isPresent();
-            gate.close();
-            assertThat(depot().pass("gate-0")).isPresent().get().satisfies(Backend.Gate::close);
+            assertThat(newClient().tryProcessLock("gate-0")).isEmpty();
+            assertThat(newClient().tryProcessLock("gate-1")).isPresent();
+            processLock.close();
+            assertThat(newClient().tryProcessLock("gate-0")).isPresent().get().satisfies(Backend.ProcessLock::close);
 
-            assertThat(distant.pass("gate-0")).isPresent();
-            proxy.cutAll();
-            boolean open = false;
-            for (int tries = 0; tries < 100 && !open; tries++) {
-                open = depot().pass("gate-0").isPresent();
+            assertThat(proxied.tryProcessLock("gate-0")).isPresent();
+            proxy.closeConnections();
+            boolean acquired = false;
+            for (int tries = 0; tries < 100 && !acquired; tries++) {
+                acquired = newClient().tryProcessLock("gate-0").isPresent();
                 Thread.sleep(50);
             }
-            assertThat(open).isTrue();
+            assertThat(acquired).isTrue();
         }
     }
 
     @Test
     void reconnects_after_a_lost_response() throws Exception {
-        try (CuttingProxy proxy = new CuttingProxy(server.port())) {
-            PostgresBackend distant = new PostgresBackend(settings(proxy.port()), ENVIRONMENT);
-            distant.add("state-0.json", new byte[0]);
-            proxy.loseAnswer();
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(server.port())) {
+            PostgresBackend proxied = new PostgresBackend(settings(proxy.port()), ENVIRONMENT);
+            proxied.create("state-0.json", new byte[0]);
+            proxy.dropNextResponse();
 
-            assertThatThrownBy(() -> distant.add("state-1.json", new byte[0])).isInstanceOf(IOException.class);
-            assertThat(distant.names("")).contains("state-0.json");
+            assertThatThrownBy(() -> proxied.create("state-1.json", new byte[0])).isInstanceOf(IOException.class);
+            assertThat(proxied.list("")).contains("state-0.json");
         }
     }
 
     @Test
     void reports_a_wrong_password_without_printing_it() {
-        PostgresBackend wrong =
+        PostgresBackend wrongPassword =
                 new PostgresBackend(settings(server.port()), Map.of("PGUSER", "bee", "PGPASSWORD", "CANARY"));
 
-        assertThatThrownBy(() -> wrong.names(""))
+        assertThatThrownBy(() -> wrongPassword.list(""))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("PGPASSWORD")
                 .hasMessageNotContaining("CANARY");
@@ -104,10 +104,10 @@ class PostgresBackendTest extends RemoteBackendContract {
 
     @Test
     void reports_a_missing_database() {
-        PostgresSettings nowhere =
+        PostgresSettings missingDatabase =
                 new PostgresSettings("postgresql://127.0.0.1:" + server.port() + "/nowhere", "skep", state);
 
-        assertThatThrownBy(() -> new PostgresBackend(nowhere, ENVIRONMENT).names(""))
+        assertThatThrownBy(() -> new PostgresBackend(missingDatabase, ENVIRONMENT).list(""))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("nowhere");
     }

@@ -1,6 +1,6 @@
 package io.skep.plans.backends.postgres;
 
-import io.skep.plans.backends.remote.Program;
+import io.skep.plans.backends.remote.TestProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,33 +13,33 @@ import java.util.stream.Stream;
 final class PostgresServer {
     static final String PASSWORD = "correct horse battery";
 
-    private final Path folder;
+    private final Path directory;
     private final Process process;
     private final int port;
 
-    private PostgresServer(Path folder, Process process, int port) {
-        this.folder = folder;
+    private PostgresServer(Path directory, Process process, int port) {
+        this.directory = directory;
         this.process = process;
         this.port = port;
     }
 
     static PostgresServer start() throws IOException, InterruptedException {
-        Path programs = programs();
-        Path folder = Path.of(Program.output(asServer("mktemp", "-d")).strip());
-        Path password = folder.resolve("password");
-        Program.output(asServer("sh", "-c", "echo '" + PASSWORD + "' >" + password));
-        Path data = folder.resolve("data");
-        Program.output(asServer(
-                programs.resolve("initdb").toString(),
+        Path binDirectory = findBinDirectory();
+        Path directory = Path.of(TestProcesses.run(asServerUser("mktemp", "-d")).strip());
+        Path password = directory.resolve("password");
+        TestProcesses.run(asServerUser("sh", "-c", "echo '" + PASSWORD + "' >" + password));
+        Path data = directory.resolve("data");
+        TestProcesses.run(asServerUser(
+                binDirectory.resolve("initdb").toString(),
                 "--no-sync",
                 "--auth=scram-sha-256",
                 "--username=bee",
                 "--pwfile=" + password,
                 "-D",
                 data.toString()));
-        int port = Program.freePort();
-        List<String> words = asServer(
-                programs.resolve("postgres").toString(),
+        int port = TestProcesses.freePort();
+        List<String> args = asServerUser(
+                binDirectory.resolve("postgres").toString(),
                 "-D",
                 data.toString(),
                 "-p",
@@ -47,15 +47,15 @@ final class PostgresServer {
                 "-c",
                 "listen_addresses=127.0.0.1",
                 "-c",
-                "unix_socket_directories=" + folder,
+                "unix_socket_directories=" + directory,
                 "-c",
                 "fsync=off");
-        Process process = new ProcessBuilder(words)
+        Process process = new ProcessBuilder(args)
                 .redirectErrorStream(true)
                 .redirectOutput(Files.createTempFile("postgres", ".log").toFile())
                 .start();
-        Program.awaitListening(port, process);
-        return new PostgresServer(folder, process, port);
+        TestProcesses.awaitListening(port, process);
+        return new PostgresServer(directory, process, port);
     }
 
     int port() {
@@ -65,36 +65,36 @@ final class PostgresServer {
     void stop() throws InterruptedException, IOException {
         // The process may be a wrapper such as runuser, so signal its descendants to stop the server itself.
         process.descendants().forEach(ProcessHandle::destroy);
-        Program.end(process);
-        Program.output(asServer("rm", "-rf", folder.toString()));
+        TestProcesses.stop(process);
+        TestProcesses.run(asServerUser("rm", "-rf", directory.toString()));
     }
 
     /**
      * Returns a command that runs as the postgres user if the tests run as root, which the server refuses to run as.
      */
-    private static List<String> asServer(String... words) {
-        List<String> all = new ArrayList<>();
+    private static List<String> asServerUser(String... args) {
+        List<String> command = new ArrayList<>();
         if (System.getProperty("user.name").equals("root")) {
-            all.addAll(List.of("runuser", "-u", "postgres", "--"));
+            command.addAll(List.of("runuser", "-u", "postgres", "--"));
         }
-        all.addAll(List.of(words));
-        return all;
+        command.addAll(List.of(args));
+        return command;
     }
 
-    private static Path programs() throws IOException {
-        Path all = Path.of("/usr/lib/postgresql");
-        if (Files.isDirectory(all)) {
-            try (Stream<Path> versions = Files.list(all)) {
+    private static Path findBinDirectory() throws IOException {
+        Path installRoot = Path.of("/usr/lib/postgresql");
+        if (Files.isDirectory(installRoot)) {
+            try (Stream<Path> versions = Files.list(installRoot)) {
                 return versions.map(version -> version.resolve("bin"))
                         .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
                         .max(Comparator.comparing(Path::toString))
-                        .orElseThrow(PostgresServer::missing);
+                        .orElseThrow(PostgresServer::notInstalledError);
             }
         }
-        throw missing();
+        throw notInstalledError();
     }
 
-    private static IllegalStateException missing() {
+    private static IllegalStateException notInstalledError() {
         return new IllegalStateException(
                 "This test needs a PostgreSQL server. Run `apt-get install -y postgresql`.");
     }

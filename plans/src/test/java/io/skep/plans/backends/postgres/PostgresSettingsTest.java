@@ -18,25 +18,25 @@ class PostgresSettingsTest {
         for (String scheme : new String[] {"postgres", "postgresql", "jdbc:postgresql"}) {
             PostgresSettings settings = new PostgresSettings(scheme + "://db:5432/skep", "skep", "shop");
             assertThat(settings.url()).isEqualTo("jdbc:postgresql://db:5432/skep");
-            assertThat(settings.place()).isEqualTo("postgresql://db:5432/skep (shop)");
+            assertThat(settings.location()).isEqualTo("postgresql://db:5432/skep (shop)");
         }
     }
 
     @Test
     void workspaces_with_one_key_do_not_share_a_state() {
-        assertThat(place("default", Map.of("key", "hive"))).endsWith("(hive)");
-        assertThat(place("staging", Map.of("key", "hive"))).endsWith("(hive-staging)");
-        assertThat(place("default", Map.of())).endsWith("(shop)");
-        assertThat(place("staging", Map.of())).endsWith("(shop-staging)");
+        assertThat(location("default", Map.of("key", "hive"))).endsWith("(hive)");
+        assertThat(location("staging", Map.of("key", "hive"))).endsWith("(hive-staging)");
+        assertThat(location("default", Map.of())).endsWith("(shop)");
+        assertThat(location("staging", Map.of())).endsWith("(shop-staging)");
     }
 
-    private static String place(String workspace, Map<String, String> key) {
-        TreeMap<String, String> words = new TreeMap<>(key);
-        words.put("url", "postgresql://db/skep");
+    private static String location(String workspace, Map<String, String> key) {
+        TreeMap<String, String> attributes = new TreeMap<>(key);
+        attributes.put("url", "postgresql://db/skep");
         String topology = workspace.equals("default") ? "shop" : "shop-" + workspace;
         return new PostgresBackendType()
-                .depot(new BackendType.Asked(words, topology, workspace, Map.of(), Path.of(""), new EagerPace()))
-                .place();
+                .createBackend(new BackendType.BackendConfig(attributes, topology, workspace, Map.of(), Path.of(""), new EagerPace()))
+                .location();
     }
 
     @Test
@@ -63,9 +63,9 @@ class PostgresSettingsTest {
 
     @Test
     void reads_credentials_from_the_environment() {
-        assertThat(PostgresSettings.properties(Map.of("PGUSER", "bee", "PGPASSWORD", "secret")))
+        assertThat(PostgresSettings.connectionProperties(Map.of("PGUSER", "bee", "PGPASSWORD", "secret")))
                 .containsEntry("user", "bee")
                 .containsEntry("password", "secret");
-        assertThat(PostgresSettings.properties(Map.of())).doesNotContainKeys("user", "password");
+        assertThat(PostgresSettings.connectionProperties(Map.of())).doesNotContainKeys("user", "password");
     }
 }

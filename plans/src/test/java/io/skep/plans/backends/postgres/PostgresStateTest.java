@@ -3,8 +3,8 @@ package io.skep.plans.backends.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.backends.remote.CuttingProxy;
 import io.skep.plans.backends.remote.EagerPace;
+import io.skep.plans.backends.remote.FaultInjectingProxy;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.Journal;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 @Tag("lab")
 class PostgresStateTest extends StateStoreContract {
     private static PostgresServer server;
-    private static int states;
+    private static int stateCount;
 
     private String state = "";
 
@@ -44,16 +44,16 @@ class PostgresStateTest extends StateStoreContract {
     }
 
     @BeforeEach
-    void another() {
-        state = "shop " + states++;
+    void useNewState() {
+        state = "shop " + stateCount++;
     }
 
     @Override
-    protected Backend shelf() {
-        return shelf(server.port());
+    protected Backend backend() {
+        return backend(server.port());
     }
 
-    private Backend shelf(int port) {
+    private Backend backend(int port) {
         PostgresSettings settings = new PostgresSettings("postgresql://127.0.0.1:" + port + "/postgres", "skep", state);
         Map<String, String> environment = Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD);
         return new RemoteBackendAdapter(new PostgresBackend(settings, environment), new EagerPace());
@@ -61,30 +61,30 @@ class PostgresStateTest extends StateStoreContract {
 
     @Test
     void lost_responses_and_refused_connections_do_not_affect_the_journal() throws Exception {
-        try (CuttingProxy proxy = new CuttingProxy(server.port())) {
-            BackendStateStore distant =
-                    new BackendStateStore(shelf(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
-            State begun = distant.begin("shop", "lineage");
-            Journal journal = distant.open(begun, "shop", "plan");
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(server.port())) {
+            BackendStateStore proxied =
+                    new BackendStateStore(backend(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
+            State initial = proxied.create("shop", "lineage");
+            Journal journal = proxied.openJournal(initial, "shop", "plan");
             for (int number = 0; number < 6; number++) {
-                proxy.loseAnswer();
-                proxy.refuse(number % 3);
+                proxy.dropNextResponse();
+                proxy.refuseConnections(number % 3);
                 journal.append(List.of(new JournalEntry.Closed("round " + number)));
             }
 
-            assertThat(proxy.lost()).isEqualTo(6);
-            assertThat(shelf().read("journal-1.jsonl").orElseThrow()).asString().hasLineCount(7);
+            assertThat(proxy.droppedResponses()).isEqualTo(6);
+            assertThat(backend().read("journal-1.jsonl").orElseThrow()).asString().hasLineCount(7);
         }
     }
 
     @Test
     void a_suspended_holder_keeps_the_lock_until_its_connection_ends() throws Exception {
-        try (CuttingProxy proxy = new CuttingProxy(server.port())) {
-            BackendStateStore frozen = new BackendStateStore(shelf(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
-            try (StateLock _ = frozen.lock("apply", Duration.ZERO)) {
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(server.port())) {
+            BackendStateStore suspended = new BackendStateStore(backend(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
+            try (StateLock _ = suspended.lock("apply", Duration.ZERO)) {
                 pace.pause(LEASE.plusSeconds(1));
                 assertThatThrownBy(() -> store().lock("apply", Duration.ZERO)).isInstanceOf(StateLockedException.class);
-                proxy.cutAll();
+                proxy.closeConnections();
                 store().lock("apply", Duration.ofMinutes(5)).close();
             }
         }
@@ -95,18 +95,18 @@ class PostgresStateTest extends StateStoreContract {
         PostgresSettings settings =
                 new PostgresSettings("postgresql://127.0.0.1:" + server.port() + "/postgres", "prepared", state);
         PostgresSession admin = new PostgresSession(
-                settings, PostgresSettings.properties(Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD)));
-        admin.done(connection -> {
+                settings, PostgresSettings.connectionProperties(Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD)));
+        admin.execute(connection -> {
             try (Statement statement = connection.createStatement()) {
                 return statement.execute(
                         "CREATE USER deploy PASSWORD 'fixture'; CREATE SCHEMA prepared AUTHORIZATION deploy");
             }
         });
         admin.close();
-        PostgresBackend depot = new PostgresBackend(settings, Map.of("PGUSER", "deploy", "PGPASSWORD", "fixture"));
+        PostgresBackend backend = new PostgresBackend(settings, Map.of("PGUSER", "deploy", "PGPASSWORD", "fixture"));
 
-        assertThat(depot.add("state-0.json", new byte[0])).isTrue();
-        depot.clear();
-        assertThat(depot.names("")).isEmpty();
+        assertThat(backend.create("state-0.json", new byte[0])).isTrue();
+        backend.clear();
+        assertThat(backend.list("")).isEmpty();
     }
 }

@@ -1,6 +1,6 @@
 package io.skep.plans.backends.s3;
 
-import io.skep.plans.backends.remote.Program;
+import io.skep.plans.backends.remote.TestProcesses;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -10,28 +10,28 @@ import java.util.Optional;
 record MotoServer(Process process, int port) {
 
     static MotoServer start() throws IOException, InterruptedException {
-        int port = Program.freePort();
+        int port = TestProcesses.freePort();
         Process process = new ProcessBuilder(System.getProperty("skep.home") + "/bin/moto.sh", Integer.toString(port))
                 .redirectErrorStream(true)
                 .redirectOutput(Files.createTempFile("moto", ".log").toFile())
                 .start();
         try {
-            Program.awaitListening(port, process);
-        } catch (IllegalStateException failed) {
+            TestProcesses.awaitListening(port, process);
+        } catch (IllegalStateException e) {
             throw new IllegalStateException(
-                    "Moto did not start. To see why and how to install it, run: bin/moto.sh " + port, failed);
+                    "Moto did not start. To see why and how to install it, run: bin/moto.sh " + port, e);
         }
         return new MotoServer(process, port);
     }
 
-    S3Settings settings(String bucket, int throughPort) {
-        URI address = URI.create("http://127.0.0.1:" + throughPort);
+    S3Settings settings(String bucket, int endpointPort) {
+        URI address = URI.create("http://127.0.0.1:" + endpointPort);
         return new S3Settings(bucket, "shop", "eu-west-1", Optional.of(address));
     }
 
     void stop() throws InterruptedException {
 
         process.descendants().forEach(ProcessHandle::destroy);
-        Program.end(process);
+        TestProcesses.stop(process);
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("lab")
 class MotoStateTest extends StateStoreContract {
     private static MotoServer server;
-    private static int buckets;
+    private static int bucketCount;
 
     private String bucket = "";
 
@@ -31,21 +31,21 @@ class MotoStateTest extends StateStoreContract {
     }
 
     @BeforeEach
-    void another() throws IOException {
-        bucket = "states-" + buckets++;
-        MotoTest.make(server, bucket);
+    void createBucket() throws IOException {
+        bucket = "states-" + bucketCount++;
+        MotoTest.createBucket(server, bucket);
     }
 
     @Override
-    protected Backend shelf() {
-        EagerPace eager = new EagerPace();
+    protected Backend backend() {
+        EagerPace eagerPace = new EagerPace();
         S3Credentials credentials = new S3Credentials("id", "secret", Optional.empty());
         return new RemoteBackendAdapter(
                 new S3Backend(
                         server.settings(bucket, server.port()),
                         credentials,
                         JdkHttpTransport.forBackend(Duration.ofSeconds(20)),
-                        eager),
-                eager);
+                        eagerPace),
+                eagerPace);
     }
 }

@@ -3,8 +3,8 @@ package io.skep.plans.backends.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.backends.remote.CuttingProxy;
 import io.skep.plans.backends.remote.EagerPace;
+import io.skep.plans.backends.remote.FaultInjectingProxy;
 import io.skep.plans.backends.remote.RemoteBackendContract;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.HttpTransport;
@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Test;
 @Tag("lab")
 class MotoTest extends RemoteBackendContract {
     private static final S3Credentials CREDENTIALS = new S3Credentials("id", "secret", Optional.empty());
-    private static final HttpTransport WEB = JdkHttpTransport.forBackend(Duration.ofSeconds(20));
+    private static final HttpTransport TRANSPORT = JdkHttpTransport.forBackend(Duration.ofSeconds(20));
 
     private static MotoServer server;
-    private static int buckets;
+    private static int bucketCount;
 
     private String bucket = "";
 
@@ -41,46 +41,46 @@ class MotoTest extends RemoteBackendContract {
     }
 
     @BeforeEach
-    void another() throws IOException {
-        bucket = "hives-" + buckets++;
-        make(server, bucket);
+    void createFreshBucket() throws IOException {
+        bucket = "hives-" + bucketCount++;
+        createBucket(server, bucket);
     }
 
-    static void make(MotoServer server, String bucket) throws IOException {
+    static void createBucket(MotoServer server, String bucket) throws IOException {
         URI address = URI.create("http://127.0.0.1:" + server.port() + "/" + bucket);
         byte[] region = ("<CreateBucketConfiguration><LocationConstraint>eu-west-1</LocationConstraint>"
                         + "</CreateBucketConfiguration>")
                 .getBytes(java.nio.charset.StandardCharsets.UTF_8);
         String authorization = "AWS4-HMAC-SHA256 Credential=id/20260101/eu-west-1/s3/aws4_request";
-        assertThat(WEB.send("PUT", address, Map.of("authorization", authorization), region)
+        assertThat(TRANSPORT.send("PUT", address, Map.of("authorization", authorization), region)
                         .statusCode())
                 .isEqualTo(200);
     }
 
     @Override
-    protected S3Backend depot() {
-        return new S3Backend(server.settings(bucket, server.port()), CREDENTIALS, WEB, new EagerPace());
+    protected S3Backend newClient() {
+        return new S3Backend(server.settings(bucket, server.port()), CREDENTIALS, TRANSPORT, new EagerPace());
     }
 
     @Test
     void an_entry_exists_after_its_response_was_lost() throws Exception {
-        try (CuttingProxy proxy = new CuttingProxy(server.port())) {
-            S3Backend distant = new S3Backend(server.settings(bucket, proxy.port()), CREDENTIALS, WEB, new EagerPace());
-            distant.add("state-0.json", new byte[0]);
-            proxy.loseAnswer();
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(server.port())) {
+            S3Backend proxied = new S3Backend(server.settings(bucket, proxy.port()), CREDENTIALS, TRANSPORT, new EagerPace());
+            proxied.create("state-0.json", new byte[0]);
+            proxy.dropNextResponse();
 
-            assertThatThrownBy(() -> distant.add("state-1.json", new byte[] {1}))
+            assertThatThrownBy(() -> proxied.create("state-1.json", new byte[] {1}))
                     .isInstanceOf(IOException.class);
-            assertThat(distant.add("state-1.json", new byte[] {1})).isFalse();
-            assertThat(distant.read("state-1.json")).hasValue(new byte[] {1});
+            assertThat(proxied.create("state-1.json", new byte[] {1})).isFalse();
+            assertThat(proxied.read("state-1.json")).hasValue(new byte[] {1});
         }
     }
 
     @Test
     void reports_a_missing_bucket() {
-        S3Backend nowhere = new S3Backend(server.settings("nowhere", server.port()), CREDENTIALS, WEB, new EagerPace());
+        S3Backend backend = new S3Backend(server.settings("nowhere", server.port()), CREDENTIALS, TRANSPORT, new EagerPace());
 
-        assertThatThrownBy(() -> nowhere.names(""))
+        assertThatThrownBy(() -> backend.list(""))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("nowhere");
     }

@@ -15,7 +15,7 @@ class S3CredentialsTest {
     @TempDir
     Path home;
 
-    private void file() throws Exception {
+    private void writeCredentialsFile() throws Exception {
         Files.createDirectories(home.resolve(".aws"));
         Files.writeString(home.resolve(".aws/credentials"), """
                 # mine
@@ -32,18 +32,18 @@ class S3CredentialsTest {
 
     @Test
     void prefers_the_environment_to_the_file() throws Exception {
-        file();
+        writeCredentialsFile();
         Map<String, String> environment = Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "CANARY");
 
-        S3Credentials found = S3Credentials.find(environment, home);
+        S3Credentials credentials = S3Credentials.find(environment, home);
 
-        assertThat(found).isEqualTo(new S3Credentials("id", "CANARY", Optional.empty()));
-        assertThat(found.toString()).contains("id").doesNotContain("CANARY");
+        assertThat(credentials).isEqualTo(new S3Credentials("id", "CANARY", Optional.empty()));
+        assertThat(credentials.toString()).contains("id").doesNotContain("CANARY");
     }
 
     @Test
     void reads_a_profile_from_the_file() throws Exception {
-        file();
+        writeCredentialsFile();
 
         assertThat(S3Credentials.find(Map.of(), home))
                 .isEqualTo(new S3Credentials("one", "first=secret", Optional.empty()));
@@ -56,7 +56,7 @@ class S3CredentialsTest {
         assertThatThrownBy(() -> S3Credentials.find(Map.of(), home))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("AWS_ACCESS_KEY_ID");
-        file();
+        writeCredentialsFile();
         assertThatThrownBy(() -> S3Credentials.find(Map.of("AWS_PROFILE", "nobody"), home))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("~/.aws/credentials");

@@ -14,17 +14,17 @@ class SignatureV4Test {
     private static final Instant NOW = Instant.parse("2013-05-24T00:00:00Z");
     private static final String HOST = "examplebucket.s3.amazonaws.com";
 
-    private final SignatureV4 signature = new SignatureV4(
+    private final SignatureV4 signer = new SignatureV4(
             new S3Credentials("AKIAIOSFODNN7EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY", Optional.empty()),
             "us-east-1");
 
     private String authorization(
             String method, String path, Map<String, String> query, Map<String, String> headers, String body) {
-        TreeMap<String, String> all = new TreeMap<>(headers);
-        all.put("host", HOST);
+        TreeMap<String, String> allHeaders = new TreeMap<>(headers);
+        allHeaders.put("host", HOST);
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        return signature
-                .headers(method, SignatureV4.path(path), new TreeMap<>(query), all, bytes, NOW)
+        return signer
+                .sign(method, SignatureV4.canonicalPath(path), new TreeMap<>(query), allHeaders, bytes, NOW)
                 .getOrDefault("authorization", "");
     }
 
@@ -55,10 +55,10 @@ class SignatureV4Test {
 
     @Test
     void sends_and_signs_a_session_token() {
-        SignatureV4 temporary = new SignatureV4(new S3Credentials("id", "secret", Optional.of("token")), "eu-west-1");
+        SignatureV4 sessionSigner = new SignatureV4(new S3Credentials("id", "secret", Optional.of("token")), "eu-west-1");
 
         Map<String, String> headers =
-                temporary.headers("GET", "/", new TreeMap<>(), Map.of("host", HOST), new byte[0], NOW);
+                sessionSigner.sign("GET", "/", new TreeMap<>(), Map.of("host", HOST), new byte[0], NOW);
 
         assertThat(headers).containsEntry("x-amz-security-token", "token").doesNotContainKey("host");
         assertThat(headers.get("authorization")).contains("x-amz-date;x-amz-security-token,");
@@ -66,6 +66,6 @@ class SignatureV4Test {
 
     @Test
     void encodes_special_characters_in_a_path() {
-        assertThat(SignatureV4.path("/a b*c~d+e/\u00e9")).isEqualTo("/a%20b%2Ac~d%2Be/%C3%A9");
+        assertThat(SignatureV4.canonicalPath("/a b*c~d+e/\u00e9")).isEqualTo("/a%20b%2Ac~d%2Be/%C3%A9");
     }
 }

@@ -28,19 +28,19 @@ import java.util.concurrent.Executors;
 final class StrictBucket implements AutoCloseable {
     static final S3Credentials CREDENTIALS = new S3Credentials("id", "secret", Optional.of("session"));
 
-    private static final int PAGE = 3;
-    private static final Duration SKEW = Duration.ofMinutes(15);
+    private static final int PAGE_SIZE = 3;
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
 
     private final HttpServer server;
     private final TreeMap<String, byte[]> objects = new TreeMap<>();
     private final Deque<Fault> faults = new ArrayDeque<>();
-    private final List<String> asked = new ArrayList<>();
-    private boolean keepsConditions = true;
+    private final List<String> requests = new ArrayList<>();
+    private boolean honorsConditions = true;
 
     /** A fault that affects one write request. */
     enum Fault {
         /** The write takes effect, but the connection closes without a response. */
-        ANSWER_LOST,
+        RESPONSE_LOST,
         /** The server responds with 503 and writes nothing. */
         SLOW_DOWN,
         /** The server responds with 409 although the object does not exist, as when two concurrent writes both fail. */
@@ -50,7 +50,7 @@ final class StrictBucket implements AutoCloseable {
     StrictBucket() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/", this::answer);
+        server.createContext("/", this::handle);
         server.start();
     }
 
@@ -59,16 +59,16 @@ final class StrictBucket implements AutoCloseable {
         return new S3Settings("hives", "shop one", "eu-west-1", Optional.of(address));
     }
 
-    synchronized void fail(Fault fault) {
+    synchronized void injectFault(Fault fault) {
         faults.add(fault);
     }
 
     synchronized void ignoreConditions() {
-        keepsConditions = false;
+        honorsConditions = false;
     }
 
-    synchronized List<String> asked() {
-        return List.copyOf(asked);
+    synchronized List<String> requests() {
+        return List.copyOf(requests);
     }
 
     synchronized Map<String, byte[]> objects() {
@@ -80,12 +80,12 @@ final class StrictBucket implements AutoCloseable {
         server.stop(0);
     }
 
-    private synchronized void answer(HttpExchange exchange) throws IOException {
+    private synchronized void handle(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
         String path = exchange.getRequestURI().getRawPath();
-        SortedMap<String, String> query = query(exchange.getRequestURI().getRawQuery());
-        asked.add(exchange.getRequestMethod() + " " + path);
-        if (!signed(exchange, path, query, body)) {
+        SortedMap<String, String> query = parseQuery(exchange.getRequestURI().getRawQuery());
+        requests.add(exchange.getRequestMethod() + " " + path);
+        if (!hasValidSignature(exchange, path, query, body)) {
             send(exchange, 403, "<Error><Code>SignatureDoesNotMatch</Code></Error>");
         } else if (!path.startsWith("/hives/")) {
             send(exchange, 404, "<Error><Code>NoSuchBucket</Code></Error>");
@@ -107,7 +107,7 @@ final class StrictBucket implements AutoCloseable {
     private void get(HttpExchange exchange, String key, SortedMap<String, String> query) throws IOException {
         byte[] content = objects.get(key);
         if (key.isEmpty()) {
-            send(exchange, 200, page(query));
+            send(exchange, 200, listPage(query));
         } else if (content == null) {
             send(exchange, 404, "<Error><Code>NoSuchKey</Code></Error>");
         } else {
@@ -117,16 +117,16 @@ final class StrictBucket implements AutoCloseable {
 
     private void put(HttpExchange exchange, String key, byte[] body) throws IOException {
         Fault fault = faults.poll();
-        boolean absent = "*".equals(exchange.getRequestHeaders().getFirst("If-None-Match"));
+        boolean mustBeAbsent = "*".equals(exchange.getRequestHeaders().getFirst("If-None-Match"));
         if (fault == Fault.SLOW_DOWN) {
             send(exchange, 503, "<Error><Code>SlowDown</Code></Error>");
         } else if (fault == Fault.CONFLICT) {
             send(exchange, 409, "<Error><Code>ConditionalRequestConflict</Code></Error>");
-        } else if (absent && keepsConditions && objects.containsKey(key)) {
+        } else if (mustBeAbsent && honorsConditions && objects.containsKey(key)) {
             send(exchange, 412, "<Error><Code>PreconditionFailed</Code></Error>");
         } else {
             objects.put(key, body);
-            if (fault == Fault.ANSWER_LOST) {
+            if (fault == Fault.RESPONSE_LOST) {
                 exchange.close();
             } else {
                 send(exchange, 200, "");
@@ -134,7 +134,7 @@ final class StrictBucket implements AutoCloseable {
         }
     }
 
-    private String page(SortedMap<String, String> query) {
+    private String listPage(SortedMap<String, String> query) {
         String prefix = query.getOrDefault("prefix", "");
         String after = query.getOrDefault("continuation-token", "");
         List<String> keys = objects.tailMap(after, false).keySet().stream()
@@ -142,17 +142,17 @@ final class StrictBucket implements AutoCloseable {
                 .toList();
         StringBuilder xml = new StringBuilder("<?xml version=\"1.0\"?><ListBucketResult>");
         keys.stream()
-                .limit(PAGE)
+                .limit(PAGE_SIZE)
                 .forEach(key -> xml.append("<Contents><Key>")
                         .append(key.replace("&", "&amp;"))
                         .append("</Key></Contents>"));
-        if (keys.size() > PAGE) {
-            xml.append("<NextContinuationToken>").append(keys.get(PAGE - 1)).append("</NextContinuationToken>");
+        if (keys.size() > PAGE_SIZE) {
+            xml.append("<NextContinuationToken>").append(keys.get(PAGE_SIZE - 1)).append("</NextContinuationToken>");
         }
         return xml.append("</ListBucketResult>").toString();
     }
 
-    private static boolean signed(HttpExchange exchange, String path, SortedMap<String, String> query, byte[] body) {
+    private static boolean hasValidSignature(HttpExchange exchange, String path, SortedMap<String, String> query, byte[] body) {
         TreeMap<String, String> headers = new TreeMap<>();
         String authorization = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
                 .orElse("");
@@ -167,25 +167,25 @@ final class StrictBucket implements AutoCloseable {
         if (!time.matches("\\d{8}T\\d{6}Z") || !Sha256.hex(body).equals(headers.remove("x-amz-content-sha256"))) {
             return false;
         }
-        Instant at = Instant.parse(time.replaceFirst("(....)(..)(..T..)(..)(..Z)", "$1-$2-$3:$4:$5"));
+        Instant signedAt = Instant.parse(time.replaceFirst("(....)(..)(..T..)(..)(..Z)", "$1-$2-$3:$4:$5"));
         headers.remove("x-amz-date");
         headers.remove("x-amz-security-token");
-        String right = new SignatureV4(CREDENTIALS, "eu-west-1")
-                .headers(exchange.getRequestMethod(), path, query, headers, body, at)
+        String expected = new SignatureV4(CREDENTIALS, "eu-west-1")
+                .sign(exchange.getRequestMethod(), path, query, headers, body, signedAt)
                 .get("authorization");
         return headers.containsKey("host")
-                && Duration.between(at, Instant.now()).abs().compareTo(SKEW) < 0
-                && authorization.equals(right);
+                && Duration.between(signedAt, Instant.now()).abs().compareTo(MAX_CLOCK_SKEW) < 0
+                && authorization.equals(expected);
     }
 
-    private static SortedMap<String, String> query(String raw) {
+    private static SortedMap<String, String> parseQuery(String raw) {
         TreeMap<String, String> query = new TreeMap<>();
-        for (String each : Optional.ofNullable(raw).orElse("").split("&", -1)) {
-            int equals = each.indexOf('=');
-            if (equals > 0) {
+        for (String parameter : Optional.ofNullable(raw).orElse("").split("&", -1)) {
+            int separator = parameter.indexOf('=');
+            if (separator > 0) {
                 query.put(
-                        URLDecoder.decode(each.substring(0, equals), StandardCharsets.UTF_8),
-                        URLDecoder.decode(each.substring(equals + 1), StandardCharsets.UTF_8));
+                        URLDecoder.decode(parameter.substring(0, separator), StandardCharsets.UTF_8),
+                        URLDecoder.decode(parameter.substring(separator + 1), StandardCharsets.UTF_8));
             }
         }
         return query;

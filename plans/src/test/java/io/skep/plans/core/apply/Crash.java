@@ -16,42 +16,42 @@ import java.util.Optional;
 final class Crash extends Error {
     private static final long serialVersionUID = 1L;
 
-    static StateStore at(int moment, StateStore store) {
-        return new DyingStore(store, new Moments(moment));
+    static StateStore at(int crashPoint, StateStore store) {
+        return new CrashingStore(store, new Countdown(crashPoint));
     }
 
-    private static final class Moments {
-        private int left;
+    private static final class Countdown {
+        private int remaining;
 
-        Moments(int left) {
-            this.left = left;
+        Countdown(int remaining) {
+            this.remaining = remaining;
         }
 
-        synchronized void pass() {
-            left--;
-            if (left < 0) {
+        synchronized void tick() {
+            remaining--;
+            if (remaining < 0) {
                 throw new Crash();
             }
         }
     }
 
-    private record DyingStore(StateStore store, Moments moments) implements StateStore {
+    private record CrashingStore(StateStore store, Countdown countdown) implements StateStore {
         @Override
         public Optional<State> load() {
             return store.load();
         }
 
         @Override
-        public State begin(String topology, String lineage) {
-            return store.begin(topology, lineage);
+        public State create(String topology, String lineage) {
+            return store.create(topology, lineage);
         }
 
         @Override
-        public Journal open(State state, String topology, String plan) {
-            moments.pass();
-            Journal journal = store.open(state, topology, plan);
-            moments.pass();
-            return new DyingJournal(journal, moments);
+        public Journal openJournal(State state, String topology, String plan) {
+            countdown.tick();
+            Journal journal = store.openJournal(state, topology, plan);
+            countdown.tick();
+            return new CrashingJournal(journal, countdown);
         }
 
         @Override
@@ -60,12 +60,12 @@ final class Crash extends Error {
         }
 
         @Override
-        public StateLock lock(String operation, Duration patience) throws InterruptedException {
-            return store.lock(operation, patience);
+        public StateLock lock(String operation, Duration timeout) throws InterruptedException {
+            return store.lock(operation, timeout);
         }
     }
 
-    private record DyingJournal(Journal journal, Moments moments) implements Journal {
+    private record CrashingJournal(Journal journal, Countdown countdown) implements Journal {
         @Override
         public long serial() {
             return journal.serial();
@@ -73,16 +73,16 @@ final class Crash extends Error {
 
         @Override
         public void append(List<JournalEntry> entries) {
-            moments.pass();
+            countdown.tick();
             journal.append(entries);
-            moments.pass();
+            countdown.tick();
         }
 
         @Override
         public void close(State state) {
-            moments.pass();
+            countdown.tick();
             journal.close(state);
-            moments.pass();
+            countdown.tick();
         }
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
-import io.skep.plans.fake.FakeFleet.Thing;
+import io.skep.plans.fake.FakeFleet.FakeObject;
 import io.skep.plans.fake.FakeValueResolver;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
@@ -29,169 +29,169 @@ import org.junit.jupiter.params.provider.ValueSource;
  * orphaned, and the following plan is empty.
  */
 class CrashTest {
-    private static final Asked SMALL = new Asked()
-            .thing("host.h", "size", "small")
-            .thing("net.n", "color", "red")
+    private static final FakeTopologyBuilder SMALL = new FakeTopologyBuilder()
+            .resource("host.h", "size", "small")
+            .resource("net.n", "color", "red")
             .with("labels", Values.textEntries(Map.of("a", "1", "b", "2")))
-            .needing("host.h")
-            .thing("service.s")
+            .dependsOn("host.h")
+            .resource("service.s")
             .with("from", FakeValueResolver.output("host.h", "id"))
             .with("password", new FakeValueResolver(Map.of("canary", "CANARY-4711")).secret("canary"))
-            .needing("net.n", "host.h");
-    private static final Asked CHANGED = new Asked()
-            .thing("host.h", "size", "small")
-            .thing("net.n", "color", "blue")
+            .dependsOn("net.n", "host.h");
+    private static final FakeTopologyBuilder CHANGED = new FakeTopologyBuilder()
+            .resource("host.h", "size", "small")
+            .resource("net.n", "color", "blue")
             .with("labels", Values.textEntries(Map.of("b", "3")))
-            .needing("host.h")
-            .thing("service.s", "color", "blue")
-            .needing("net.n", "host.h");
-    private static final Asked REPLACED = new Asked()
-            .thing("host.h", "size", "large")
-            .thing("net.n", "color", "red")
-            .needing("host.h")
-            .thing("service.s")
+            .dependsOn("host.h")
+            .resource("service.s", "color", "blue")
+            .dependsOn("net.n", "host.h");
+    private static final FakeTopologyBuilder REPLACED = new FakeTopologyBuilder()
+            .resource("host.h", "size", "large")
+            .resource("net.n", "color", "red")
+            .dependsOn("host.h")
+            .resource("service.s")
             .with("from", FakeValueResolver.output("host.h", "id"))
-            .needing("net.n", "host.h");
+            .dependsOn("net.n", "host.h");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void converges_after_a_crash_at_any_point_of_a_create() throws Exception {
-        killedAtEveryMoment(new Asked(), SMALL);
+        crashAtEveryPoint(new FakeTopologyBuilder(), SMALL);
     }
 
     @Test
     void converges_after_a_crash_at_any_point_of_an_update() throws Exception {
-        killedAtEveryMoment(SMALL, CHANGED);
+        crashAtEveryPoint(SMALL, CHANGED);
     }
 
     @Test
     void converges_after_a_crash_at_any_point_of_a_replacement() throws Exception {
-        killedAtEveryMoment(SMALL, REPLACED);
+        crashAtEveryPoint(SMALL, REPLACED);
     }
 
     @Test
     void converges_after_a_crash_at_any_point_of_a_destroy() throws Exception {
-        killedAtEveryMoment(SMALL, new Asked());
+        crashAtEveryPoint(SMALL, new FakeTopologyBuilder());
     }
 
     @Test
     void destroys_partially_created_resources_that_were_removed_from_the_topology() throws Exception {
-        int moment = 0;
-        boolean died = true;
-        while (died) {
-            Bench bench = new Bench(fresh("unwanted", moment));
-            died = killed(bench, SMALL, moment++);
-            bench.apply(new Asked());
-            assertThat(bench.fleet.things()).isEmpty();
-            assertThat(bench.state().resources()).isEmpty();
+        int crashPoint = 0;
+        boolean crashed = true;
+        while (crashed) {
+            CoreFixture fixture = new CoreFixture(newDirectory("unwanted", crashPoint));
+            crashed = applyWithCrash(fixture, SMALL, crashPoint++);
+            fixture.apply(new FakeTopologyBuilder());
+            assertThat(fixture.fleet.objects()).isEmpty();
+            assertThat(fixture.state().resources()).isEmpty();
         }
-        assertThat(moment).isGreaterThan(10);
+        assertThat(crashPoint).isGreaterThan(10);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
     void random_topologies_survive_random_kills(long seed) throws Exception {
         Random random = new Random(seed);
-        Bench bench = new Bench(fresh("random", seed));
-        bench.parallelism = 1 + random.nextInt(6);
+        CoreFixture fixture = new CoreFixture(newDirectory("random", seed));
+        fixture.parallelism = 1 + random.nextInt(6);
         for (int round = 0; round < 6; round++) {
-            Asked asked = randomTopology(random);
+            FakeTopologyBuilder desired = randomTopology(random);
             for (int kills = random.nextInt(4); kills > 0; kills--) {
-                killed(bench, asked, random.nextInt(40));
+                applyWithCrash(fixture, desired, random.nextInt(40));
             }
             if (random.nextInt(3) > 0) {
-                converges(bench, asked, "seed " + seed + ", round " + round);
+                assertConverges(fixture, desired, "seed " + seed + ", round " + round);
             }
         }
-        converges(bench, new Asked(), "seed " + seed + ", at the end");
+        assertConverges(fixture, new FakeTopologyBuilder(), "seed " + seed + ", at the end");
     }
 
-    private void killedAtEveryMoment(Asked before, Asked after) throws Exception {
-        int moment = 0;
-        boolean died = true;
-        while (died) {
-            Bench bench = new Bench(fresh("every", moment));
-            bench.apply(before);
-            long serial = bench.state().serial();
-            died = killed(bench, after, moment);
-            assertThat(bench.state().serial()).isGreaterThanOrEqualTo(serial);
-            converges(bench, after, "killed at crash point " + moment);
-            moment++;
+    private void crashAtEveryPoint(FakeTopologyBuilder before, FakeTopologyBuilder after) throws Exception {
+        int crashPoint = 0;
+        boolean crashed = true;
+        while (crashed) {
+            CoreFixture fixture = new CoreFixture(newDirectory("every", crashPoint));
+            fixture.apply(before);
+            long serial = fixture.state().serial();
+            crashed = applyWithCrash(fixture, after, crashPoint);
+            assertThat(fixture.state().serial()).isGreaterThanOrEqualTo(serial);
+            assertConverges(fixture, after, "killed at crash point " + crashPoint);
+            crashPoint++;
         }
-        assertThat(moment).isGreaterThan(12);
+        assertThat(crashPoint).isGreaterThan(12);
     }
 
     /** Applies with a crash at the given point, and returns whether the point was reached. */
-    private static boolean killed(Bench bench, Asked asked, int moment) {
-        Plan plan = bench.plan(asked);
-        bench.around = store -> Crash.at(moment, store);
+    private static boolean applyWithCrash(CoreFixture fixture, FakeTopologyBuilder desired, int crashPoint) {
+        Plan plan = fixture.plan(desired);
+        fixture.storeDecorator = store -> Crash.at(crashPoint, store);
         try {
-            Throwable end = catchThrowable(() -> bench.apply(plan));
-            assertThat(end == null || end instanceof Crash).as("%s", end).isTrue();
-            return end != null;
+            Throwable thrown = catchThrowable(() -> fixture.apply(plan));
+            assertThat(thrown == null || thrown instanceof Crash).as("%s", thrown).isTrue();
+            return thrown != null;
         } finally {
-            bench.around = store -> store;
+            fixture.storeDecorator = store -> store;
         }
     }
 
-    private static void converges(Bench bench, Asked asked, String when) {
-        assertThat(bench.apply(bench.plan(asked)).complete()).as(when).isTrue();
-        Plan next = bench.plan(asked);
-        assertThat(Bench.signs(next)).as(when).isEmpty();
-        assertThat(next.drift()).as(when).isEmpty();
-        SortedSet<String> wanted = asked.topology().resources().keySet().stream()
+    private static void assertConverges(CoreFixture fixture, FakeTopologyBuilder desired, String description) {
+        assertThat(fixture.apply(fixture.plan(desired)).isComplete()).as(description).isTrue();
+        Plan next = fixture.plan(desired);
+        assertThat(CoreFixture.changeSummaries(next)).as(description).isEmpty();
+        assertThat(next.drift()).as(description).isEmpty();
+        SortedSet<String> expected = desired.topology().resources().keySet().stream()
                 .map(Address::toString)
                 .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(bench.fleet.things().stream().map(Thing::address).sorted().toList())
-                .as(when)
-                .isEqualTo(List.copyOf(wanted));
-        State state = bench.state();
+        assertThat(fixture.fleet.objects().stream().map(FakeObject::address).sorted().toList())
+                .as(description)
+                .isEqualTo(List.copyOf(expected));
+        State state = fixture.state();
         assertThat(state.resources().keySet().stream().map(Address::toString))
-                .as(when)
-                .containsExactlyElementsOf(wanted);
-        assertThat(state.resources().values()).as(when).noneMatch(ResourceState::pending);
-        for (Thing thing : bench.fleet.things()) {
-            assertThat(state.recorded(Address.parse(thing.address()))
-                            .map(each -> each.outputs().get("id")))
-                    .as(when)
+                .as(description)
+                .containsExactlyElementsOf(expected);
+        assertThat(state.resources().values()).as(description).noneMatch(ResourceState::isPending);
+        for (FakeObject thing : fixture.fleet.objects()) {
+            assertThat(state.resource(Address.parse(thing.address()))
+                            .map(stored -> stored.outputs().get("id")))
+                    .as(description)
                     .contains(Values.text(thing.id()));
         }
     }
 
-    private static Asked randomTopology(Random random) {
-        Asked asked = new Asked();
+    private static FakeTopologyBuilder randomTopology(Random random) {
+        FakeTopologyBuilder desired = new FakeTopologyBuilder();
         List<String> kinds = List.of("host", "net", "node", "service");
         int count = 1 + random.nextInt(10);
         for (int index = 0; index < count; index++) {
-            asked.thing(name(kinds, index), "size", random.nextInt(4) == 0 ? "large" : "small");
+            desired.resource(name(kinds, index), "size", random.nextInt(4) == 0 ? "large" : "small");
             if (random.nextBoolean()) {
-                asked.with("color", Values.text("c" + random.nextInt(3)));
+                desired.with("color", Values.text("c" + random.nextInt(3)));
             }
             if (random.nextBoolean()) {
-                asked.with("labels", Values.textEntries(Map.of("l" + random.nextInt(3), "x")));
+                desired.with("labels", Values.textEntries(Map.of("l" + random.nextInt(3), "x")));
             }
             if (random.nextBoolean()) {
-                asked.with("on", Values.text("place" + random.nextInt(2)));
+                desired.with("on", Values.text("place" + random.nextInt(2)));
             }
-            for (int need = 0; need < index; need++) {
+            for (int dependency = 0; dependency < index; dependency++) {
                 if (random.nextInt(4) == 0) {
-                    asked.needing(name(kinds, need));
+                    desired.dependsOn(name(kinds, dependency));
                     if (random.nextBoolean()) {
-                        asked.with("from", FakeValueResolver.output(name(kinds, need), "id"));
+                        desired.with("from", FakeValueResolver.output(name(kinds, dependency), "id"));
                     }
                 }
             }
         }
-        return asked;
+        return desired;
     }
 
     private static String name(List<String> kinds, int index) {
         return kinds.get(index % kinds.size()) + ".t" + index;
     }
 
-    private Path fresh(String name, long number) throws IOException {
-        return Files.createDirectories(folder.resolve(name + number));
+    private Path newDirectory(String name, long number) throws IOException {
+        return Files.createDirectories(directory.resolve(name + number));
     }
 }

@@ -19,31 +19,31 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 class JournalWriterTest {
-    private static final State NOTHING = new State("l", 1, "t", new TreeMap<>(), new TreeMap<>());
+    private static final State EMPTY_STATE = new State("l", 1, "t", new TreeMap<>(), new TreeMap<>());
 
     private final SlowJournal journal = new SlowJournal();
-    private final JournalWriter book = new JournalWriter(journal, NOTHING, "t");
+    private final JournalWriter writer = new JournalWriter(journal, EMPTY_STATE, "t");
 
     @Test
     void writes_sequential_appends_separately_and_in_order() {
         journal.permits.release(2);
-        book.enter(List.of(settled("a"), settled("b")));
-        book.enter(List.of(settled("c")));
+        writer.append(List.of(settled("a"), settled("b")));
+        writer.append(List.of(settled("c")));
 
         assertThat(journal.writes).containsExactly(List.of(settled("a"), settled("b")), List.of(settled("c")));
-        assertThat(book.state().resources()).hasSize(3);
+        assertThat(writer.state().resources()).hasSize(3);
     }
 
     @Test
     void batches_appends_that_arrive_during_a_write() throws InterruptedException {
-        Thread first = entering("first");
+        Thread first = startAppend("first");
         journal.writing.await();
         List<Thread> others = new ArrayList<>();
         for (int number = 0; number < 100; number++) {
-            others.add(entering("other" + number));
+            others.add(startAppend("other" + number));
         }
-        waitingForTheirTurn(others);
-        assertThat(book.state().resources())
+        awaitBlocked(others);
+        assertThat(writer.state().resources())
                 .as("the state reflects only durable entries")
                 .isEmpty();
 
@@ -54,81 +54,81 @@ class JournalWriterTest {
         }
         assertThat(journal.writes).hasSize(2);
         assertThat(journal.writes.get(1)).hasSize(100);
-        assertThat(book.state().resources()).hasSize(101);
+        assertThat(writer.state().resources()).hasSize(101);
     }
 
     @Test
     void writes_queued_entries_with_the_next_append_or_flush() {
         journal.permits.release(2);
-        book.enterLater(List.of(settled("a")));
+        writer.enqueue(List.of(settled("a")));
         assertThat(journal.writes).isEmpty();
-        assertThat(book.state().resources())
+        assertThat(writer.state().resources())
                 .as("the state reflects only durable entries")
                 .isEmpty();
 
-        book.enter(List.of(settled("b")));
-        book.enterLater(List.of(settled("c")));
-        book.settle();
-        book.settle();
+        writer.append(List.of(settled("b")));
+        writer.enqueue(List.of(settled("c")));
+        writer.flush();
+        writer.flush();
 
         assertThat(journal.writes).containsExactly(List.of(settled("a"), settled("b")), List.of(settled("c")));
-        assertThat(book.state().resources()).hasSize(3);
+        assertThat(writer.state().resources()).hasSize(3);
     }
 
     @Test
     void flush_fails_if_the_journal_fails() {
         journal.full = true;
         journal.permits.release(2);
-        book.enterLater(List.of(settled("a")));
-        assertThatThrownBy(book::settle).isInstanceOf(JournalWriter.Broken.class);
-        assertThat(book.state().resources()).isEmpty();
+        writer.enqueue(List.of(settled("a")));
+        assertThatThrownBy(writer::flush).isInstanceOf(JournalWriter.WriteException.class);
+        assertThat(writer.state().resources()).isEmpty();
     }
 
     @Test
     void a_write_failure_fails_waiting_and_later_appends() throws InterruptedException {
         journal.full = true;
         List<Throwable> failures = new ArrayList<>();
-        Thread first = failing("first", failures);
+        Thread first = startFailingAppend("first", failures);
         journal.writing.await();
-        Thread second = failing("second", failures);
-        waitingForTheirTurn(List.of(second));
+        Thread second = startFailingAppend("second", failures);
+        awaitBlocked(List.of(second));
         journal.permits.release(2);
         first.join();
         second.join();
 
-        assertThat(failures).hasSize(2).allMatch(failure -> failure instanceof JournalWriter.Broken);
-        assertThatThrownBy(() -> book.enter(List.of(settled("later")))).isInstanceOf(JournalWriter.Broken.class);
+        assertThat(failures).hasSize(2).allMatch(failure -> failure instanceof JournalWriter.WriteException);
+        assertThatThrownBy(() -> writer.append(List.of(settled("later")))).isInstanceOf(JournalWriter.WriteException.class);
         assertThat(journal.writes).isEmpty();
-        assertThat(book.state().resources()).isEmpty();
+        assertThat(writer.state().resources()).isEmpty();
     }
 
     @Test
     void rejects_enqueue_and_flush_after_a_write_failure() {
         journal.full = true;
         journal.permits.release(1);
-        assertThatThrownBy(() -> book.enter(List.of(settled("a")))).isInstanceOf(JournalWriter.Broken.class);
+        assertThatThrownBy(() -> writer.append(List.of(settled("a")))).isInstanceOf(JournalWriter.WriteException.class);
 
-        assertThatThrownBy(() -> book.enterLater(List.of(settled("b")))).isInstanceOf(JournalWriter.Broken.class);
-        assertThatThrownBy(book::settle).isInstanceOf(JournalWriter.Broken.class);
+        assertThatThrownBy(() -> writer.enqueue(List.of(settled("b")))).isInstanceOf(JournalWriter.WriteException.class);
+        assertThatThrownBy(writer::flush).isInstanceOf(JournalWriter.WriteException.class);
     }
 
-    private Thread entering(String name) {
-        return Thread.ofPlatform().start(() -> book.enter(List.of(settled(name))));
+    private Thread startAppend(String name) {
+        return Thread.ofPlatform().start(() -> writer.append(List.of(settled(name))));
     }
 
-    private Thread failing(String name, List<Throwable> failures) {
+    private Thread startFailingAppend(String name, List<Throwable> failures) {
         return Thread.ofPlatform().start(() -> {
             try {
-                book.enter(List.of(settled(name)));
-            } catch (JournalWriter.Broken broken) {
+                writer.append(List.of(settled(name)));
+            } catch (JournalWriter.WriteException e) {
                 synchronized (failures) {
-                    failures.add(broken);
+                    failures.add(e);
                 }
             }
         });
     }
 
-    private static void waitingForTheirTurn(List<Thread> threads) {
+    private static void awaitBlocked(List<Thread> threads) {
         while (!threads.stream().allMatch(thread -> thread.getState() == Thread.State.WAITING)) {
             Thread.onSpinWait();
         }

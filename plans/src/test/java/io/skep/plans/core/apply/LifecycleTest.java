@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.fake.FakeFleet.Thing;
+import io.skep.plans.fake.FakeFleet.FakeObject;
 import io.skep.plans.fake.FakeValueResolver;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -28,44 +28,44 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests plan and apply across the lifecycle of resources. */
 class LifecycleTest {
     @TempDir
-    Path folder;
+    Path directory;
 
-    Bench bench;
+    CoreFixture fixture;
 
     @BeforeEach
-    void start() {
-        bench = new Bench(folder);
+    void setUp() {
+        fixture = new CoreFixture(directory);
     }
 
     @Test
     void creates_a_declared_resource_and_the_next_plan_is_empty() {
-        Asked asked = new Asked().thing("service.redis", "size", "big", "color", "red");
+        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.redis", "size", "big", "color", "red");
 
-        assertThat(Bench.signs(bench.plan(asked))).containsExactly("+ service.redis");
-        bench.apply(asked);
+        assertThat(CoreFixture.changeSummaries(fixture.plan(desired))).containsExactly("+ service.redis");
+        fixture.apply(desired);
 
-        assertThat(bench.fleet.things()).extracting(Thing::address).containsExactly("service.redis");
-        assertThat(bench.plan(asked).empty()).isTrue();
-        assertThat(bench.plan(asked).steps()).isEmpty();
+        assertThat(fixture.fleet.objects()).extracting(FakeObject::address).containsExactly("service.redis");
+        assertThat(fixture.plan(desired).isEmpty()).isTrue();
+        assertThat(fixture.plan(desired).steps()).isEmpty();
     }
 
     @Test
     void applying_an_empty_plan_writes_nothing_anywhere() throws Exception {
-        Asked asked = new Asked().thing("service.redis", "color", "red");
-        bench.apply(asked);
-        List<String> acts = bench.fleet.acts();
-        List<String> before = files();
+        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.redis", "color", "red");
+        fixture.apply(desired);
+        List<String> operations = fixture.fleet.operations();
+        List<String> before = stateFiles();
 
-        bench.apply(asked);
+        fixture.apply(desired);
 
-        assertThat(bench.fleet.acts()).isEqualTo(acts);
-        assertThat(files()).isEqualTo(before).contains("state-1.json", "journal-1.jsonl");
-        assertThat(bench.state().serial()).isEqualTo(1);
+        assertThat(fixture.fleet.operations()).isEqualTo(operations);
+        assertThat(stateFiles()).isEqualTo(before).contains("state-1.json", "journal-1.jsonl");
+        assertThat(fixture.state().serial()).isEqualTo(1);
     }
 
     /** Returns the names of the state files. Names suffice because these files are never overwritten. */
-    private List<String> files() throws Exception {
-        try (var files = Files.list(folder.resolve(".skep/state"))) {
+    private List<String> stateFiles() throws Exception {
+        try (var files = Files.list(directory.resolve(".skep/state"))) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(".json") || name.endsWith(".jsonl"))
                     .filter(name -> !name.startsWith("lock-"))
@@ -76,65 +76,65 @@ class LifecycleTest {
 
     @Test
     void updates_only_the_changed_attribute() {
-        bench.apply(new Asked().thing("service.a", "color", "red").thing("service.b", "color", "red"));
-        Asked changed = new Asked().thing("service.a", "color", "blue").thing("service.b", "color", "red");
+        fixture.apply(new FakeTopologyBuilder().resource("service.a", "color", "red").resource("service.b", "color", "red"));
+        FakeTopologyBuilder changed = new FakeTopologyBuilder().resource("service.a", "color", "blue").resource("service.b", "color", "red");
 
-        Plan plan = bench.plan(changed);
+        Plan plan = fixture.plan(changed);
 
-        assertThat(Bench.signs(plan)).containsExactly("~ service.a");
-        assertThat(Bench.differences(plan.changes())).containsExactly("service.a color");
+        assertThat(CoreFixture.changeSummaries(plan)).containsExactly("~ service.a");
+        assertThat(CoreFixture.differences(plan.changes())).containsExactly("service.a color");
         assertThat(plan.steps()).extracting(PlannedStep::id).containsExactly("service.a/1-dress");
-        bench.apply(changed);
-        assertThat(bench.plan(changed).empty()).isTrue();
+        fixture.apply(changed);
+        assertThat(fixture.plan(changed).isEmpty()).isTrue();
     }
 
     @Test
     void unsets_a_removed_attribute_once() {
-        bench.apply(
-                new Asked().thing("service.a", "color", "red").with("labels", Values.textEntries(Map.of("x", "1"))));
-        Asked changed = new Asked().thing("service.a");
+        fixture.apply(
+                new FakeTopologyBuilder().resource("service.a", "color", "red").with("labels", Values.textEntries(Map.of("x", "1"))));
+        FakeTopologyBuilder changed = new FakeTopologyBuilder().resource("service.a");
 
-        assertThat(Bench.differences(bench.plan(changed).changes()))
+        assertThat(CoreFixture.differences(fixture.plan(changed).changes()))
                 .containsExactly("service.a color", "service.a labels[\"x\"]");
-        bench.apply(changed);
+        fixture.apply(changed);
 
-        assertThat(bench.fleet.things().getFirst().values().get("color")).isEqualTo(Value.NOTHING);
-        assertThat(bench.plan(changed).empty()).isTrue();
+        assertThat(fixture.fleet.objects().getFirst().values().get("color")).isEqualTo(Value.NOTHING);
+        assertThat(fixture.plan(changed).isEmpty()).isTrue();
     }
 
     @Test
     void ignores_unmanaged_labels() {
-        Asked asked = new Asked().thing("service.a").with("labels", Values.textEntries(Map.of("x", "1")));
-        bench.apply(asked);
-        bench.fleet.meddle("service.a", "labels", Values.textEntries(Map.of("x", "1", "theirs", "2")));
+        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.a").with("labels", Values.textEntries(Map.of("x", "1")));
+        fixture.apply(desired);
+        fixture.fleet.changeExternally("service.a", "labels", Values.textEntries(Map.of("x", "1", "theirs", "2")));
 
-        assertThat(bench.plan(asked).empty()).isTrue();
-        assertThat(bench.plan(asked).drift()).isEmpty();
+        assertThat(fixture.plan(desired).isEmpty()).isTrue();
+        assertThat(fixture.plan(desired).drift()).isEmpty();
     }
 
     @Test
     void replaces_a_resource_and_its_dependents_if_it_cannot_be_updated_in_place() {
-        bench.apply(new Asked()
-                .thing("host.h", "size", "small")
-                .thing("net.n")
-                .needing("host.h")
-                .thing("service.s")
-                .needing("net.n")
-                .thing("service.other"));
-        Asked changed = new Asked()
-                .thing("host.h", "size", "large")
-                .thing("net.n")
-                .needing("host.h")
-                .thing("service.s")
-                .needing("net.n")
-                .thing("service.other");
+        fixture.apply(new FakeTopologyBuilder()
+                .resource("host.h", "size", "small")
+                .resource("net.n")
+                .dependsOn("host.h")
+                .resource("service.s")
+                .dependsOn("net.n")
+                .resource("service.other"));
+        FakeTopologyBuilder changed = new FakeTopologyBuilder()
+                .resource("host.h", "size", "large")
+                .resource("net.n")
+                .dependsOn("host.h")
+                .resource("service.s")
+                .dependsOn("net.n")
+                .resource("service.other");
 
-        Plan plan = bench.plan(changed);
-        assertThat(Bench.signs(plan)).containsExactly("-/+ host.h", "-/+ net.n", "-/+ service.s");
-        List<String> before = bench.fleet.acts();
-        bench.apply(changed);
+        Plan plan = fixture.plan(changed);
+        assertThat(CoreFixture.changeSummaries(plan)).containsExactly("-/+ host.h", "-/+ net.n", "-/+ service.s");
+        List<String> before = fixture.fleet.operations();
+        fixture.apply(changed);
 
-        assertThat(bench.fleet.acts().subList(before.size(), bench.fleet.acts().size()))
+        assertThat(fixture.fleet.operations().subList(before.size(), fixture.fleet.operations().size()))
                 .containsExactly(
                         "strip service.s",
                         "remove service.s",
@@ -148,329 +148,329 @@ class LifecycleTest {
                         "dress net.n",
                         "make service.s",
                         "dress service.s");
-        assertThat(bench.plan(changed).empty()).isTrue();
+        assertThat(fixture.plan(changed).isEmpty()).isTrue();
     }
 
     @Test
     void destroys_a_removed_resource_before_its_dependencies() {
-        bench.apply(new Asked().thing("net.n").thing("service.s").needing("net.n"));
+        fixture.apply(new FakeTopologyBuilder().resource("net.n").resource("service.s").dependsOn("net.n"));
 
-        assertThat(Bench.signs(bench.plan(new Asked()))).containsExactly("- net.n", "- service.s");
-        bench.apply(new Asked());
+        assertThat(CoreFixture.changeSummaries(fixture.plan(new FakeTopologyBuilder()))).containsExactly("- net.n", "- service.s");
+        fixture.apply(new FakeTopologyBuilder());
 
-        assertThat(bench.fleet.things()).isEmpty();
-        assertThat(bench.fleet.acts()).containsSubsequence("remove service.s", "strip net.n", "remove net.n");
-        assertThat(bench.state().resources()).isEmpty();
+        assertThat(fixture.fleet.objects()).isEmpty();
+        assertThat(fixture.fleet.operations()).containsSubsequence("remove service.s", "strip net.n", "remove net.n");
+        assertThat(fixture.state().resources()).isEmpty();
     }
 
     @Test
     void updates_a_resource_before_destroying_its_previous_dependency() {
-        bench.apply(
-                new Asked().thing("net.n").thing("service.s", "color", "red").needing("net.n"));
+        fixture.apply(
+                new FakeTopologyBuilder().resource("net.n").resource("service.s", "color", "red").dependsOn("net.n"));
 
-        bench.apply(new Asked().thing("service.s", "color", "blue"));
+        fixture.apply(new FakeTopologyBuilder().resource("service.s", "color", "blue"));
 
-        assertThat(bench.fleet.acts()).endsWith("dress service.s", "strip net.n", "remove net.n");
+        assertThat(fixture.fleet.operations()).endsWith("dress service.s", "strip net.n", "remove net.n");
     }
 
     @Test
     void reports_and_corrects_drift() {
-        Asked asked = new Asked()
-                .thing("service.a", "color", "red")
-                .thing("service.b")
-                .thing("service.c");
-        bench.apply(asked);
-        bench.fleet.meddle("service.a", "color", Values.text("green"));
-        bench.fleet.lose("service.b");
+        FakeTopologyBuilder desired = new FakeTopologyBuilder()
+                .resource("service.a", "color", "red")
+                .resource("service.b")
+                .resource("service.c");
+        fixture.apply(desired);
+        fixture.fleet.changeExternally("service.a", "color", Values.text("green"));
+        fixture.fleet.deleteExternally("service.b");
 
-        Plan plan = bench.plan(asked);
+        Plan plan = fixture.plan(desired);
 
         assertThat(plan.drift())
-                .extracting(change -> change.sign() + change.address())
+                .extracting(change -> change.symbol() + change.address())
                 .containsExactly("~service.a", "-service.b");
-        assertThat(Bench.signs(plan)).containsExactly("~ service.a", "+ service.b");
-        bench.apply(asked);
-        assertThat(bench.plan(asked).empty()).isTrue();
-        assertThat(bench.plan(asked).drift()).isEmpty();
+        assertThat(CoreFixture.changeSummaries(plan)).containsExactly("~ service.a", "+ service.b");
+        fixture.apply(desired);
+        assertThat(fixture.plan(desired).isEmpty()).isTrue();
+        assertThat(fixture.plan(desired).drift()).isEmpty();
     }
 
     @Test
     void forgets_a_removed_resource_that_no_longer_exists() {
-        bench.apply(new Asked().thing("service.a"));
-        bench.fleet.lose("service.a");
-        List<String> acts = bench.fleet.acts();
+        fixture.apply(new FakeTopologyBuilder().resource("service.a"));
+        fixture.fleet.deleteExternally("service.a");
+        List<String> operations = fixture.fleet.operations();
 
-        assertThat(Bench.signs(bench.plan(new Asked()))).containsExactly(". service.a");
-        bench.apply(new Asked());
+        assertThat(CoreFixture.changeSummaries(fixture.plan(new FakeTopologyBuilder()))).containsExactly(". service.a");
+        fixture.apply(new FakeTopologyBuilder());
 
-        assertThat(bench.fleet.acts()).isEqualTo(acts);
-        assertThat(bench.state().resources()).isEmpty();
+        assertThat(fixture.fleet.operations()).isEqualTo(operations);
+        assertThat(fixture.state().resources()).isEmpty();
     }
 
     @Test
     void destroy_removes_all_managed_resources_and_keeps_foreign_ones() {
-        bench.fleet.intrude("service.theirs", Entries.NONE);
-        bench.apply(new Asked().thing("net.n").thing("service.s").needing("net.n"));
+        fixture.fleet.addForeign("service.theirs", Entries.NONE);
+        fixture.apply(new FakeTopologyBuilder().resource("net.n").resource("service.s").dependsOn("net.n"));
 
-        assertThat(bench.destroy().complete()).isTrue();
+        assertThat(fixture.destroy().isComplete()).isTrue();
 
-        assertThat(bench.fleet.things()).extracting(Thing::owner).containsExactly("somebody");
-        assertThat(bench.plan(new Asked()).empty()).isTrue();
+        assertThat(fixture.fleet.objects()).extracting(FakeObject::owner).containsExactly("somebody");
+        assertThat(fixture.plan(new FakeTopologyBuilder()).isEmpty()).isTrue();
     }
 
     @Test
     void never_modifies_a_foreign_resource() {
-        bench.fleet.intrude("service.s", Entries.NONE);
+        fixture.fleet.addForeign("service.s", Entries.NONE);
 
-        var planning = bench.planning(new Asked().thing("service.s").topology(), PlanOptions.USUAL);
+        var planResult = fixture.tryPlan(new FakeTopologyBuilder().resource("service.s").topology(), PlanOptions.DEFAULT);
 
-        assertThat(planning.plan()).isEmpty();
-        assertThat(planning.diagnostics().list().toString()).contains("service.s", "main.hcl:1:1", "somebody");
-        assertThat(bench.fleet.acts()).isEmpty();
+        assertThat(planResult.plan()).isEmpty();
+        assertThat(planResult.diagnostics().list().toString()).contains("service.s", "main.hcl:1:1", "somebody");
+        assertThat(fixture.fleet.operations()).isEmpty();
     }
 
     @Test
     void an_unreachable_resource_is_an_error_and_is_neither_recreated_nor_forgotten() {
-        Asked asked = new Asked().thing("host.h").thing("service.s").needing("host.h");
-        bench.apply(asked);
-        bench.fleet.reachable("host.h", false);
-        bench.fleet.reachable("service.s", false);
+        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("host.h").resource("service.s").dependsOn("host.h");
+        fixture.apply(desired);
+        fixture.fleet.setReachable("host.h", false);
+        fixture.fleet.setReachable("service.s", false);
 
-        var planning = bench.planning(asked.topology(), PlanOptions.USUAL);
+        var planResult = fixture.tryPlan(desired.topology(), PlanOptions.DEFAULT);
 
-        assertThat(planning.plan()).isEmpty();
-        assertThat(planning.diagnostics().list()).hasSize(2);
-        assertThat(planning.diagnostics().list().getFirst().toString())
+        assertThat(planResult.plan()).isEmpty();
+        assertThat(planResult.diagnostics().list()).hasSize(2);
+        assertThat(planResult.diagnostics().list().getFirst().toString())
                 .contains("host.h (main.hcl:1:1)", "no route to host.h", "run `skep plan` again");
-        assertThat(Bench.signs(bench.plan(new Asked()))).containsExactly("- host.h", "- service.s");
-        ApplyResult outcome = bench.apply(bench.plan(new Asked()));
-        assertThat(outcome.failed()).extracting(ApplyResult.Failure::step).containsExactly("service.s/1-strip");
-        assertThat(bench.state().resources()).hasSize(2);
-        bench.apply(bench.plan(new Asked().topology(), new PlanOptions(List.of(), false, true)));
-        assertThat(bench.state().resources()).isEmpty();
+        assertThat(CoreFixture.changeSummaries(fixture.plan(new FakeTopologyBuilder()))).containsExactly("- host.h", "- service.s");
+        ApplyResult result = fixture.apply(fixture.plan(new FakeTopologyBuilder()));
+        assertThat(result.failed()).extracting(ApplyResult.Failure::stepId).containsExactly("service.s/1-strip");
+        assertThat(fixture.state().resources()).hasSize(2);
+        fixture.apply(fixture.plan(new FakeTopologyBuilder().topology(), new PlanOptions(List.of(), false, true)));
+        assertThat(fixture.state().resources()).isEmpty();
     }
 
     @Test
     void resolves_an_unknown_value_during_apply_and_the_next_plan_is_empty() {
-        Asked asked = new Asked()
-                .thing("host.h")
-                .thing("service.s")
+        FakeTopologyBuilder desired = new FakeTopologyBuilder()
+                .resource("host.h")
+                .resource("service.s")
                 .with("from", FakeValueResolver.output("host.h", "id"))
-                .needing("host.h")
+                .dependsOn("host.h")
                 .output("id", FakeValueResolver.output("host.h", "id"));
 
-        bench.apply(asked);
+        fixture.apply(desired);
 
-        assertThat(bench.fleet.things().getLast().values().get("from")).isEqualTo(Values.text("id1"));
-        assertThat(bench.state().outputs()).containsEntry("id", Values.text("id1"));
-        assertThat(bench.plan(asked).empty()).isTrue();
+        assertThat(fixture.fleet.objects().getLast().values().get("from")).isEqualTo(Values.text("id1"));
+        assertThat(fixture.state().outputs()).containsEntry("id", Values.text("id1"));
+        assertThat(fixture.plan(desired).isEmpty()).isTrue();
     }
 
     @Test
     void updates_a_reference_when_its_source_is_recreated() {
-        Asked asked = new Asked().thing("host.h").thing("service.s").with("from", FakeValueResolver.output("host.h", "id"));
-        bench.apply(asked.needing("host.h"));
-        bench.fleet.lose("host.h");
+        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("host.h").resource("service.s").with("from", FakeValueResolver.output("host.h", "id"));
+        fixture.apply(desired.dependsOn("host.h"));
+        fixture.fleet.deleteExternally("host.h");
 
-        Plan plan = bench.plan(asked);
+        Plan plan = fixture.plan(desired);
 
-        assertThat(Bench.signs(plan)).containsExactly("+ host.h", "~ service.s");
-        bench.apply(plan);
-        assertThat(bench.fleet.things().getFirst().values().get("from")).isEqualTo(Values.text("id3"));
-        assertThat(bench.plan(asked).empty()).isTrue();
+        assertThat(CoreFixture.changeSummaries(plan)).containsExactly("+ host.h", "~ service.s");
+        fixture.apply(plan);
+        assertThat(fixture.fleet.objects().getFirst().values().get("from")).isEqualTo(Values.text("id3"));
+        assertThat(fixture.plan(desired).isEmpty()).isTrue();
     }
 
     @Test
     void targets_include_their_dependencies_and_nothing_else() {
-        Asked asked = new Asked()
-                .thing("net.n")
-                .thing("service.a")
-                .needing("net.n")
-                .thing("service.b")
-                .needing("net.n");
+        FakeTopologyBuilder desired = new FakeTopologyBuilder()
+                .resource("net.n")
+                .resource("service.a")
+                .dependsOn("net.n")
+                .resource("service.b")
+                .dependsOn("net.n");
 
-        bench.apply(bench.plan(asked.topology(), new PlanOptions(List.of("service.a"), false, false)));
+        fixture.apply(fixture.plan(desired.topology(), new PlanOptions(List.of("service.a"), false, false)));
 
-        assertThat(bench.fleet.things()).extracting(Thing::address).containsExactly("net.n", "service.a");
-        assertThat(Bench.signs(bench.plan(asked))).containsExactly("+ service.b");
-        bench.apply(asked);
-        bench.apply(bench.plan(new Asked().topology(), new PlanOptions(List.of("net.n"), true, false)));
-        assertThat(bench.fleet.things()).isEmpty();
+        assertThat(fixture.fleet.objects()).extracting(FakeObject::address).containsExactly("net.n", "service.a");
+        assertThat(CoreFixture.changeSummaries(fixture.plan(desired))).containsExactly("+ service.b");
+        fixture.apply(desired);
+        fixture.apply(fixture.plan(new FakeTopologyBuilder().topology(), new PlanOptions(List.of("net.n"), true, false)));
+        assertThat(fixture.fleet.objects()).isEmpty();
     }
 
     @Test
     void an_unknown_target_is_an_error() {
-        var planning =
-                bench.planning(new Asked().thing("net.n").topology(), new PlanOptions(List.of("net.m"), false, false));
+        var planResult =
+                fixture.tryPlan(new FakeTopologyBuilder().resource("net.n").topology(), new PlanOptions(List.of("net.m"), false, false));
 
-        assertThat(planning.plan()).isEmpty();
-        assertThat(planning.diagnostics().list().toString()).contains("net.m");
+        assertThat(planResult.plan()).isEmpty();
+        assertThat(planResult.diagnostics().list().toString()).contains("net.m");
     }
 
     @Test
     void reports_a_dependency_cycle_with_its_path() {
-        var planning = bench.planning(
-                new Asked()
-                        .thing("net.a")
-                        .needing("net.b")
-                        .thing("net.b")
-                        .needing("net.a")
+        var planResult = fixture.tryPlan(
+                new FakeTopologyBuilder()
+                        .resource("net.a")
+                        .dependsOn("net.b")
+                        .resource("net.b")
+                        .dependsOn("net.a")
                         .topology(),
-                PlanOptions.USUAL);
+                PlanOptions.DEFAULT);
 
-        assertThat(planning.plan()).isEmpty();
-        assertThat(planning.diagnostics().list().toString()).contains("net.a depends on net.b depends on net.a", "main.hcl:1:1");
+        assertThat(planResult.plan()).isEmpty();
+        assertThat(planResult.diagnostics().list().toString()).contains("net.a depends on net.b depends on net.a", "main.hcl:1:1");
     }
 
     @Test
     void a_plan_is_stale_once_a_resource_has_changed() {
-        Asked asked = new Asked().thing("service.a", "color", "red");
-        bench.apply(asked);
-        Plan plan = bench.plan(new Asked().thing("service.a", "color", "blue"));
-        bench.fleet.meddle("service.a", "color", Values.text("green"));
+        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.a", "color", "red");
+        fixture.apply(desired);
+        Plan plan = fixture.plan(new FakeTopologyBuilder().resource("service.a", "color", "blue"));
+        fixture.fleet.changeExternally("service.a", "color", Values.text("green"));
 
-        assertThatThrownBy(() -> bench.apply(plan))
+        assertThatThrownBy(() -> fixture.apply(plan))
                 .isInstanceOf(StalePlanException.class)
                 .hasMessageContaining("service.a");
     }
 
     @Test
     void a_plan_is_stale_once_another_was_applied() {
-        Plan plan = bench.plan(new Asked().thing("service.a"));
-        bench.apply(new Asked().thing("service.b"));
+        Plan plan = fixture.plan(new FakeTopologyBuilder().resource("service.a"));
+        fixture.apply(new FakeTopologyBuilder().resource("service.b"));
 
-        assertThatThrownBy(() -> bench.apply(plan))
+        assertThatThrownBy(() -> fixture.apply(plan))
                 .isInstanceOf(StalePlanException.class)
                 .hasMessageContaining("serial");
     }
 
     @Test
     void a_failure_skips_only_dependent_steps() {
-        bench.fleet.fail("make net.a", 1);
-        Asked asked = new Asked()
-                .thing("net.a")
-                .thing("service.a")
-                .needing("net.a")
-                .thing("net.b")
-                .thing("service.b")
-                .needing("net.b");
+        fixture.fleet.fail("make net.a", 1);
+        FakeTopologyBuilder desired = new FakeTopologyBuilder()
+                .resource("net.a")
+                .resource("service.a")
+                .dependsOn("net.a")
+                .resource("net.b")
+                .resource("service.b")
+                .dependsOn("net.b");
 
-        ApplyResult outcome = bench.apply(bench.plan(asked));
+        ApplyResult result = fixture.apply(fixture.plan(desired));
 
-        assertThat(outcome.complete()).isFalse();
-        assertThat(outcome.failed())
+        assertThat(result.isComplete()).isFalse();
+        assertThat(result.failed())
                 .extracting(ApplyResult.Failure::error)
                 .containsExactly("fleet: make net.a was refused");
-        assertThat(outcome.skipped()).containsExactly("net.a/2-dress", "service.a/1-make", "service.a/2-dress");
-        assertThat(outcome.state()).isEqualTo(bench.state());
-        bench.apply(asked);
-        assertThat(bench.plan(asked).empty()).isTrue();
+        assertThat(result.skipped()).containsExactly("net.a/2-dress", "service.a/1-make", "service.a/2-dress");
+        assertThat(result.state()).isEqualTo(fixture.state());
+        fixture.apply(desired);
+        assertThat(fixture.plan(desired).isEmpty()).isTrue();
     }
 
     @Test
     void retries_after_a_lost_connection() {
-        bench.fleet.loseAnswer("make net.a", 2);
+        fixture.fleet.loseResponse("make net.a", 2);
 
-        bench.apply(new Asked().thing("net.a"));
+        fixture.apply(new FakeTopologyBuilder().resource("net.a"));
 
-        assertThat(bench.fleet.things()).hasSize(1);
-        assertThat(bench.events).filteredOn(Event.StepLine.class::isInstance).hasSize(2);
+        assertThat(fixture.fleet.objects()).hasSize(1);
+        assertThat(fixture.events).filteredOn(Event.StepProgress.class::isInstance).hasSize(2);
     }
 
     @Test
     void stores_changed_dependencies_without_running_a_step() {
-        bench.apply(new Asked().thing("net.n").thing("service.s"));
+        fixture.apply(new FakeTopologyBuilder().resource("net.n").resource("service.s"));
 
-        Asked changed = new Asked().thing("net.n").thing("service.s").needing("net.n");
-        assertThat(bench.plan(changed).empty()).isTrue();
-        bench.apply(changed);
+        FakeTopologyBuilder changed = new FakeTopologyBuilder().resource("net.n").resource("service.s").dependsOn("net.n");
+        assertThat(fixture.plan(changed).isEmpty()).isTrue();
+        fixture.apply(changed);
 
-        assertThat(bench.state()
-                        .recorded(Address.of("service", "s"))
+        assertThat(fixture.state()
+                        .resource(Address.of("service", "s"))
                         .orElseThrow()
-                        .needs())
+                        .dependencies())
                 .containsExactly(Address.of("net", "n"));
     }
 
     @Test
     void the_same_inputs_give_the_same_plan() {
-        bench.apply(new Asked().thing("net.n").thing("service.s", "size", "1").needing("net.n"));
-        Asked changed = new Asked()
-                .thing("net.n", "color", "red")
-                .thing("service.s", "size", "2")
-                .needing("net.n");
+        fixture.apply(new FakeTopologyBuilder().resource("net.n").resource("service.s", "size", "1").dependsOn("net.n"));
+        FakeTopologyBuilder changed = new FakeTopologyBuilder()
+                .resource("net.n", "color", "red")
+                .resource("service.s", "size", "2")
+                .dependsOn("net.n");
 
-        assertThat(bench.plan(changed)).isEqualTo(bench.plan(changed));
-        assertThat(bench.plan(changed).changes()).hasOnlyElementsOfTypes(Change.Update.class, Change.Replace.class);
+        assertThat(fixture.plan(changed)).isEqualTo(fixture.plan(changed));
+        assertThat(fixture.plan(changed).changes()).hasOnlyElementsOfTypes(Change.Update.class, Change.Replace.class);
     }
 
     @Test
     void rejects_a_renamed_topology_before_refreshing() {
-        Asked asked = new Asked().thing("service.a", "color", "red");
-        bench.apply(asked);
-        bench.events.clear();
+        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.a", "color", "red");
+        fixture.apply(desired);
+        fixture.events.clear();
 
-        for (PlanOptions options : List.of(PlanOptions.USUAL, PlanOptions.DESTROY)) {
-            assertThatThrownBy(() -> bench.planning(renamed(asked.topology(), "store"), options))
+        for (PlanOptions options : List.of(PlanOptions.DEFAULT, PlanOptions.DESTROY)) {
+            assertThatThrownBy(() -> fixture.tryPlan(renamed(desired.topology(), "store"), options))
                     .isInstanceOf(UserError.class)
                     .hasMessageContainingAll(
-                            "\"store\"", "skep { name = \"" + asked.topology().name() + "\" }", "destroy");
+                            "\"store\"", "skep { name = \"" + desired.topology().name() + "\" }", "destroy");
         }
 
-        assertThat(bench.events).isEmpty();
-        bench.destroy();
-        bench.apply(bench.plan(renamed(asked.topology(), "store"), PlanOptions.USUAL));
-        assertThat(bench.state().topology()).isEqualTo("store");
+        assertThat(fixture.events).isEmpty();
+        fixture.destroy();
+        fixture.apply(fixture.plan(renamed(desired.topology(), "store"), PlanOptions.DEFAULT));
+        assertThat(fixture.state().topology()).isEqualTo("store");
     }
 
-    private static Topology renamed(Topology old, String name) {
-        return new Topology(name, old.resources(), old.outputs(), old.sources(), old.variables(), old.digest());
+    private static Topology renamed(Topology original, String name) {
+        return new Topology(name, original.resources(), original.outputs(), original.sources(), original.variables(), original.digest());
     }
 
     @Test
     void a_read_that_throws_counts_as_unreachable_and_never_as_absent() {
-        Asked asked = new Asked().thing("service.a", "color", "red");
-        bench.apply(asked);
-        bench.fleet.breakLooks(new StackOverflowError("too deep"));
+        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.a", "color", "red");
+        fixture.apply(desired);
+        fixture.fleet.failReads(new StackOverflowError("too deep"));
 
-        var planning = bench.planning(asked.topology(), PlanOptions.USUAL);
+        var planResult = fixture.tryPlan(desired.topology(), PlanOptions.DEFAULT);
 
-        assertThat(planning.plan()).isEmpty();
-        assertThat(planning.diagnostics().list().toString()).contains("refreshing service.a failed: too deep");
+        assertThat(planResult.plan()).isEmpty();
+        assertThat(planResult.diagnostics().list().toString()).contains("refreshing service.a failed: too deep");
     }
 
     @Test
     void a_read_without_a_result_fails_the_whole_refresh() {
-        bench.onEvent = event -> {
-            if (event instanceof Event.LookStarted) {
+        fixture.onEvent = event -> {
+            if (event instanceof Event.RefreshStarted) {
                 throw new NoClassDefFoundError("Screen");
             }
         };
 
-        assertThatThrownBy(() -> bench.planning(new Asked().thing("service.a").topology(), PlanOptions.USUAL))
+        assertThatThrownBy(() -> fixture.tryPlan(new FakeTopologyBuilder().resource("service.a").topology(), PlanOptions.DEFAULT))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("service.a");
     }
 
     @Test
     void keeps_the_stored_spec_of_a_resource_that_could_not_be_refreshed() {
-        bench.apply(new Asked()
-                .thing("host.h", "color", "red")
-                .thing("net.n", "color", "red")
-                .needing("host.h"));
-        Asked changed =
-                new Asked().thing("host.h", "color", "blue").thing("net.n").needing("host.h");
-        bench.fleet.reachable("net.n", false);
+        fixture.apply(new FakeTopologyBuilder()
+                .resource("host.h", "color", "red")
+                .resource("net.n", "color", "red")
+                .dependsOn("host.h"));
+        FakeTopologyBuilder changed =
+                new FakeTopologyBuilder().resource("host.h", "color", "blue").resource("net.n").dependsOn("host.h");
+        fixture.fleet.setReachable("net.n", false);
 
-        bench.apply(changed);
+        fixture.apply(changed);
 
-        assertThat(bench.state()
-                        .recorded(Address.of("net", "n"))
+        assertThat(fixture.state()
+                        .resource(Address.of("net", "n"))
                         .orElseThrow()
                         .spec()
                         .get("color"))
                 .isEqualTo(Values.text("red"));
-        bench.fleet.reachable("net.n", true);
-        assertThat(Bench.differences(bench.plan(changed).changes())).containsExactly("net.n color");
+        fixture.fleet.setReachable("net.n", true);
+        assertThat(CoreFixture.differences(fixture.plan(changed).changes())).containsExactly("net.n color");
     }
 }

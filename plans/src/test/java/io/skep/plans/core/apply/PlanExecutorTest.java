@@ -25,41 +25,41 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PlanExecutorTest {
     @TempDir
-    Path folder;
+    Path directory;
 
-    Bench bench;
+    CoreFixture fixture;
 
     @BeforeEach
-    void start() {
-        bench = new Bench(folder);
+    void setUp() {
+        fixture = new CoreFixture(directory);
     }
 
-    private static Asked many(int count) {
-        Asked asked = new Asked();
+    private static FakeTopologyBuilder services(int count) {
+        FakeTopologyBuilder desired = new FakeTopologyBuilder();
         for (int index = 0; index < count; index++) {
-            asked.thing("service.s" + index, "on", "place" + index % 3);
+            desired.resource("service.s" + index, "on", "place" + index % 3);
         }
-        return asked;
+        return desired;
     }
 
-    private static List<Event> steps(Bench bench) {
-        return bench.events.stream()
-                .filter(event -> event instanceof Event.StepStarted || event instanceof Event.StepDone)
+    private static List<Event> stepEvents(CoreFixture fixture) {
+        return fixture.events.stream()
+                .filter(event -> event instanceof Event.StepStarted || event instanceof Event.StepCompleted)
                 .toList();
     }
 
     @Test
     void serializes_steps_with_the_same_target_and_respects_the_parallelism_limit() {
-        bench.parallelism = 2;
+        fixture.parallelism = 2;
 
-        bench.apply(many(30));
+        fixture.apply(services(30));
 
         Set<Address> occupied = new HashSet<>();
-        for (Event event : steps(bench)) {
+        for (Event event : stepEvents(fixture)) {
             switch (event) {
                 case Event.StepStarted started ->
                     assertThat(occupied.add(started.step().target())).isTrue();
-                case Event.StepDone done -> occupied.remove(done.step().target());
+                case Event.StepCompleted done -> occupied.remove(done.step().target());
                 default -> throw new AssertionError(event);
             }
             assertThat(occupied).hasSizeLessThanOrEqualTo(2);
@@ -68,113 +68,113 @@ class PlanExecutorTest {
 
     @Test
     void runs_steps_in_plan_order_with_a_parallelism_of_one() {
-        bench.parallelism = 1;
-        var plan = bench.plan(many(12));
+        fixture.parallelism = 1;
+        var plan = fixture.plan(services(12));
 
-        assertThat(bench.apply(plan).done())
+        assertThat(fixture.apply(plan).completed())
                 .containsExactlyElementsOf(
                         plan.steps().stream().map(step -> step.id()).toList());
     }
 
     @Test
     void starts_steps_concurrently_when_they_become_ready_together() {
-        bench.parallelism = 3;
-        Asked asked = new Asked().thing("service.first");
-        List.of("a", "b", "c").forEach(name -> asked.thing("service." + name).needing("service.first"));
-        var plan = bench.plan(asked);
+        fixture.parallelism = 3;
+        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.first");
+        List.of("a", "b", "c").forEach(name -> desired.resource("service." + name).dependsOn("service.first"));
+        var plan = fixture.plan(desired);
         Phaser allThree = new Phaser(3);
-        bench.onEvent = event -> {
+        fixture.onEvent = event -> {
             if (event instanceof Event.StepStarted(String id, var _) && id.matches("service.[abc]/1-make")) {
                 try {
                     allThree.awaitAdvanceInterruptibly(allThree.arrive(), 1, TimeUnit.MINUTES);
-                } catch (InterruptedException | TimeoutException alone) {
-                    throw new IllegalStateException(id + " started without the others", alone);
+                } catch (InterruptedException | TimeoutException e) {
+                    throw new IllegalStateException(id + " started without the others", e);
                 }
             }
         };
 
-        ApplyResult outcome = bench.apply(plan);
+        ApplyResult result = fixture.apply(plan);
 
-        assertThat(outcome.failed()).isEmpty();
+        assertThat(result.failed()).isEmpty();
         assertThat(allThree.getPhase()).isEqualTo(1);
     }
 
     @Test
     void clears_the_interrupt_flag_between_steps() {
-        bench.parallelism = 1;
-        var plan = bench.plan(many(3));
+        fixture.parallelism = 1;
+        var plan = fixture.plan(services(3));
         List<Boolean> interrupted = new CopyOnWriteArrayList<>();
-        bench.onEvent = event -> {
+        fixture.onEvent = event -> {
             if (event instanceof Event.StepStarted) {
                 interrupted.add(Thread.currentThread().isInterrupted());
-            } else if (event instanceof Event.StepDone) {
+            } else if (event instanceof Event.StepCompleted) {
                 Thread.currentThread().interrupt();
             }
         };
 
-        bench.apply(plan);
+        fixture.apply(plan);
 
         assertThat(interrupted).hasSameSizeAs(plan.steps()).containsOnly(false);
     }
 
     @Test
     void a_stop_request_finishes_running_steps_and_starts_no_more() {
-        bench.parallelism = 1;
-        Asked asked = many(10);
-        AtomicInteger begun = new AtomicInteger();
-        var plan = bench.plan(asked);
-        bench.onEvent = event -> {
-            if (event instanceof Event.StepStarted && begun.incrementAndGet() == 5) {
-                bench.stop.ask();
+        fixture.parallelism = 1;
+        FakeTopologyBuilder desired = services(10);
+        AtomicInteger started = new AtomicInteger();
+        var plan = fixture.plan(desired);
+        fixture.onEvent = event -> {
+            if (event instanceof Event.StepStarted && started.incrementAndGet() == 5) {
+                fixture.stopSignal.request();
             }
         };
 
-        ApplyResult outcome = bench.apply(plan);
+        ApplyResult result = fixture.apply(plan);
 
-        assertThat(outcome.interrupted()).isTrue();
-        assertThat(outcome.done()).hasSize(5);
-        assertThat(outcome.skipped()).hasSize(15);
-        assertThat(bench.events).contains(new Event.Stopping(1));
-        bench.stop = new StopSignal();
-        bench.apply(asked);
-        assertThat(bench.plan(asked).empty()).isTrue();
-        assertThat(bench.fleet.things()).hasSize(10);
+        assertThat(result.interrupted()).isTrue();
+        assertThat(result.completed()).hasSize(5);
+        assertThat(result.skipped()).hasSize(15);
+        assertThat(fixture.events).contains(new Event.Stopping(1));
+        fixture.stopSignal = new StopSignal();
+        fixture.apply(desired);
+        assertThat(fixture.plan(desired).isEmpty()).isTrue();
+        assertThat(fixture.fleet.objects()).hasSize(10);
     }
 
     @Test
     void a_second_stop_request_interrupts_running_steps_and_the_next_apply_resumes() throws Exception {
-        Asked asked = new Asked().thing("service.a").thing("service.b").needing("service.a");
+        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.a").resource("service.b").dependsOn("service.a");
         CountDownLatch hanging = new CountDownLatch(1);
-        bench.fleet.hang("dress service.a", hanging);
-        var plan = bench.plan(asked);
-        bench.onEvent = event -> {
+        fixture.fleet.hang("dress service.a", hanging);
+        var plan = fixture.plan(desired);
+        fixture.onEvent = event -> {
             if (event instanceof Event.Stopping) {
-                bench.stop.ask();
+                fixture.stopSignal.request();
             }
         };
         Thread user = Thread.ofVirtual().start(() -> {
             try {
                 hanging.await();
-            } catch (InterruptedException never) {
-                throw new IllegalStateException(never);
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
             }
-            bench.stop.ask();
+            fixture.stopSignal.request();
         });
 
-        ApplyResult outcome = bench.apply(plan);
+        ApplyResult result = fixture.apply(plan);
         user.join();
 
-        assertThat(outcome.interrupted()).isTrue();
-        assertThat(outcome.failed()).isEmpty();
-        assertThat(outcome.done()).containsExactly("service.a/1-make");
-        bench.stop = new StopSignal();
-        bench.apply(asked);
-        assertThat(bench.plan(asked).empty()).isTrue();
+        assertThat(result.interrupted()).isTrue();
+        assertThat(result.failed()).isEmpty();
+        assertThat(result.completed()).containsExactly("service.a/1-make");
+        fixture.stopSignal = new StopSignal();
+        fixture.apply(desired);
+        assertThat(fixture.plan(desired).isEmpty()).isTrue();
     }
 
     @Test
     void a_thousand_resources_are_journaled_once_each() throws IOException {
-        bench.parallelism = 10;
+        fixture.parallelism = 10;
         long small = journalBytes("small", 100);
         long large = journalBytes("large", 1000);
 
@@ -182,20 +182,20 @@ class PlanExecutorTest {
     }
 
     private long journalBytes(String name, int count) throws IOException {
-        Bench one = new Bench(Files.createDirectories(folder.resolve(name)));
-        one.parallelism = 10;
-        Asked asked = many(count);
-        ApplyResult outcome = one.apply(asked);
+        CoreFixture isolated = new CoreFixture(Files.createDirectories(directory.resolve(name)));
+        isolated.parallelism = 10;
+        FakeTopologyBuilder desired = services(count);
+        ApplyResult result = isolated.apply(desired);
 
-        assertThat(outcome.done()).hasSize(2 * count);
-        assertThat(one.fleet.acts()).hasSize(2 * count);
-        Path journal = one.folder.resolve(".skep/state/journal-1.jsonl");
+        assertThat(result.completed()).hasSize(2 * count);
+        assertThat(isolated.fleet.operations()).hasSize(2 * count);
+        Path journal = isolated.directory.resolve(".skep/state/journal-1.jsonl");
         // One entry each to open and close the journal, two for each step, and one for each resource.
         assertThat(Files.readAllLines(journal)).hasSize(2 + 5 * count);
-        assertThat(one.plan(asked).empty()).isTrue();
-        assertThat(one.state().resources().values())
-                .allMatch(recorded -> recorded.outputs().get("id") instanceof Value.Text);
-        assertThat(Values.textOf(one.state().resources().firstEntry().getValue().spec(), "on"))
+        assertThat(isolated.plan(desired).isEmpty()).isTrue();
+        assertThat(isolated.state().resources().values())
+                .allMatch(stored -> stored.outputs().get("id") instanceof Value.Text);
+        assertThat(Values.textOf(isolated.state().resources().firstEntry().getValue().spec(), "on"))
                 .contains("place0");
         return Files.size(journal);
     }

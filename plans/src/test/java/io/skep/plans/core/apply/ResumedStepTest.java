@@ -12,59 +12,59 @@ import org.junit.jupiter.api.io.TempDir;
 class ResumedStepTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
-    private final Asked asked = new Asked().thing("service.web");
-    private Bench bench;
+    private final FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.web");
+    private CoreFixture fixture;
 
     @BeforeEach
-    void begin() {
-        bench = new Bench(folder);
+    void setUp() {
+        fixture = new CoreFixture(directory);
     }
 
     @Test
     void the_next_apply_reattaches_after_a_lost_connection() {
-        bench.fleet.loseAnswer("make service.web", 5);
-        assertThat(bench.apply(bench.plan(asked)).failed()).hasSize(1);
+        fixture.fleet.loseResponse("make service.web", 5);
+        assertThat(fixture.apply(fixture.plan(desired)).failed()).hasSize(1);
 
-        bench.apply(asked);
+        fixture.apply(desired);
 
         assertThat(ids()).hasSize(6).allMatch(ids().getFirst()::equals);
-        assertThat(bench.plan(asked).empty()).isTrue();
+        assertThat(fixture.plan(desired).isEmpty()).isTrue();
     }
 
     @Test
     void a_timed_out_command_is_not_retried_and_the_next_apply_reattaches() {
-        bench.fleet.outlast("make service.web", 1);
-        ApplyResult outcome = bench.apply(bench.plan(asked));
-        assertThat(outcome.failed()).hasSize(1);
+        fixture.fleet.timeOut("make service.web", 1);
+        ApplyResult result = fixture.apply(fixture.plan(desired));
+        assertThat(result.failed()).hasSize(1);
         assertThat(ids()).hasSize(1);
 
-        bench.apply(asked);
+        fixture.apply(desired);
 
         assertThat(ids()).hasSize(2).allMatch(ids().getFirst()::equals);
     }
 
     @Test
     void a_failed_step_is_retried_with_a_new_id() {
-        bench.fleet.fail("make service.web", 1);
-        assertThat(bench.apply(bench.plan(asked)).failed()).hasSize(1);
+        fixture.fleet.fail("make service.web", 1);
+        assertThat(fixture.apply(fixture.plan(desired)).failed()).hasSize(1);
 
-        bench.apply(asked);
+        fixture.apply(desired);
 
         assertThat(ids()).hasSize(2).doesNotHaveDuplicates();
     }
 
     @Test
     void a_completed_step_gets_a_new_id_when_it_runs_again() {
-        bench.apply(asked);
-        bench.destroy();
-        bench.apply(asked);
+        fixture.apply(desired);
+        fixture.destroy();
+        fixture.apply(desired);
 
         assertThat(ids()).hasSize(2).doesNotHaveDuplicates();
     }
 
     private List<String> ids() {
-        return bench.fleet.stepIds();
+        return fixture.fleet.stepIds();
     }
 }

@@ -46,12 +46,12 @@ class DifferTest {
 
     private final SecretDigest digests = new SecretDigest("lineage");
 
-    private List<Difference> differences(Entries wanted, Entries recorded, Entries seen) {
-        return new Differ(digests).differences(SCHEMA, wanted, recorded, seen);
+    private List<Difference> differences(Entries desired, Entries stored, Entries observed) {
+        return new Differ(digests).differences(SCHEMA, desired, stored, observed);
     }
 
-    private List<String> paths(Entries wanted, Entries recorded, Entries seen) {
-        return differences(wanted, recorded, seen).stream()
+    private List<String> paths(Entries desired, Entries stored, Entries observed) {
+        return differences(desired, stored, observed).stream()
                 .map(Difference::path)
                 .toList();
     }
@@ -95,26 +95,26 @@ class DifferTest {
 
     @Test
     void a_shared_map_compares_only_managed_keys() {
-        Entries seen = of("labels", Values.textEntries(Map.of("size", "1", "old", "2", "theirs", "3")));
+        Entries observed = of("labels", Values.textEntries(Map.of("size", "1", "old", "2", "theirs", "3")));
 
-        assertThat(paths(of("labels", text("size", "1")), of("labels", text("old", "2")), seen))
+        assertThat(paths(of("labels", text("size", "1")), of("labels", text("old", "2")), observed))
                 .containsExactly("labels[\"old\"]");
     }
 
     @Test
     void order_matters_only_in_ordered_lists() {
-        Value forth = Values.texts(List.of("a", "b"));
-        Value back = Values.texts(List.of("b", "a"));
+        Value forward = Values.texts(List.of("a", "b"));
+        Value reversed = Values.texts(List.of("b", "a"));
 
-        assertThat(paths(of("args", forth), Entries.NONE, of("args", back))).containsExactly("args");
-        assertThat(paths(of("members", forth), Entries.NONE, of("members", back)))
+        assertThat(paths(of("args", forward), Entries.NONE, of("args", reversed))).containsExactly("args");
+        assertThat(paths(of("members", forward), Entries.NONE, of("members", reversed)))
                 .isEmpty();
-        assertThat(paths(of("members", forth), Entries.NONE, of("members", Values.texts(List.of("a", "a")))))
+        assertThat(paths(of("members", forward), Entries.NONE, of("members", Values.texts(List.of("a", "a")))))
                 .containsExactly("members");
         assertThat(paths(
                         of("members", new Value.Unique(new TreeSet<>(List.of("a", "b")))),
                         Entries.NONE,
-                        of("members", back)))
+                        of("members", reversed)))
                 .isEmpty();
     }
 
@@ -143,12 +143,12 @@ class DifferTest {
 
     @Test
     void compares_repeated_blocks_pairwise_if_their_counts_match() {
-        Value wanted = new Items(List.of(text("target", "80"), text("target", "443")));
-        Value seen = new Items(
+        Value desired = new Items(List.of(text("target", "80"), text("target", "443")));
+        Value observed = new Items(
                 List.of(Values.textEntries(Map.of("target", "80", "mode", "ingress")), text("target", "444")));
 
-        assertThat(paths(of("port", wanted), Entries.NONE, of("port", seen))).containsExactly("port[1].target");
-        assertThat(paths(of("port", wanted), Entries.NONE, of("port", new Items(List.of(text("target", "80"))))))
+        assertThat(paths(of("port", desired), Entries.NONE, of("port", observed))).containsExactly("port[1].target");
+        assertThat(paths(of("port", desired), Entries.NONE, of("port", new Items(List.of(text("target", "80"))))))
                 .containsExactly("port");
     }
 
@@ -162,11 +162,11 @@ class DifferTest {
 
     @Test
     void a_secret_equals_an_observed_value_with_the_same_content() {
-        Entries wanted = of("env", of("PASSWORD", new Secret(Values.text("CANARY"), SOURCE)));
+        Entries desired = of("env", of("PASSWORD", new Secret(Values.text("CANARY"), SOURCE)));
 
-        assertThat(paths(wanted, Entries.NONE, of("env", text("PASSWORD", "CANARY"))))
+        assertThat(paths(desired, Entries.NONE, of("env", text("PASSWORD", "CANARY"))))
                 .isEmpty();
-        assertThat(differences(wanted, Entries.NONE, of("env", text("PASSWORD", "CANARY-OLD")))
+        assertThat(differences(desired, Entries.NONE, of("env", text("PASSWORD", "CANARY-OLD")))
                         .toString())
                 .contains("(sensitive value)")
                 .doesNotContain("CANARY");
@@ -191,8 +191,8 @@ class DifferTest {
         assertThat(differences(text("image", "plain"), of("image", masked), text("image", "CANARY"))
                         .toString())
                 .doesNotContain("CANARY");
-        Entries seen = of("args", Values.texts(List.of("--password", "CANARY")));
-        Entries wanted = of("args", new Items(List.of(new Secret(Values.text("CANARY"), SOURCE))));
-        assertThat(SecretMasking.over(seen, wanted, Entries.NONE).toString()).doesNotContain("CANARY");
+        Entries observed = of("args", Values.texts(List.of("--password", "CANARY")));
+        Entries desired = of("args", new Items(List.of(new Secret(Values.text("CANARY"), SOURCE))));
+        assertThat(SecretMasking.mask(observed, desired, Entries.NONE).toString()).doesNotContain("CANARY");
     }
 }

@@ -13,21 +13,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KeyProgramTest {
-    private static final EncryptionContext PLACE = new EncryptionContext("state", "lineage", 1);
+    private static final EncryptionContext CONTEXT = new EncryptionContext("state", "lineage", 1);
     private static final byte[] DOCUMENT = "{}\n".getBytes(StandardCharsets.UTF_8);
     private static final String KEY = "MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2Nzg5MDE=";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     /** Creates a key program that logs its requests to the file {@code asked}. */
     private KeyProgram program(String... lines) throws IOException {
         String script = "read -r request; echo \"$request\" >>asked\n" + String.join("\n", lines) + "\n";
-        Files.writeString(folder.resolve("key.sh"), script);
-        return new KeyProgram(List.of("/bin/sh", "key.sh", "an argument"), folder, 10);
+        Files.writeString(directory.resolve("key.sh"), script);
+        return new KeyProgram(List.of("/bin/sh", "key.sh", "an argument"), directory, 10);
     }
 
-    private KeyProgram honest() throws IOException {
+    private KeyProgram workingProgram() throws IOException {
         return program(
                 "case $request in",
                 "*'\"new\"'*) echo '{\"key\": \"" + KEY + "\", \"handle\": {\"id\": \"k1\"}}' ;;",
@@ -38,38 +38,38 @@ class KeyProgramTest {
 
     @Test
     void requests_a_key_once_and_retrieves_it_by_its_handle() throws Exception {
-        StateEncryption writing = StateEncryption.with(honest());
-        byte[] kept = writing.sealed(PLACE, DOCUMENT);
-        writing.sealed(PLACE, DOCUMENT);
-        StateEncryption reading = StateEncryption.with(honest());
+        StateEncryption writing = StateEncryption.with(workingProgram());
+        byte[] stored = writing.encrypt(CONTEXT, DOCUMENT);
+        writing.encrypt(CONTEXT, DOCUMENT);
+        StateEncryption reading = StateEncryption.with(workingProgram());
 
-        assertThat(reading.opened("state", kept, "f")).isEqualTo(DOCUMENT);
-        assertThat(reading.opened("state", kept, "f")).isEqualTo(DOCUMENT);
-        assertThat(Files.readAllLines(folder.resolve("asked")))
+        assertThat(reading.decrypt("state", stored, "f")).isEqualTo(DOCUMENT);
+        assertThat(reading.decrypt("state", stored, "f")).isEqualTo(DOCUMENT);
+        assertThat(Files.readAllLines(directory.resolve("asked")))
                 .containsExactly(
                         "{\"skep_key\":1,\"act\":\"new\"}",
                         "{\"skep_key\":1,\"act\":\"open\",\"handle\":{\"id\":\"k1\"}}");
-        assertThat(new String(kept, StandardCharsets.UTF_8))
+        assertThat(new String(stored, StandardCharsets.UTF_8))
                 .contains("\"key\":{\"program\":{\"id\":\"k1\"}}")
                 .doesNotContain(KEY);
     }
 
     @Test
     void reports_the_exit_code_and_stderr_of_a_failed_program() throws Exception {
-        StateEncryption sealing = StateEncryption.with(program("echo 'token missing' >&2", "exit 3"));
+        StateEncryption encryption = StateEncryption.with(program("echo 'token missing' >&2", "exit 3"));
 
-        assertThatThrownBy(() -> sealing.sealed(PLACE, DOCUMENT))
+        assertThatThrownBy(() -> encryption.encrypt(CONTEXT, DOCUMENT))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("/bin/sh did not return a key: it exited with code 3: token missing");
     }
 
     @Test
     void rejects_responses_without_a_valid_key() throws Exception {
-        for (String answer :
+        for (String response :
                 List.of("", "no json", "[]", "{}", "{\"key\":\"AAAA\",\"handle\":1}", "{\"key\":\"" + KEY + "\"}")) {
-            StateEncryption sealing = StateEncryption.with(program("echo '" + answer + "'"));
-            assertThatThrownBy(() -> sealing.sealed(PLACE, DOCUMENT))
-                    .as(answer)
+            StateEncryption encryption = StateEncryption.with(program("echo '" + response + "'"));
+            assertThatThrownBy(() -> encryption.encrypt(CONTEXT, DOCUMENT))
+                    .as(response)
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("did not return a key")
                     .hasMessageNotContaining(KEY);
@@ -79,27 +79,27 @@ class KeyProgramTest {
     @Test
     void times_out_if_the_program_never_responds() throws Exception {
         program("exec sleep 600");
-        StateEncryption sealing = StateEncryption.with(new KeyProgram(List.of("/bin/sh", "key.sh"), folder, 1));
+        StateEncryption encryption = StateEncryption.with(new KeyProgram(List.of("/bin/sh", "key.sh"), directory, 1));
 
-        assertThatThrownBy(() -> sealing.sealed(PLACE, DOCUMENT))
+        assertThatThrownBy(() -> encryption.encrypt(CONTEXT, DOCUMENT))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("within 1 s");
     }
 
     @Test
     void limits_the_size_of_a_response() throws Exception {
-        StateEncryption sealing = StateEncryption.with(program("yes"));
+        StateEncryption encryption = StateEncryption.with(program("yes"));
 
-        assertThatThrownBy(() -> sealing.sealed(PLACE, DOCUMENT))
+        assertThatThrownBy(() -> encryption.encrypt(CONTEXT, DOCUMENT))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("did not return a key");
     }
 
     @Test
     void names_a_program_that_does_not_exist() {
-        StateEncryption sealing = StateEncryption.with(new KeyProgram(List.of("./nowhere"), folder, 1));
+        StateEncryption encryption = StateEncryption.with(new KeyProgram(List.of("./nowhere"), directory, 1));
 
-        assertThatThrownBy(() -> sealing.sealed(PLACE, DOCUMENT))
+        assertThatThrownBy(() -> encryption.encrypt(CONTEXT, DOCUMENT))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("Cannot start the key program ./nowhere");
     }
@@ -108,12 +108,12 @@ class KeyProgramTest {
     void does_not_run_the_program_for_a_file_encrypted_with_a_passphrase() throws Exception {
         StateEncryption passphrase = StateEncryption.with(
                 new Passphrase("correct horse battery", () -> new Argon2(8 * 1024, 1, 1, "AAAAAAAAAAAAAAAAAAAAAA==")));
-        byte[] kept = passphrase.sealed(PLACE, DOCUMENT);
-        StateEncryption program = StateEncryption.with(honest());
+        byte[] stored = passphrase.encrypt(CONTEXT, DOCUMENT);
+        StateEncryption program = StateEncryption.with(workingProgram());
 
-        assertThatThrownBy(() -> program.opened("state", kept, "f"))
+        assertThatThrownBy(() -> program.decrypt("state", stored, "f"))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("No configured key decrypts f");
-        assertThat(folder.resolve("asked")).doesNotExist();
+        assertThat(directory.resolve("asked")).doesNotExist();
     }
 }

@@ -33,15 +33,15 @@ import tools.jackson.core.JacksonException;
 
 class StoredJsonTest {
     private static final Source SOURCE = new Source("var.password", Entries.of(Map.of("each", new Text("a"))));
-    private final StoredJson form = new StoredJson(new SecretDigest("lineage"), new ResourceTypes(List.of()));
+    private final StoredJson json = new StoredJson(new SecretDigest("lineage"), new ResourceTypes(List.of()));
 
     @Test
     void two_states_store_the_same_secret_with_different_digests() {
         StoredJson other = new StoredJson(new SecretDigest("another"), new ResourceTypes(List.of()));
         Secret secret = new Secret(new Text("hush"), SOURCE);
-        assertThat(form.text(secret)).contains(new SecretDigest("lineage").of(secret.inner()));
-        assertThat(other.text(secret)).contains(new SecretDigest("another").of(secret.inner()));
-        assertThat(other.tree(secret)).isEqualTo(other.parse(other.text(secret)));
+        assertThat(json.toJson(secret)).contains(new SecretDigest("lineage").of(secret.inner()));
+        assertThat(other.toJson(secret)).contains(new SecretDigest("another").of(secret.inner()));
+        assertThat(other.toTree(secret)).isEqualTo(other.parse(other.toJson(secret)));
     }
 
     static List<Value> values() {
@@ -71,30 +71,30 @@ class StoredJsonTest {
     @ParameterizedTest
     @MethodSource("values")
     void a_value_round_trips(Value value) {
-        assertThat(form.read(form.parse(form.text(value)), Value.class)).isEqualTo(value);
+        assertThat(json.read(json.parse(json.toJson(value)), Value.class)).isEqualTo(value);
         Entries holder = Entries.of(Map.of("inner", new Items(List.of(value))));
-        assertThat(form.read(form.parse(form.readable(holder)), Value.class)).isEqualTo(holder);
-        assertThat(form.text(form.read(form.parse(form.text(value)), Value.class)))
-                .isEqualTo(form.text(value));
+        assertThat(json.read(json.parse(json.toPrettyJson(holder)), Value.class)).isEqualTo(holder);
+        assertThat(json.toJson(json.read(json.parse(json.toJson(value)), Value.class)))
+                .isEqualTo(json.toJson(value));
     }
 
     @Test
     void writes_ordinary_numbers_in_plain_notation() {
-        assertThat(form.text(number("1000"))).isEqualTo("1000");
-        assertThat(form.text(number("0.10"))).isEqualTo("0.1");
-        assertThat(form.text(number("1E+1000000"))).isEqualTo("1E+1000000");
+        assertThat(json.toJson(number("1000"))).isEqualTo("1000");
+        assertThat(json.toJson(number("0.10"))).isEqualTo("0.1");
+        assertThat(json.toJson(number("1E+1000000"))).isEqualTo("1E+1000000");
     }
 
     @Test
     void a_secret_is_written_as_its_digest_only() {
         Secret secret = new Secret(new Text("CANARY-4711"), SOURCE);
 
-        String text = form.text(Entries.of(Map.of("password", secret)));
+        String text = json.toJson(Entries.of(Map.of("password", secret)));
 
         assertThat(text).doesNotContain("CANARY").contains("digest", "var.password");
-        Value back = form.read(form.parse(text), Entries.class).get("password");
-        assertThat(back).isEqualTo(new Masked(new SecretDigest("lineage").of(new Text("CANARY-4711")), SOURCE));
-        assertThat(form.text(Entries.of(Map.of("password", back)))).isEqualTo(text);
+        Value restored = json.read(json.parse(text), Entries.class).get("password");
+        assertThat(restored).isEqualTo(new Masked(new SecretDigest("lineage").of(new Text("CANARY-4711")), SOURCE));
+        assertThat(json.toJson(Entries.of(Map.of("password", restored)))).isEqualTo(text);
     }
 
     @Test
@@ -121,26 +121,26 @@ class StoredJsonTest {
                 "{\"$secret\": {\"digest\": 1, \"expression\": \"y\", \"captured\": {}}}"
             })
     void rejects_a_malformed_value(String text) {
-        assertThatThrownBy(() -> form.read(form.parse(text), Value.class)).isInstanceOf(JacksonException.class);
+        assertThatThrownBy(() -> json.read(json.parse(text), Value.class)).isInstanceOf(JacksonException.class);
     }
 
     @Test
     void rejects_a_value_that_is_nested_too_deeply() {
         String deep = "[".repeat(300) + "]".repeat(300);
 
-        assertThatThrownBy(() -> form.read(form.parse(deep), Value.class))
+        assertThatThrownBy(() -> json.read(json.parse(deep), Value.class))
                 .isInstanceOf(JacksonException.class)
                 .hasMessageContaining("nested deeper");
     }
 
     @Test
     void rejects_a_number_with_an_out_of_range_exponent() {
-        assertThatThrownBy(() -> form.parse("{\"a\": 1E99999999900000000}")).isInstanceOf(JacksonException.class);
+        assertThatThrownBy(() -> json.parse("{\"a\": 1E99999999900000000}")).isInstanceOf(JacksonException.class);
     }
 
     @Test
     void rejects_a_duplicate_key() {
-        assertThatThrownBy(() -> form.parse("{\"a\": 1, \"a\": 2}")).isInstanceOf(JacksonException.class);
+        assertThatThrownBy(() -> json.parse("{\"a\": 1, \"a\": 2}")).isInstanceOf(JacksonException.class);
     }
 
     @Test
@@ -152,19 +152,19 @@ class StoredJsonTest {
                 Entries.NONE,
                 List.of(new Difference("labels[\"x\"]", Value.NOTHING, new Text("1"), false)));
 
-        assertThat(form.text(new Change.NoOp(address))).isEqualTo("{\"no-op\":{\"address\":\"host.web[\\\"a\\\"]\"}}");
-        assertThat(form.read(form.tree(change), Change.class)).isEqualTo(change);
+        assertThat(json.toJson(new Change.NoOp(address))).isEqualTo("{\"no-op\":{\"address\":\"host.web[\\\"a\\\"]\"}}");
+        assertThat(json.read(json.toTree(change), Change.class)).isEqualTo(change);
     }
 
     @Test
     void reads_a_step_by_its_type_name_and_rejects_an_unknown_one() {
-        Step note = new StateOnlyStep(Address.of("host", "a"), true);
+        Step step = new StateOnlyStep(Address.of("host", "a"), true);
 
-        assertThat(form.text(note)).isEqualTo("{\"take-note\":{\"address\":\"host.a\",\"forgotten\":true}}");
-        assertThat(form.read(form.tree(note), Step.class)).isEqualTo(note);
-        assertThatThrownBy(() -> form.read(form.parse("{\"fly\":{}}"), Step.class))
+        assertThat(json.toJson(step)).isEqualTo("{\"take-note\":{\"address\":\"host.a\",\"forgotten\":true}}");
+        assertThat(json.read(json.toTree(step), Step.class)).isEqualTo(step);
+        assertThatThrownBy(() -> json.read(json.parse("{\"fly\":{}}"), Step.class))
                 .isInstanceOf(JacksonException.class);
-        assertThatThrownBy(() -> form.read(form.parse("{\"take-note\":{\"address\":\"host.a\"}}"), Step.class))
+        assertThatThrownBy(() -> json.read(json.parse("{\"take-note\":{\"address\":\"host.a\"}}"), Step.class))
                 .isInstanceOf(JacksonException.class)
                 .hasMessageContaining("forgotten");
     }
@@ -174,13 +174,13 @@ class StoredJsonTest {
         SecretDigest digests = new SecretDigest("lineage");
         Value stored = new Items(List.of(new Masked(digests.of(new Text("CANARY-4711")), SOURCE)));
 
-        assertThat(digests.same(stored, new Items(List.of(new Secret(new Text("CANARY-4711"), SOURCE)))))
+        assertThat(digests.isSameWhenStored(stored, new Items(List.of(new Secret(new Text("CANARY-4711"), SOURCE)))))
                 .isTrue();
-        assertThat(digests.same(stored, stored)).isTrue();
-        assertThat(digests.same(stored, new Items(List.of(new Secret(new Text("CANARY-4712"), SOURCE)))))
+        assertThat(digests.isSameWhenStored(stored, stored)).isTrue();
+        assertThat(digests.isSameWhenStored(stored, new Items(List.of(new Secret(new Text("CANARY-4712"), SOURCE)))))
                 .isFalse();
-        assertThat(digests.same(stored, new Items(List.of(new Text("CANARY-4711")))))
+        assertThat(digests.isSameWhenStored(stored, new Items(List.of(new Text("CANARY-4711")))))
                 .isFalse();
-        assertThat(digests.same(number("1.0"), number("1"))).isTrue();
+        assertThat(digests.isSameWhenStored(number("1.0"), number("1"))).isTrue();
     }
 }

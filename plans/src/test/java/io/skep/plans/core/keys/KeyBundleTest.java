@@ -37,7 +37,7 @@ class KeyBundleTest {
     void a_bundle_is_neither_written_nor_read_unencrypted() {
         assertThatThrownBy(() -> bundle(CA, "ca").encrypt(StateEncryption.NONE)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() ->
-                        KeyBundle.decrypt("{}".getBytes(StandardCharsets.UTF_8), "keys", ENCRYPTION.readingPlain()))
+                        KeyBundle.decrypt("{}".getBytes(StandardCharsets.UTF_8), "keys", ENCRYPTION.allowingPlaintext()))
                 .hasMessageContaining("not encrypted");
     }
 
@@ -53,13 +53,13 @@ class KeyBundleTest {
     @Test
     void a_reader_without_the_lock_keeps_what_a_running_apply_has_just_written(@TempDir Path path) throws IOException {
         KeyDirectory directory = new KeyDirectory(path);
-        directory.restore(bundle(CA, "old"), directory.synced(), false);
+        directory.restore(bundle(CA, "old"), directory.syncedVersions(), false);
         Files.writeString(path.resolve(CA), "not yet uploaded");
 
-        directory.restore(bundle(CA, "old"), directory.synced(), false);
+        directory.restore(bundle(CA, "old"), directory.syncedVersions(), false);
         assertThat(path.resolve(CA)).hasContent("not yet uploaded");
 
-        assertThat(directory.restore(bundle(CA, "old"), directory.synced(), true))
+        assertThat(directory.restore(bundle(CA, "old"), directory.syncedVersions(), true))
                 .hasSize(1);
         assertThat(path.resolve(CA)).hasContent("old");
     }

@@ -20,14 +20,14 @@ class OperationPlanTest {
     private static final State STATE =
             new State("lineage", 7, "shop", new TreeMap<>(), new TreeMap<>(Map.of("url", Values.text("http://a"))));
 
-    private record Act(Address address, String title) implements Step {
+    private record FakeStep(Address address, String title) implements Step {
         @Override
         public Address target() {
             return address;
         }
 
         @Override
-        public Entries run(ApplyContext world) {
+        public Entries run(ApplyContext context) {
             return Entries.NONE;
         }
     }
@@ -36,12 +36,12 @@ class OperationPlanTest {
     void chains_the_steps_and_completes_no_change() {
         Address swarm = Address.of("swarm", "cluster");
 
-        Plan plan = OperationPlan.of(STATE, List.of(new Act(swarm, "One"), new Act(swarm, "Two")));
+        Plan plan = OperationPlan.of(STATE, List.of(new FakeStep(swarm, "One"), new FakeStep(swarm, "Two")));
 
         assertThat(plan.steps()).extracting(PlannedStep::id).containsExactly("operation/1", "operation/2");
-        assertThat(plan.steps().getFirst().after()).isEmpty();
-        assertThat(plan.steps().getLast().after()).containsExactly("operation/1");
-        assertThat(plan.steps()).noneMatch(PlannedStep::settles).allMatch(each -> each.doing() == ResourceStatus.SETTLED);
+        assertThat(plan.steps().getFirst().predecessors()).isEmpty();
+        assertThat(plan.steps().getLast().predecessors()).containsExactly("operation/1");
+        assertThat(plan.steps()).noneMatch(PlannedStep::completesChange).allMatch(step -> step.status() == ResourceStatus.SETTLED);
     }
 
     @Test
@@ -52,6 +52,6 @@ class OperationPlanTest {
         assertThat(plan.serial()).isEqualTo(7);
         assertThat(plan.outputs()).containsKey("url");
         assertThat(plan.changes()).isEmpty();
-        assertThat(plan.wanted()).isEmpty();
+        assertThat(plan.desired()).isEmpty();
     }
 }

@@ -3,11 +3,11 @@ package io.skep.plans.core.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.core.apply.Asked;
-import io.skep.plans.core.apply.Bench;
+import io.skep.plans.core.apply.CoreFixture;
+import io.skep.plans.core.apply.FakeTopologyBuilder;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.fake.FakeFleet.Thing;
+import io.skep.plans.fake.FakeFleet.FakeObject;
 import io.skep.plans.fake.FakeValueResolver;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
@@ -25,24 +25,24 @@ import tools.jackson.databind.json.JsonMapper;
 
 class PlanFileTest {
     @TempDir
-    Path folder;
+    Path directory;
 
-    Bench bench;
+    CoreFixture fixture;
     Path file;
 
     @BeforeEach
-    void start() {
-        bench = new Bench(folder);
-        file = folder.resolve("saved.plan");
+    void setUp() {
+        fixture = new CoreFixture(directory);
+        file = directory.resolve("saved.plan");
     }
 
-    private Asked asked() {
-        return new Asked()
-                .thing("net.n[\"a\"]", "size", "1")
-                .thing("service.s", "color", "red")
-                .with("password", bench.resolving().secret("canary"))
+    private FakeTopologyBuilder desired() {
+        return new FakeTopologyBuilder()
+                .resource("net.n[\"a\"]", "size", "1")
+                .resource("service.s", "color", "red")
+                .with("password", fixture.resolver().secret("canary"))
                 .with("from", FakeValueResolver.output("net.n[\"a\"]", "id"))
-                .needing("net.n[\"a\"]")
+                .dependsOn("net.n[\"a\"]")
                 .output("id", FakeValueResolver.output("net.n[\"a\"]", "id"));
     }
 
@@ -51,70 +51,70 @@ class PlanFileTest {
         List<Value> numbers = Stream.of("1e20", "0.5", "1e-7", "1e99")
                 .<Value>map(Value.Numeric::spelled)
                 .toList();
-        PlanFile.write(file, bench.plan(asked().output("numbers", new Value.Items(numbers))), Bench.TYPES);
+        PlanFile.write(file, fixture.plan(desired().output("numbers", new Value.Items(numbers))), CoreFixture.TYPES);
         String checksum = JsonMapper.shared().readTree(file).path("checksum").stringValue();
 
-        bench.apply(PlanFile.read(file, Bench.TYPES));
+        fixture.apply(PlanFile.read(file, CoreFixture.TYPES));
 
-        assertThat(Files.readAllLines(folder.resolve(".skep/state/journal-1.jsonl"))
+        assertThat(Files.readAllLines(directory.resolve(".skep/state/journal-1.jsonl"))
                         .getFirst())
                 .contains("\"plan\":\"" + checksum + "\"");
     }
 
     @Test
     void a_saved_plan_round_trips_to_the_same_bytes() throws Exception {
-        bench.apply(new Asked().thing("net.old").thing("net.n[\"a\"]", "size", "2"));
-        bench.fleet.lose("net.old");
-        Plan plan = bench.plan(asked());
+        fixture.apply(new FakeTopologyBuilder().resource("net.old").resource("net.n[\"a\"]", "size", "2"));
+        fixture.fleet.deleteExternally("net.old");
+        Plan plan = fixture.plan(desired());
 
-        PlanFile.write(file, plan, Bench.TYPES);
-        Plan back = PlanFile.read(file, Bench.TYPES);
+        PlanFile.write(file, plan, CoreFixture.TYPES);
+        Plan reloaded = PlanFile.read(file, CoreFixture.TYPES);
 
-        assertThat(PlanFile.bytes(back, Bench.TYPES)).isEqualTo(Files.readAllBytes(file));
-        assertThat(PlanFile.bytes(bench.plan(asked()), Bench.TYPES)).isEqualTo(Files.readAllBytes(file));
-        assertThat(back.steps()).hasSameSizeAs(plan.steps());
+        assertThat(PlanFile.toBytes(reloaded, CoreFixture.TYPES)).isEqualTo(Files.readAllBytes(file));
+        assertThat(PlanFile.toBytes(fixture.plan(desired()), CoreFixture.TYPES)).isEqualTo(Files.readAllBytes(file));
+        assertThat(reloaded.steps()).hasSameSizeAs(plan.steps());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
     }
 
     @Test
     void a_saved_plan_is_applied_without_its_topology() {
-        PlanFile.write(file, bench.plan(asked()), Bench.TYPES);
+        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
 
-        assertThat(bench.apply(PlanFile.read(file, Bench.TYPES)).complete()).isTrue();
+        assertThat(fixture.apply(PlanFile.read(file, CoreFixture.TYPES)).isComplete()).isTrue();
 
-        assertThat(bench.fleet.things()).extracting(Thing::address).containsExactly("net.n[\"a\"]", "service.s");
-        assertThat(bench.fleet.things().getLast().values().get("password")).isEqualTo(Values.text("CANARY-4711"));
-        assertThat(bench.plan(asked()).empty()).isTrue();
+        assertThat(fixture.fleet.objects()).extracting(FakeObject::address).containsExactly("net.n[\"a\"]", "service.s");
+        assertThat(fixture.fleet.objects().getLast().values().get("password")).isEqualTo(Values.text("CANARY-4711"));
+        assertThat(fixture.plan(desired()).isEmpty()).isTrue();
     }
 
     @Test
     void a_saved_plan_is_stale_if_a_secret_changed() {
-        PlanFile.write(file, bench.plan(asked()), Bench.TYPES);
-        bench.secrets = Map.of("canary", "CANARY-0815");
+        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
+        fixture.secrets = Map.of("canary", "CANARY-0815");
 
-        assertThatThrownBy(() -> bench.apply(PlanFile.read(file, Bench.TYPES)))
+        assertThatThrownBy(() -> fixture.apply(PlanFile.read(file, CoreFixture.TYPES)))
                 .isInstanceOf(StalePlanException.class)
                 .hasMessageContaining("service.s")
                 .hasMessageNotContaining("CANARY");
-        assertThat(bench.fleet.acts()).isEmpty();
+        assertThat(fixture.fleet.operations()).isEmpty();
     }
 
     @Test
     void the_first_plan_may_be_applied_where_its_state_was_never_stored() throws Exception {
-        PlanFile.write(file, bench.plan(asked()), Bench.TYPES);
-        Bench elsewhere = new Bench(Files.createDirectories(folder.resolve("elsewhere")));
+        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
+        CoreFixture elsewhere = new CoreFixture(Files.createDirectories(directory.resolve("elsewhere")));
 
-        assertThat(elsewhere.apply(PlanFile.read(file, Bench.TYPES)).complete()).isTrue();
-        assertThat(elsewhere.plan(asked()).empty()).isTrue();
+        assertThat(elsewhere.apply(PlanFile.read(file, CoreFixture.TYPES)).isComplete()).isTrue();
+        assertThat(elsewhere.plan(desired()).isEmpty()).isTrue();
     }
 
     @Test
     void rejects_a_plan_truncated_at_any_point() throws Exception {
-        byte[] whole = PlanFile.bytes(bench.plan(new Asked().thing("net.n")), Bench.TYPES);
-        for (int length = 0; length < whole.length - 1; length += 13) {
-            Files.write(file, Arrays.copyOf(whole, length));
-            assertThatThrownBy(() -> PlanFile.read(file, Bench.TYPES))
+        byte[] bytes = PlanFile.toBytes(fixture.plan(new FakeTopologyBuilder().resource("net.n")), CoreFixture.TYPES);
+        for (int length = 0; length < bytes.length - 1; length += 13) {
+            Files.write(file, Arrays.copyOf(bytes, length));
+            assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES))
                     .as("cut at byte %d", length)
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("saved.plan")
@@ -124,26 +124,26 @@ class PlanFileTest {
 
     @Test
     void rejects_an_edited_plan() throws Exception {
-        PlanFile.write(file, bench.plan(asked()), Bench.TYPES);
+        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
         Files.writeString(file, Files.readString(file).replace("red", "reb"));
 
-        assertThatThrownBy(() -> PlanFile.read(file, Bench.TYPES))
+        assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("checksum");
     }
 
     @Test
     void rejects_a_plan_from_a_newer_version() throws Exception {
-        PlanFile.write(file, bench.plan(asked()), Bench.TYPES);
+        PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
         Files.writeString(file, Files.readString(file).replace("\"format_version\" : 2", "\"format_version\" : 7"));
 
-        assertThatThrownBy(() -> PlanFile.read(file, Bench.TYPES))
+        assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("newer skep (format 7");
     }
 
     @Test
     void a_missing_plan_file_is_a_user_error() {
-        assertThatThrownBy(() -> PlanFile.read(file, Bench.TYPES)).isInstanceOf(UserError.class);
+        assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES)).isInstanceOf(UserError.class);
     }
 }

@@ -3,13 +3,13 @@ package io.skep.plans.core.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.core.model.PlanOptions;
-import io.skep.plans.core.apply.Asked;
-import io.skep.plans.core.apply.Bench;
+import io.skep.plans.core.apply.CoreFixture;
+import io.skep.plans.core.apply.FakeTopologyBuilder;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.StepGraph;
@@ -33,48 +33,48 @@ class PlannerTest {
     private static final Address HOST = Address.of("host", "h");
     private static final Address NET = Address.of("net", "n");
     private static final Observed ABSENT = new Observed.Absent();
-    private static final Observed LOST = new Observed.Unreachable("no route to h");
+    private static final Observed UNREACHABLE = new Observed.Unreachable("no route to h");
     private static final Entries RED = Entries.NONE.with("color", Values.text("red"));
 
     private List<OrderRule> rules = List.of();
-    private final SortedMap<Address, ResourceState> records = new TreeMap<>();
-    private final SortedMap<Address, Observed> seen = new TreeMap<>();
+    private final SortedMap<Address, ResourceState> storedResources = new TreeMap<>();
+    private final SortedMap<Address, Observed> observed = new TreeMap<>();
 
-    private PlanResult planning(Asked asked) {
-        State state = new State("lineage", 3, "test", records, new TreeMap<>());
-        return new Planner(Bench.TYPES, rules, new FakeValueResolver(Map.of()), new SecretDigest("lineage"))
-                .plan(asked.topology(), state, seen, PlanOptions.USUAL);
+    private PlanResult tryPlan(FakeTopologyBuilder desired) {
+        State state = new State("lineage", 3, "test", storedResources, new TreeMap<>());
+        return new Planner(CoreFixture.TYPES, rules, new FakeValueResolver(Map.of()), new SecretDigest("lineage"))
+                .plan(desired.topology(), state, observed, PlanOptions.DEFAULT);
     }
 
-    private Plan plan(Asked asked) {
-        PlanResult planning = planning(asked);
-        assertThat(planning.diagnostics().hasErrors())
-                .as("%s", planning.diagnostics().list())
+    private Plan plan(FakeTopologyBuilder desired) {
+        PlanResult result = tryPlan(desired);
+        assertThat(result.diagnostics().hasErrors())
+                .as("%s", result.diagnostics().list())
                 .isFalse();
-        return planning.plan().orElseThrow();
+        return result.plan().orElseThrow();
     }
 
-    private void recorded(Address address, ResourceStatus progress, Address... needs) {
-        records.put(address, new ResourceState(address, RED, Entries.NONE, new TreeSet<>(List.of(needs)), progress, 2));
+    private void addToState(Address address, ResourceStatus status, Address... dependencies) {
+        storedResources.put(address, new ResourceState(address, RED, Entries.NONE, new TreeSet<>(List.of(dependencies)), status, 2));
     }
 
     private static Observed present(Entries values) {
         return new Observed.Present(values, Entries.NONE);
     }
 
-    private static Asked hostAndNet() {
-        return new Asked()
-                .thing("host.h", "color", "red")
-                .thing("net.n", "color", "red")
-                .needing("host.h");
+    private static FakeTopologyBuilder hostAndNet() {
+        return new FakeTopologyBuilder()
+                .resource("host.h", "color", "red")
+                .resource("net.n", "color", "red")
+                .dependsOn("host.h");
     }
 
     @Test
     void resumes_an_interrupted_create_and_repeats_an_interrupted_update() {
-        recorded(HOST, ResourceStatus.MAKING);
-        recorded(NET, ResourceStatus.CHANGING, HOST);
-        seen.put(HOST, present(RED));
-        seen.put(NET, present(RED));
+        addToState(HOST, ResourceStatus.MAKING);
+        addToState(NET, ResourceStatus.CHANGING, HOST);
+        observed.put(HOST, present(RED));
+        observed.put(NET, present(RED));
 
         assertThat(plan(hostAndNet()).steps())
                 .extracting(PlannedStep::id)
@@ -83,41 +83,41 @@ class PlannerTest {
 
     @Test
     void resumes_creating_a_partially_destroyed_resource_that_is_desired_again() {
-        recorded(HOST, ResourceStatus.REMOVING);
-        seen.put(HOST, present(RED));
+        addToState(HOST, ResourceStatus.REMOVING);
+        observed.put(HOST, present(RED));
 
-        assertThat(Bench.signs(plan(new Asked().thing("host.h", "color", "red"))))
+        assertThat(CoreFixture.changeSummaries(plan(new FakeTopologyBuilder().resource("host.h", "color", "red"))))
                 .containsExactly("+ host.h");
     }
 
     @Test
     void adopts_a_labeled_resource_that_is_not_in_the_state() {
-        seen.put(HOST, present(RED));
+        observed.put(HOST, present(RED));
 
-        assertThat(Bench.signs(plan(new Asked().thing("host.h", "color", "red"))))
+        assertThat(CoreFixture.changeSummaries(plan(new FakeTopologyBuilder().resource("host.h", "color", "red"))))
                 .containsExactly("+ host.h");
     }
 
     @Test
     void creates_an_unreachable_resource_together_with_its_host() {
-        recorded(HOST, ResourceStatus.MAKING);
-        seen.put(HOST, present(RED));
-        seen.put(NET, LOST);
+        addToState(HOST, ResourceStatus.MAKING);
+        observed.put(HOST, present(RED));
+        observed.put(NET, UNREACHABLE);
 
-        assertThat(Bench.signs(plan(hostAndNet()))).containsExactly("+ host.h", "+ net.n");
+        assertThat(CoreFixture.changeSummaries(plan(hostAndNet()))).containsExactly("+ host.h", "+ net.n");
     }
 
     @Test
     void the_create_of_an_unreachable_resource_is_resumed_only_if_it_is_in_the_state() {
-        seen.put(HOST, LOST);
-        assertThat(plan(new Asked().thing("host.h")).changes())
+        observed.put(HOST, UNREACHABLE);
+        assertThat(plan(new FakeTopologyBuilder().resource("host.h")).changes())
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Change.Create.class,
                         create -> assertThat(create.resumed()).isFalse());
 
-        recorded(HOST, ResourceStatus.MAKING);
-        assertThat(plan(new Asked().thing("host.h")).changes())
+        addToState(HOST, ResourceStatus.MAKING);
+        assertThat(plan(new FakeTopologyBuilder().resource("host.h")).changes())
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Change.Create.class,
@@ -126,87 +126,87 @@ class PlannerTest {
 
     @Test
     void defers_an_unreachable_resource_while_its_host_is_updated() {
-        recorded(HOST, ResourceStatus.CHANGING);
-        recorded(NET, ResourceStatus.SETTLED, HOST);
-        seen.put(HOST, present(RED));
-        seen.put(NET, LOST);
+        addToState(HOST, ResourceStatus.CHANGING);
+        addToState(NET, ResourceStatus.SETTLED, HOST);
+        observed.put(HOST, present(RED));
+        observed.put(NET, UNREACHABLE);
 
         Plan plan = plan(hostAndNet());
 
-        assertThat(Bench.signs(plan)).containsExactly("~ host.h");
+        assertThat(CoreFixture.changeSummaries(plan)).containsExactly("~ host.h");
         assertThat(plan.warnings()).extracting(Diagnostic::summary).containsExactly("Resource not refreshed");
     }
 
     @Test
     void an_absent_resource_with_leftovers_is_recreated_or_destroyed_but_not_forgotten() {
-        recorded(HOST, ResourceStatus.SETTLED);
-        recorded(NET, ResourceStatus.SETTLED, HOST);
-        seen.put(HOST, new Observed.Absent("its network"));
-        seen.put(NET, ABSENT);
+        addToState(HOST, ResourceStatus.SETTLED);
+        addToState(NET, ResourceStatus.SETTLED, HOST);
+        observed.put(HOST, new Observed.Absent("its network"));
+        observed.put(NET, ABSENT);
 
-        assertThat(Bench.signs(plan(hostAndNet()))).containsExactly("+ host.h", "+ net.n");
+        assertThat(CoreFixture.changeSummaries(plan(hostAndNet()))).containsExactly("+ host.h", "+ net.n");
 
-        Plan none = plan(new Asked());
-        assertThat(Bench.signs(none)).containsExactly("- host.h", ". net.n");
-        assertThat(none.changes())
+        Plan emptyTopologyPlan = plan(new FakeTopologyBuilder());
+        assertThat(CoreFixture.changeSummaries(emptyTopologyPlan)).containsExactly("- host.h", ". net.n");
+        assertThat(emptyTopologyPlan.changes())
                 .anySatisfy(change ->
                         assertThat(change.toString()).contains("it no longer exists, but its network remains"));
     }
 
     @Test
     void an_unreachable_resource_on_an_unchanged_host_is_an_error() {
-        recorded(HOST, ResourceStatus.SETTLED);
-        recorded(NET, ResourceStatus.SETTLED, HOST);
-        seen.put(HOST, present(RED));
-        seen.put(NET, LOST);
+        addToState(HOST, ResourceStatus.SETTLED);
+        addToState(NET, ResourceStatus.SETTLED, HOST);
+        observed.put(HOST, present(RED));
+        observed.put(NET, UNREACHABLE);
 
-        assertThat(planning(hostAndNet()).plan()).isEmpty();
+        assertThat(tryPlan(hostAndNet()).plan()).isEmpty();
     }
 
     @Test
     void never_recreates_a_resource_because_a_read_failed() {
-        recorded(HOST, ResourceStatus.SETTLED);
-        seen.put(HOST, LOST);
+        addToState(HOST, ResourceStatus.SETTLED);
+        observed.put(HOST, UNREACHABLE);
 
-        PlanResult planning = planning(new Asked().thing("host.h", "color", "red"));
+        PlanResult result = tryPlan(new FakeTopologyBuilder().resource("host.h", "color", "red"));
 
-        assertThat(planning.plan()).isEmpty();
-        assertThat(planning.diagnostics().list().toString()).contains("host.h", "no route to h");
+        assertThat(result.plan()).isEmpty();
+        assertThat(result.diagnostics().list().toString()).contains("host.h", "no route to h");
     }
 
     @Test
     void a_rule_can_add_edges_and_diagnostics() {
-        seen.put(HOST, ABSENT);
+        observed.put(HOST, ABSENT);
         rules = List.of(new NetFirst());
 
-        Plan plan = plan(new Asked().thing("host.h").thing("net.n"));
+        Plan plan = plan(new FakeTopologyBuilder().resource("host.h").resource("net.n"));
 
         assertThat(plan.steps())
                 .extracting(PlannedStep::id)
                 .containsExactly("net.n/1-make", "net.n/2-dress", "host.h/1-make", "host.h/2-dress");
         assertThat(plan.warnings()).extracting(Diagnostic::summary).containsExactly("Nets go first");
-        assertThat(plan.steps().get(2).after()).containsExactly("net.n/2-dress");
+        assertThat(plan.steps().get(2).predecessors()).containsExactly("net.n/2-dress");
     }
 
     @Test
     void preparation_steps_run_before_the_dependency_changes_and_the_rest_after() {
-        recorded(HOST, ResourceStatus.SETTLED);
-        recorded(NET, ResourceStatus.SETTLED, HOST);
+        addToState(HOST, ResourceStatus.SETTLED);
+        addToState(NET, ResourceStatus.SETTLED, HOST);
         Entries shy = Entries.NONE.with("color", Values.text("shy")).with("from", Values.text("host.h"));
-        seen.put(HOST, present(RED));
-        seen.put(NET, present(shy));
+        observed.put(HOST, present(RED));
+        observed.put(NET, present(shy));
 
-        Plan plan = plan(new Asked()
-                .thing("host.h", "color", "blue")
-                .thing("net.n", "color", "shy", "from", "host.h")
-                .needing("host.h"));
+        Plan plan = plan(new FakeTopologyBuilder()
+                .resource("host.h", "color", "blue")
+                .resource("net.n", "color", "shy", "from", "host.h")
+                .dependsOn("host.h"));
 
         assertThat(plan.steps())
                 .extracting(PlannedStep::id)
                 .containsExactly("net.n/1-strip", "host.h/1-dress", "net.n/2-dress");
-        assertThat(plan.steps().get(1).after()).containsExactly("net.n/1-strip");
-        assertThat(plan.steps().get(2).after()).containsExactlyInAnyOrder("net.n/1-strip", "host.h/1-dress");
-        assertThat(plan.steps()).extracting(PlannedStep::settles).containsExactly(false, true, true);
+        assertThat(plan.steps().get(1).predecessors()).containsExactly("net.n/1-strip");
+        assertThat(plan.steps().get(2).predecessors()).containsExactlyInAnyOrder("net.n/1-strip", "host.h/1-dress");
+        assertThat(plan.steps()).extracting(PlannedStep::completesChange).containsExactly(false, true, true);
     }
 
     @Test
@@ -220,14 +220,14 @@ class PlannerTest {
 
     @Test
     void each_step_has_a_status_and_only_the_last_completes_the_change() {
-        recorded(HOST, ResourceStatus.SETTLED);
-        seen.put(HOST, present(RED.with("size", Values.text("small"))));
+        addToState(HOST, ResourceStatus.SETTLED);
+        observed.put(HOST, present(RED.with("size", Values.text("small"))));
 
-        Plan plan = plan(new Asked().thing("host.h", "color", "red", "size", "large"));
+        Plan plan = plan(new FakeTopologyBuilder().resource("host.h", "color", "red", "size", "large"));
 
-        assertThat(plan.steps()).extracting(PlannedStep::settles).containsExactly(false, false, false, true);
+        assertThat(plan.steps()).extracting(PlannedStep::completesChange).containsExactly(false, false, false, true);
         assertThat(plan.steps())
-                .extracting(PlannedStep::doing)
+                .extracting(PlannedStep::status)
                 .containsExactly(ResourceStatus.REMOVING, ResourceStatus.REMOVING, ResourceStatus.MAKING, ResourceStatus.MAKING);
     }
 
@@ -238,9 +238,9 @@ class PlannerTest {
         }
 
         @Override
-        public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-            assertThat(planned.wanted("net")).containsExactly(NET);
-            graph.after(graph.steps(HOST).getFirst(), graph.steps(NET).getLast());
+        public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+            assertThat(context.desiredAddresses("net")).containsExactly(NET);
+            graph.orderAfter(graph.steps(HOST).getFirst(), graph.steps(NET).getLast());
             assertThat(graph.comesAfter(
                             graph.steps(HOST).getLast(), graph.steps(NET).getFirst()))
                     .isTrue();

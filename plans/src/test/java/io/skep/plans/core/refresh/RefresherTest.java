@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.core.apply.Asked;
-import io.skep.plans.core.apply.Bench;
+import io.skep.plans.core.apply.CoreFixture;
+import io.skep.plans.core.apply.FakeTopologyBuilder;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
@@ -28,71 +28,71 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class RefresherTest {
     @TempDir
-    Path folder;
+    Path directory;
 
-    Bench bench;
+    CoreFixture fixture;
 
     @BeforeEach
-    void start() {
-        bench = new Bench(folder);
+    void setUp() {
+        fixture = new CoreFixture(directory);
     }
 
     @Test
     void reads_each_resource_once_in_dependency_order_within_the_parallelism_limit() throws InterruptedException {
         SplittableRandom random = new SplittableRandom(1);
-        Asked asked = new Asked().thing("service.s0");
+        FakeTopologyBuilder builder = new FakeTopologyBuilder().resource("service.s0");
         for (int index = 1; index < 2_000; index++) {
-            asked.thing("service.s" + index)
-                    .needing("service.s" + random.nextInt(index), "service.s" + random.nextInt(index));
+            builder.resource("service.s" + index)
+                    .dependsOn("service.s" + random.nextInt(index), "service.s" + random.nextInt(index));
         }
-        var wanted = asked.topology().resources();
+        var desired = builder.topology().resources();
 
-        assertThat(look(asked).seen()).containsOnlyKeys(wanted.keySet());
+        assertThat(refresh(builder).observed()).containsOnlyKeys(desired.keySet());
 
-        Set<Address> begun = new HashSet<>();
-        Set<Address> ended = new HashSet<>();
-        for (Event event : bench.events) {
-            if (event instanceof Event.LookStarted(Address address)) {
-                assertThat(begun.add(address)).isTrue();
-                assertThat(ended.containsAll(requireNonNull(wanted.get(address)).needs()))
+        Set<Address> started = new HashSet<>();
+        Set<Address> finished = new HashSet<>();
+        for (Event event : fixture.events) {
+            if (event instanceof Event.RefreshStarted(Address address)) {
+                assertThat(started.add(address)).isTrue();
+                assertThat(finished.containsAll(requireNonNull(desired.get(address)).dependencies()))
                         .as("%s", address)
                         .isTrue();
-            } else if (event instanceof Event.LookEnded(Address address, Duration _)) {
-                ended.add(address);
+            } else if (event instanceof Event.RefreshFinished(Address address, Duration _)) {
+                finished.add(address);
             }
-            assertThat(begun.size() - ended.size()).isLessThanOrEqualTo(bench.parallelism);
+            assertThat(started.size() - finished.size()).isLessThanOrEqualTo(fixture.parallelism);
         }
     }
 
     @Test
     void reads_the_dependents_of_a_resource_concurrently() throws InterruptedException {
-        Asked asked = new Asked().thing("host.h");
-        for (int index = 0; index < bench.parallelism; index++) {
-            asked.thing("service.s" + index).needing("host.h");
+        FakeTopologyBuilder builder = new FakeTopologyBuilder().resource("host.h");
+        for (int index = 0; index < fixture.parallelism; index++) {
+            builder.resource("service.s" + index).dependsOn("host.h");
         }
-        CyclicBarrier all = new CyclicBarrier(bench.parallelism);
-        atTheStartOf("service", () -> meetAt(all));
+        CyclicBarrier barrier = new CyclicBarrier(fixture.parallelism);
+        onRefreshStarted("service", () -> awaitBarrier(barrier));
 
-        assertThat(look(asked).seen()).hasSize(bench.parallelism + 1);
+        assertThat(refresh(builder).observed()).hasSize(fixture.parallelism + 1);
     }
 
     @Test
     void a_dependency_cycle_does_not_block_the_refresh() throws InterruptedException {
-        Asked asked = new Asked()
-                .thing("net.a")
-                .needing("net.b", "net.a")
-                .thing("net.b")
-                .needing("net.a", "host.none");
+        FakeTopologyBuilder builder = new FakeTopologyBuilder()
+                .resource("net.a")
+                .dependsOn("net.b", "net.a")
+                .resource("net.b")
+                .dependsOn("net.a", "host.none");
 
-        assertThat(look(asked).seen()).containsOnlyKeys(Address.parse("net.a"), Address.parse("net.b"));
+        assertThat(refresh(builder).observed()).containsOnlyKeys(Address.parse("net.a"), Address.parse("net.b"));
     }
 
     @Test
     void an_interrupt_cancels_the_running_read_and_starts_no_more() throws InterruptedException {
-        Asked asked = new Asked().thing("host.h").thing("service.s").needing("host.h");
+        FakeTopologyBuilder builder = new FakeTopologyBuilder().resource("host.h").resource("service.s").dependsOn("host.h");
         Thread caller = Thread.currentThread();
         BlockingQueue<Thread> interrupted = new LinkedBlockingQueue<>();
-        atTheStartOf("host", () -> {
+        onRefreshStarted("host", () -> {
             caller.interrupt();
             try {
                 new CountDownLatch(1).await();
@@ -101,44 +101,44 @@ class RefresherTest {
             }
         });
 
-        assertThatThrownBy(() -> look(asked)).isInstanceOf(InterruptedException.class);
+        assertThatThrownBy(() -> refresh(builder)).isInstanceOf(InterruptedException.class);
 
         interrupted.take().join();
-        assertThat(bench.events).doesNotContain(new Event.LookStarted(Address.parse("service.s")));
+        assertThat(fixture.events).doesNotContain(new Event.RefreshStarted(Address.parse("service.s")));
     }
 
     @Test
     void a_bug_in_one_read_ends_the_refresh_and_is_reported_with_its_cause() {
-        Asked asked = new Asked().thing("service.s").thing("host.h").needing("service.s");
+        FakeTopologyBuilder builder = new FakeTopologyBuilder().resource("service.s").resource("host.h").dependsOn("service.s");
         Error bug = new NoClassDefFoundError("Screen");
-        atTheStartOf("service", () -> {
+        onRefreshStarted("service", () -> {
             throw bug;
         });
 
-        assertThatThrownBy(() -> look(asked))
+        assertThatThrownBy(() -> refresh(builder))
                 .hasMessage("refreshing service.s produced no result")
                 .hasCause(bug);
     }
 
-    private Refresher.Looked look(Asked asked) throws InterruptedException {
+    private Refresher.Result refresh(FakeTopologyBuilder builder) throws InterruptedException {
         State state = new State("lineage", 0, "test", new TreeMap<>(), new TreeMap<>());
-        return new Refresher(bench.setting()).look(state, asked.topology().resources(), "test");
+        return new Refresher(fixture.context()).refresh(state, builder.topology().resources(), "test");
     }
 
-    private void atTheStartOf(String kind, Runnable act) {
-        bench.onEvent = event -> {
-            if (event instanceof Event.LookStarted(Address address)
+    private void onRefreshStarted(String kind, Runnable action) {
+        fixture.onEvent = event -> {
+            if (event instanceof Event.RefreshStarted(Address address)
                     && address.kind().equals(kind)) {
-                act.run();
+                action.run();
             }
         };
     }
 
-    private static void meetAt(CyclicBarrier all) {
+    private static void awaitBarrier(CyclicBarrier barrier) {
         try {
-            all.await();
-        } catch (InterruptedException | BrokenBarrierException failed) {
-            throw new IllegalStateException(failed);
+            barrier.await();
+        } catch (InterruptedException | BrokenBarrierException e) {
+            throw new IllegalStateException(e);
         }
     }
 }

@@ -12,46 +12,46 @@ class ResourceOutputsTest {
 
     @Test
     void the_outputs_of_a_kind_can_be_read_during_concurrent_updates() throws Exception {
-        ResourceOutputs facts = new ResourceOutputs();
+        ResourceOutputs outputs = new ResourceOutputs();
         for (int number = 0; number < 50; number++) {
-            facts.learn(Address.of("host", "stays" + number), Entries.NONE);
+            outputs.merge(Address.of("host", "stays" + number), Entries.NONE);
         }
-        AtomicBoolean over = new AtomicBoolean();
-        Thread other = Thread.ofPlatform().start(() -> {
-            while (!over.get()) {
-                facts.learn(Address.of("host", "comes"), Entries.NONE);
-                facts.learn(Address.of("host", "zeta"), Entries.NONE);
-                facts.forget(Address.of("host", "comes"));
-                facts.forget(Address.of("host", "zeta"));
+        AtomicBoolean finished = new AtomicBoolean();
+        Thread writer = Thread.ofPlatform().start(() -> {
+            while (!finished.get()) {
+                outputs.merge(Address.of("host", "comes"), Entries.NONE);
+                outputs.merge(Address.of("host", "zeta"), Entries.NONE);
+                outputs.remove(Address.of("host", "comes"));
+                outputs.remove(Address.of("host", "zeta"));
             }
         });
 
         try {
-            for (int asked = 0; asked < 20_000; asked++) {
-                assertThat(facts.ofKind("host").size()).isBetween(50, 52);
+            for (int iteration = 0; iteration < 20_000; iteration++) {
+                assertThat(outputs.ofKind("host").size()).isBetween(50, 52);
             }
         } finally {
-            over.set(true);
-            other.join();
+            finished.set(true);
+            writer.join();
         }
     }
 
     @Test
     void query_results_stay_current_as_outputs_change() {
-        ResourceOutputs facts = new ResourceOutputs();
+        ResourceOutputs outputs = new ResourceOutputs();
         Address alpha = Address.of("node", "alpha");
         Address bravo = Address.of("node", "bravo");
-        facts.learn(alpha, role("manager"));
-        facts.learn(Address.of("host", "alpha"), role("manager"));
-        assertThat(facts.having("node", "role", "manager")).containsExactly(alpha);
+        outputs.merge(alpha, role("manager"));
+        outputs.merge(Address.of("host", "alpha"), role("manager"));
+        assertThat(outputs.findByOutput("node", "role", "manager")).containsExactly(alpha);
 
-        facts.learn(bravo, role("manager"));
-        assertThat(facts.having("node", "role", "manager")).containsExactly(alpha, bravo);
-        facts.learn(alpha, role("worker"));
-        facts.forget(bravo);
+        outputs.merge(bravo, role("manager"));
+        assertThat(outputs.findByOutput("node", "role", "manager")).containsExactly(alpha, bravo);
+        outputs.merge(alpha, role("worker"));
+        outputs.remove(bravo);
 
-        assertThat(facts.having("node", "role", "manager")).isEmpty();
-        assertThat(facts.having("node", "role", "worker")).containsExactly(alpha);
+        assertThat(outputs.findByOutput("node", "role", "manager")).isEmpty();
+        assertThat(outputs.findByOutput("node", "role", "worker")).containsExactly(alpha);
     }
 
     private static Entries role(String role) {

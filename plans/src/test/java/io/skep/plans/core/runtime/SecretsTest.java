@@ -2,8 +2,8 @@ package io.skep.plans.core.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.core.apply.Asked;
-import io.skep.plans.core.apply.Bench;
+import io.skep.plans.core.apply.CoreFixture;
+import io.skep.plans.core.apply.FakeTopologyBuilder;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.text.value.Value;
@@ -23,87 +23,87 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that a canary secret reaches the fleet but appears in no file or output. */
 class SecretsTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void a_secret_is_in_no_file_no_event_and_no_plan() throws Exception {
-        Bench bench = new Bench(folder);
-        Value secret = bench.resolving().secret("canary");
-        Asked asked = new Asked()
-                .thing("host.h")
-                .thing("service.s")
+        CoreFixture fixture = new CoreFixture(directory);
+        Value secret = fixture.resolver().secret("canary");
+        FakeTopologyBuilder desired = new FakeTopologyBuilder()
+                .resource("host.h")
+                .resource("service.s")
                 .with("password", secret)
                 .with("members", new Items(List.of(Values.text("plain"), secret)))
                 .with("labels", Entries.of(new TreeMap<>(Map.of("token", secret))))
-                .needing("host.h")
+                .dependsOn("host.h")
                 .output("password", secret);
-        bench.fleet.fail("dress service.s", 1);
+        fixture.fleet.fail("dress service.s", 1);
 
-        bench.apply(bench.plan(asked));
-        noCanary(bench, "after a failure");
-        bench.apply(asked);
-        assertThat(bench.fleet.things().getLast().values().toString()).contains("CANARY-4711");
-        noCanary(bench, "after an apply");
-        assertThat(bench.plan(asked).empty()).isTrue();
+        fixture.apply(fixture.plan(desired));
+        assertNoCanary(fixture, "after a failure");
+        fixture.apply(desired);
+        assertThat(fixture.fleet.objects().getLast().values().toString()).contains("CANARY-4711");
+        assertNoCanary(fixture, "after an apply");
+        assertThat(fixture.plan(desired).isEmpty()).isTrue();
 
-        bench.fleet.meddle("service.s", "color", Values.text("odd"));
-        bench.secrets = Map.of("canary", "CANARY-NEW");
-        Asked renewed = new Asked()
-                .thing("host.h")
-                .thing("service.s")
-                .with("password", bench.resolving().secret("canary"))
-                .needing("host.h");
-        Plan plan = bench.plan(renewed);
-        assertThat(Bench.differences(plan.changes()))
+        fixture.fleet.changeExternally("service.s", "color", Values.text("odd"));
+        fixture.secrets = Map.of("canary", "CANARY-NEW");
+        FakeTopologyBuilder rotated = new FakeTopologyBuilder()
+                .resource("host.h")
+                .resource("service.s")
+                .with("password", fixture.resolver().secret("canary"))
+                .dependsOn("host.h");
+        Plan plan = fixture.plan(rotated);
+        assertThat(CoreFixture.differences(plan.changes()))
                 .containsExactly("service.s labels[\"token\"]", "service.s members", "service.s password");
-        noCanary(plan.toString(), "the plan as text");
-        PlanFile.write(folder.resolve("saved.plan"), plan, Bench.TYPES);
-        noCanary(bench, "after a plan");
-        bench.apply(PlanFile.read(folder.resolve("saved.plan"), Bench.TYPES));
-        noCanary(bench, "after a saved plan");
-        bench.destroy();
-        noCanary(bench, "after destroy");
+        assertNoCanary(plan.toString(), "the plan as text");
+        PlanFile.write(directory.resolve("saved.plan"), plan, CoreFixture.TYPES);
+        assertNoCanary(fixture, "after a plan");
+        fixture.apply(PlanFile.read(directory.resolve("saved.plan"), CoreFixture.TYPES));
+        assertNoCanary(fixture, "after a saved plan");
+        fixture.destroy();
+        assertNoCanary(fixture, "after destroy");
     }
 
     @Test
     void redacts_secrets_in_step_output() {
-        Redactor redaction = new Redactor();
-        redaction.learn(Entries.of(Map.of("a", new Items(List.of(Values.text("CANARY-4711"))))));
-        redaction.learn(Values.text("abc"));
+        Redactor redactor = new Redactor();
+        redactor.register(Entries.of(Map.of("a", new Items(List.of(Values.text("CANARY-4711"))))));
+        redactor.register(Values.text("abc"));
 
-        assertThat(redaction.covered("login failed: CANARY-4711!")).isEqualTo("login failed: (sensitive value)!");
-        assertThat(redaction.covered("abc")).isEqualTo("abc");
-        assertThat(redaction.covered(Entries.of(Map.of("x", Values.texts(List.of("-p=CANARY-4711"))))))
+        assertThat(redactor.redact("login failed: CANARY-4711!")).isEqualTo("login failed: (sensitive value)!");
+        assertThat(redactor.redact("abc")).isEqualTo("abc");
+        assertThat(redactor.redact(Entries.of(Map.of("x", Values.texts(List.of("-p=CANARY-4711"))))))
                 .isEqualTo(Entries.of(Map.of("x", Values.texts(List.of("-p=(sensitive value)")))));
     }
 
-    private static void noCanary(Bench bench, String when) throws IOException {
-        noCanary(bench.events.toString(), when);
-        try (var files = Files.walk(bench.folder)) {
+    private static void assertNoCanary(CoreFixture fixture, String description) throws IOException {
+        assertNoCanary(fixture.events.toString(), description);
+        try (var files = Files.walk(fixture.directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                noCanary(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1), when + ": " + file);
+                assertNoCanary(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1), description + ": " + file);
             }
         }
     }
 
-    private static void noCanary(String text, String where) {
-        assertThat(text.contains("CANARY")).as(where).isFalse();
+    private static void assertNoCanary(String text, String description) {
+        assertThat(text.contains("CANARY")).as(description).isFalse();
     }
 
     @Test
     void fully_redacts_a_secret_that_contains_another() {
-        Redactor redaction = new Redactor();
-        List.of("4711", "CANARY-4711-TAIL", "CANARY-4711").forEach(each -> redaction.learn(Values.text(each)));
+        Redactor redactor = new Redactor();
+        List.of("4711", "CANARY-4711-TAIL", "CANARY-4711").forEach(secret -> redactor.register(Values.text(secret)));
 
-        assertThat(redaction.covered("<CANARY-4711-TAIL>")).isEqualTo("<(sensitive value)>");
+        assertThat(redactor.redact("<CANARY-4711-TAIL>")).isEqualTo("<(sensitive value)>");
     }
 
     @Test
     void redacts_each_line_of_a_multi_line_secret() {
-        Redactor redaction = new Redactor();
-        redaction.learn(Values.text("CANARY-line-one\r\nCANARY-line-two\nend\n"));
+        Redactor redactor = new Redactor();
+        redactor.register(Values.text("CANARY-line-one\r\nCANARY-line-two\nend\n"));
 
-        assertThat(redaction.covered("bad key: CANARY-line-two")).isEqualTo("bad key: (sensitive value)");
-        assertThat(redaction.covered("CANARY-line-one, the end")).isEqualTo("(sensitive value), the end");
+        assertThat(redactor.redact("bad key: CANARY-line-two")).isEqualTo("bad key: (sensitive value)");
+        assertThat(redactor.redact("CANARY-line-one, the end")).isEqualTo("(sensitive value), the end");
     }
 }

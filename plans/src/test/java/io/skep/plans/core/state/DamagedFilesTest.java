@@ -3,7 +3,7 @@ package io.skep.plans.core.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.skep.plans.core.apply.Bench;
+import io.skep.plans.core.apply.CoreFixture;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.plan.PlanFile;
@@ -40,50 +40,50 @@ class DamagedFilesTest {
     private static final int PLANS = Soak.size(3_000, 150_000);
 
     private final Random random = new Random(Soak.seed());
-    private final StateCodec texts = new StateCodec(Bench.TYPES);
-    private final StoredJson form = new StoredJson(new SecretDigest("seed"), Bench.TYPES);
+    private final StateCodec codec = new StateCodec(CoreFixture.TYPES);
+    private final StoredJson json = new StoredJson(new SecretDigest("seed"), CoreFixture.TYPES);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private static byte[] fixture(String name) {
         try (InputStream fixture = DamagedFilesTest.class.getResourceAsStream("/io/skep/plans/state/" + name)) {
             return fixture.readAllBytes();
-        } catch (IOException failed) {
-            throw new java.io.UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
         }
     }
 
     @Test
     void a_damaged_snapshot_is_rejected_or_unchanged() {
         for (String version : List.of("version1/state.json", "version2/state/state-1.json")) {
-            byte[] whole = fixture(version);
-            String before = form.text(texts.snapshot(whole, "it"));
-            refusedOrTheSame(whole, before, bytes -> form.text(texts.snapshot(bytes, "it")), version, SMALL_FILES / 2);
+            byte[] original = fixture(version);
+            String before = json.toJson(codec.snapshot(original, "it"));
+            assertRejectedOrUnchanged(original, before, bytes -> json.toJson(codec.snapshot(bytes, "it")), version, SMALL_FILES / 2);
         }
     }
 
     @Test
     void a_damaged_journal_is_rejected_or_a_prefix_of_the_original() {
         for (String version : List.of("version1/journal.jsonl", "version2/state/journal-2.jsonl")) {
-            byte[] whole = fixture(version);
-            List<JournalCodec.Line> before = texts.journal("").read(whole, "it").lines();
-            for (int tried = 0; tried < SMALL_FILES / 2; tried++) {
-                byte[] damaged = damaged(whole, version.startsWith("version1"));
+            byte[] original = fixture(version);
+            List<JournalCodec.Line> before = codec.journal("").read(original, "it").lines();
+            for (int attempt = 0; attempt < SMALL_FILES / 2; attempt++) {
+                byte[] damaged = damage(original, version.startsWith("version1"));
                 try {
-                    JournalCodec.Content after = texts.journal("").read(damaged, "it");
+                    JournalCodec.Content after = codec.journal("").read(damaged, "it");
                     boolean cut = after.lines().size() < before.size();
                     if (!before.subList(0, after.lines().size()).equals(after.lines())
-                            || (cut && !after.torn() && !everyLineCounts(damaged, after))) {
+                            || (cut && !after.truncated() && !isEveryLineParsed(damaged, after))) {
                         fail(
                                 "journal changed silently, seed %d, try %d of %s:%n%s",
-                                Soak.seed(), tried, version, shown(damaged));
+                                Soak.seed(), attempt, version, excerpt(damaged));
                     }
-                } catch (UserError refused) {
-                    assertThat(refused.getMessage()).contains("it");
+                } catch (UserError e) {
+                    assertThat(e.getMessage()).contains("it");
                 } catch (RuntimeException | StackOverflowError | OutOfMemoryError crash) {
                     fail(
-                            "crash, seed %d, try %d of %s:%n%s".formatted(Soak.seed(), tried, version, shown(damaged)),
+                            "crash, seed %d, try %d of %s:%n%s".formatted(Soak.seed(), attempt, version, excerpt(damaged)),
                             crash);
                 }
             }
@@ -95,29 +95,29 @@ class DamagedFilesTest {
      * Returns whether every line was parsed. A journal that is truncated between two lines is indistinguishable from a
      * shorter one.
      */
-    private static boolean everyLineCounts(byte[] bytes, JournalCodec.Content content) {
+    private static boolean isEveryLineParsed(byte[] bytes, JournalCodec.Content content) {
         return new String(bytes, StandardCharsets.UTF_8).split("\n").length
                 <= Math.max(1, content.lines().size());
     }
 
     @Test
     void a_damaged_plan_is_rejected_or_unchanged() throws Exception {
-        Path file = folder.resolve("it");
+        Path file = directory.resolve("it");
         for (String version : List.of("version1/saved.plan", "version2/saved.plan")) {
-            byte[] whole = fixture(version);
-            Files.write(file, whole);
-            String before = form.text(PlanFile.read(file, Bench.TYPES));
-            refusedOrTheSame(whole, before, this::planOf, version, PLANS / 2);
+            byte[] original = fixture(version);
+            Files.write(file, original);
+            String before = json.toJson(PlanFile.read(file, CoreFixture.TYPES));
+            assertRejectedOrUnchanged(original, before, this::readPlan, version, PLANS / 2);
         }
     }
 
-    private String planOf(byte[] bytes) {
+    private String readPlan(byte[] bytes) {
         try {
-            Path file = folder.resolve("it");
+            Path file = directory.resolve("it");
             Files.write(file, bytes);
-            return form.text(PlanFile.read(file, Bench.TYPES));
-        } catch (IOException failed) {
-            throw new java.io.UncheckedIOException(failed);
+            return json.toJson(PlanFile.read(file, CoreFixture.TYPES));
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
         }
     }
 
@@ -125,39 +125,39 @@ class DamagedFilesTest {
         String read(byte[] bytes);
     }
 
-    private void refusedOrTheSame(byte[] whole, String before, Reader reader, String version, int tries) {
-        for (int tried = 0; tried < tries; tried++) {
+    private void assertRejectedOrUnchanged(byte[] original, String before, Reader reader, String version, int attempts) {
+        for (int attempt = 0; attempt < attempts; attempt++) {
             boolean forged = random.nextInt(4) == 0;
-            byte[] damaged = forged ? forged(whole) : damaged(whole, false);
+            byte[] damaged = forged ? forge(original) : damage(original, false);
             try {
                 String after = reader.read(damaged);
                 if (!forged && !after.equals(before)) {
-                    fail("content changed silently, seed %d, try %d of %s:%n%s", Soak.seed(), tried, version, shown(damaged));
+                    fail("content changed silently, seed %d, try %d of %s:%n%s", Soak.seed(), attempt, version, excerpt(damaged));
                 }
-            } catch (UserError refused) {
-                assertThat(refused.getMessage()).contains("it");
+            } catch (UserError e) {
+                assertThat(e.getMessage()).contains("it");
             } catch (RuntimeException | StackOverflowError | OutOfMemoryError crash) {
-                fail("crash, seed %d, try %d of %s:%n%s".formatted(Soak.seed(), tried, version, shown(damaged)), crash);
+                fail("crash, seed %d, try %d of %s:%n%s".formatted(Soak.seed(), attempt, version, excerpt(damaged)), crash);
             }
         }
-        Soak.report(tries + " damaged files like " + version + ", 0 crashes, 0 silent changes");
+        Soak.report(attempts + " damaged files like " + version + ", 0 crashes, 0 silent changes");
     }
 
-    private static String shown(byte[] bytes) {
+    private static String excerpt(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         return text.substring(0, Math.min(text.length(), 4_000));
     }
 
     /** Damages the content and adds a matching format 2 checksum. */
-    private byte[] forged(byte[] whole) {
-        String text = new String(damaged(whole, false), StandardCharsets.UTF_8);
+    private byte[] forge(byte[] original) {
+        String text = new String(damage(original, false), StandardCharsets.UTF_8);
         try {
-            var document = (tools.jackson.databind.node.ObjectNode) form.parse(text);
+            var document = (tools.jackson.databind.node.ObjectNode) json.parse(text);
             String content = document.has("plan") ? "plan" : "state";
-            String summed = "{\"format_version\":2,\"" + content + "\":" + form.text(document.path(content)) + "}";
+            String checksumInput = "{\"format_version\":2,\"" + content + "\":" + json.toJson(document.path(content)) + "}";
             document.put("format_version", 2);
-            document.put("checksum", "sha256:" + sha256(summed));
-            return form.text(document).getBytes(StandardCharsets.UTF_8);
+            document.put("checksum", "sha256:" + sha256(checksumInput));
+            return json.toJson(document).getBytes(StandardCharsets.UTF_8);
         } catch (RuntimeException unparsable) {
             return text.getBytes(StandardCharsets.UTF_8);
         }
@@ -168,16 +168,16 @@ class DamagedFilesTest {
             return HexFormat.of()
                     .formatHex(java.security.MessageDigest.getInstance("SHA-256")
                             .digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (java.security.GeneralSecurityException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (java.security.GeneralSecurityException e) {
+            throw new IllegalStateException(e);
         }
     }
 
-    private byte[] damaged(byte[] whole, boolean inLines) {
-        byte[] bytes = whole.clone();
+    private byte[] damage(byte[] original, boolean keepLineOrder) {
+        byte[] bytes = original.clone();
         int times = 1 + random.nextInt(3);
         for (int time = 0; time < times && bytes.length > 2; time++) {
-            bytes = ways(inLines).get(random.nextInt(ways(inLines).size())).apply(bytes);
+            bytes = mutations(keepLineOrder).get(random.nextInt(mutations(keepLineOrder).size())).apply(bytes);
         }
         return bytes;
     }
@@ -186,60 +186,60 @@ class DamagedFilesTest {
      * Returns the possible mutations. Journal format 1 cannot detect duplicated or moved lines, so those can be
      * excluded.
      */
-    private List<UnaryOperator<byte[]>> ways(boolean inLines) {
-        UnaryOperator<byte[]> nothingMore = bytes -> bytes;
+    private List<UnaryOperator<byte[]>> mutations(boolean keepLineOrder) {
+        UnaryOperator<byte[]> identity = bytes -> bytes;
         return List.of(
-                this::flipped,
-                this::flipped,
-                this::cut,
-                this::overwritten,
-                inLines ? nothingMore : this::doubled,
-                inLines ? nothingMore : this::spliced,
-                this::exchanged);
+                this::flipBit,
+                this::flipBit,
+                this::truncate,
+                this::overwriteRange,
+                keepLineOrder ? identity : this::duplicateRange,
+                keepLineOrder ? identity : this::splice,
+                this::insertToken);
     }
 
-    private byte[] flipped(byte[] bytes) {
+    private byte[] flipBit(byte[] bytes) {
         bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
         return bytes;
     }
 
-    private byte[] cut(byte[] bytes) {
+    private byte[] truncate(byte[] bytes) {
         return Arrays.copyOf(bytes, random.nextInt(bytes.length));
     }
 
-    private byte[] overwritten(byte[] bytes) {
-        int at = random.nextInt(bytes.length);
-        int end = Math.min(bytes.length, at + random.nextInt(64));
+    private byte[] overwriteRange(byte[] bytes) {
+        int offset = random.nextInt(bytes.length);
+        int end = Math.min(bytes.length, offset + random.nextInt(64));
         byte filler = (byte) "\0[{\"9\u00ff".charAt(random.nextInt(6));
-        Arrays.fill(bytes, at, end, filler);
+        Arrays.fill(bytes, offset, end, filler);
         return bytes;
     }
 
-    private byte[] doubled(byte[] bytes) {
-        int at = random.nextInt(bytes.length);
-        int length = random.nextInt(bytes.length - at);
-        return joined(Arrays.copyOf(bytes, at + length), Arrays.copyOfRange(bytes, at, bytes.length));
+    private byte[] duplicateRange(byte[] bytes) {
+        int offset = random.nextInt(bytes.length);
+        int length = random.nextInt(bytes.length - offset);
+        return concat(Arrays.copyOf(bytes, offset + length), Arrays.copyOfRange(bytes, offset, bytes.length));
     }
 
-    private byte[] spliced(byte[] bytes) {
+    private byte[] splice(byte[] bytes) {
         int first = random.nextInt(bytes.length);
         int second = random.nextInt(bytes.length);
-        return joined(Arrays.copyOf(bytes, first), Arrays.copyOfRange(bytes, second, bytes.length));
+        return concat(Arrays.copyOf(bytes, first), Arrays.copyOfRange(bytes, second, bytes.length));
     }
 
-    private byte[] exchanged(byte[] bytes) {
-        List<String> texts =
+    private byte[] insertToken(byte[] bytes) {
+        List<String> tokens =
                 List.of("1E999999999", "-1", "null", "[[[[[[[[[[", "{\"a\":", "\\u0000", "9".repeat(400), "\ufeff");
-        byte[] put = texts.get(random.nextInt(texts.size())).getBytes(StandardCharsets.UTF_8);
-        int at = random.nextInt(bytes.length);
-        return joined(
-                joined(Arrays.copyOf(bytes, at), put),
-                Arrays.copyOfRange(bytes, Math.min(bytes.length, at + random.nextInt(8)), bytes.length));
+        byte[] token = tokens.get(random.nextInt(tokens.size())).getBytes(StandardCharsets.UTF_8);
+        int offset = random.nextInt(bytes.length);
+        return concat(
+                concat(Arrays.copyOf(bytes, offset), token),
+                Arrays.copyOfRange(bytes, Math.min(bytes.length, offset + random.nextInt(8)), bytes.length));
     }
 
-    private static byte[] joined(byte[] first, byte[] second) {
-        byte[] both = Arrays.copyOf(first, first.length + second.length);
-        System.arraycopy(second, 0, both, first.length, second.length);
-        return both;
+    private static byte[] concat(byte[] first, byte[] second) {
+        byte[] result = Arrays.copyOf(first, first.length + second.length);
+        System.arraycopy(second, 0, result, first.length, second.length);
+        return result;
     }
 }

@@ -39,7 +39,7 @@ public abstract class StateStoreContract {
     protected static final Duration LEASE = Duration.ofSeconds(60);
 
     private static final StateEncryption ENCRYPTION = StateEncryption.with(new Passphrase("correct horse battery"));
-    private static final StateCodec TEXTS = new StateCodec(new ResourceTypes(List.of()), ENCRYPTION);
+    private static final StateCodec CODEC = new StateCodec(new ResourceTypes(List.of()), ENCRYPTION);
     private static final String KEY = "keys/a_ed25519";
     private static final Address HOST = Address.of("host", "a");
     private static final Entries SPEC = Entries.NONE.with("size", Values.text("canary"));
@@ -51,62 +51,62 @@ public abstract class StateStoreContract {
     protected final FakePace pace = new FakePace();
 
     /** Returns a new client for the backend, as another process would have. The backend is initially empty. */
-    protected abstract Backend shelf();
+    protected abstract Backend backend();
 
     protected final BackendStateStore store() {
-        return new BackendStateStore(shelf(), TEXTS, pace, 3, LEASE);
+        return new BackendStateStore(backend(), CODEC, pace, 3, LEASE);
     }
 
-    private State begun() {
-        return store().begin("shop", "lineage");
+    private State initializeState() {
+        return store().create("shop", "lineage");
     }
 
-    private State now() {
+    private State currentState() {
         return store().load().orElseThrow();
     }
 
     @Test
     void initializes_a_state_only_once() {
         assertThat(store().load()).isEmpty();
-        State state = begun();
+        State state = initializeState();
 
-        assertThat(now()).isEqualTo(state);
-        assertThatThrownBy(this::begun).isInstanceOf(IllegalStateException.class);
+        assertThat(currentState()).isEqualTo(state);
+        assertThatThrownBy(this::initializeState).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
     void loads_journaled_entries_before_and_after_the_journal_is_closed() {
-        Journal journal = store().open(begun(), "shop", "plan");
+        Journal journal = store().openJournal(initializeState(), "shop", "plan");
         journal.append(List.of(BEGUN));
-        assertThat(now().recorded(HOST).orElseThrow().pending()).isTrue();
+        assertThat(currentState().resource(HOST).orElseThrow().isPending()).isTrue();
         journal.append(List.of(SETTLED, new JournalEntry.Closed("complete")));
-        State after = now();
+        State after = currentState();
         journal.close(after);
 
         assertThat(after.serial()).isEqualTo(1);
-        assertThat(now()).isEqualTo(after);
-        assertThat(now().recorded(HOST).orElseThrow().spec()).isEqualTo(SPEC);
+        assertThat(currentState()).isEqualTo(after);
+        assertThat(currentState().resource(HOST).orElseThrow().spec()).isEqualTo(SPEC);
     }
 
     @Test
     void resumes_from_the_journal_after_a_crash() {
-        store().open(begun(), "shop", "plan").append(List.of(BEGUN));
-        State left = now();
+        store().openJournal(initializeState(), "shop", "plan").append(List.of(BEGUN));
+        State afterCrash = currentState();
 
-        Journal next = store().open(left, "shop", "plan");
+        Journal next = store().openJournal(afterCrash, "shop", "plan");
 
         assertThat(next.serial()).isEqualTo(2);
-        assertThat(now().resources()).isEqualTo(left.resources());
+        assertThat(currentState().resources()).isEqualTo(afterCrash.resources());
     }
 
     @Test
     void stores_only_encrypted_content() {
-        Journal journal = store().open(begun(), "shop", "plan");
+        Journal journal = store().openJournal(initializeState(), "shop", "plan");
         journal.append(List.of(BEGUN, SETTLED));
-        journal.close(now());
+        journal.close(currentState());
 
-        for (String name : shelf().names()) {
-            String text = new String(shelf().read(name).orElseThrow(), StandardCharsets.UTF_8);
+        for (String name : backend().names()) {
+            String text = new String(backend().read(name).orElseThrow(), StandardCharsets.UTF_8);
             assertThat(text).as(name).doesNotContain("canary").contains("argon2id");
         }
     }
@@ -116,7 +116,7 @@ public abstract class StateStoreContract {
             @TempDir Path first, @TempDir Path second) throws Exception {
         BackendStateStore store = checkout(first);
         try (StateLock _ = store.lock("apply", Duration.ZERO)) {
-            Journal journal = store.open(store.begin("shop", "lineage"), "shop", "plan");
+            Journal journal = store.openJournal(store.create("shop", "lineage"), "shop", "plan");
             Files.createDirectories(first.resolve("keys"));
             Files.writeString(first.resolve(KEY), "first private key");
             journal.append(List.of(BEGUN));
@@ -125,22 +125,22 @@ public abstract class StateStoreContract {
 
             Files.writeString(first.resolve(KEY), "second private key");
             journal.append(List.of(SETTLED, new JournalEntry.Closed("complete")));
-            journal.close(now());
+            journal.close(currentState());
         }
 
         checkout(second).load();
         assertThat(second.resolve(KEY)).hasContent("second private key");
-        assertThat(ObjectName.KEYS.numbersIn(shelf().names())).containsExactly(2L);
-        assertThat(shelf().read("keys-2.json").orElseThrow())
+        assertThat(ObjectName.KEYS.numbersIn(backend().names())).containsExactly(2L);
+        assertThat(backend().read("keys-2.json").orElseThrow())
                 .asString()
                 .contains("argon2id")
                 .doesNotContain("private key");
 
         try (StateLock _ = store.lock("destroy", Duration.ZERO)) {
-            Journal journal = store.open(now(), "shop", "plan");
+            Journal journal = store.openJournal(currentState(), "shop", "plan");
             Files.delete(first.resolve(KEY));
             journal.append(List.of(new JournalEntry.Gone(HOST), new JournalEntry.Closed("complete")));
-            journal.close(now());
+            journal.close(currentState());
         }
 
         checkout(second).load();
@@ -148,34 +148,34 @@ public abstract class StateStoreContract {
     }
 
     private BackendStateStore checkout(Path directory) {
-        return store().sharingKeys(new KeyDirectory(directory), ENCRYPTION, new KeyUsage() {
+        return store().withSharedKeys(new KeyDirectory(directory), ENCRYPTION, new KeyUsage() {
             @Override
             public boolean hasCurrentCa(State state) {
                 return false;
             }
 
             @Override
-            public boolean needs(State state, String file) {
-                return file.equals(KEY) && state.recorded(HOST).isPresent();
+            public boolean isInUse(State state, String file) {
+                return file.equals(KEY) && state.resource(HOST).isPresent();
             }
         });
     }
 
     @Test
     void rejects_a_second_journal_for_the_same_serial() {
-        State state = begun();
-        store().open(state, "shop", "plan");
+        State state = initializeState();
+        store().openJournal(state, "shop", "plan");
 
-        assertThatThrownBy(() -> store().open(state, "shop", "plan")).isInstanceOf(StateLockedException.class);
+        assertThatThrownBy(() -> store().openJournal(state, "shop", "plan")).isInstanceOf(StateLockedException.class);
     }
 
     @Test
     void replace_increments_the_serial_and_rejects_a_stale_state() {
-        State old = begun();
+        State old = initializeState();
         State changed = store().replace(old, old.with(ResourceState.settled(HOST, SPEC, Entries.NONE, new TreeSet<>())));
 
         assertThat(changed.serial()).isEqualTo(1);
-        assertThat(now()).isEqualTo(changed);
+        assertThat(currentState()).isEqualTo(changed);
         assertThatThrownBy(() -> store().replace(old, old)).isInstanceOf(StateLockedException.class);
     }
 
@@ -193,30 +193,30 @@ public abstract class StateStoreContract {
 
     @Test
     void rejects_writes_after_a_forced_unlock() throws Exception {
-        State state = begun();
-        BackendStateStore frozen = store();
-        try (StateLock _ = frozen.lock("apply", Duration.ZERO)) {
-            Journal journal = frozen.open(state, "shop", "plan");
+        State state = initializeState();
+        BackendStateStore stalled = store();
+        try (StateLock _ = stalled.lock("apply", Duration.ZERO)) {
+            Journal journal = stalled.openJournal(state, "shop", "plan");
             journal.append(List.of(BEGUN));
             store().leases()
-                    .force(store().leases().holder().orElseThrow().record().id());
+                    .forceUnlock(store().leases().holder().orElseThrow().record().id());
             BackendStateStore other = store();
             try (StateLock _ = other.lock("apply", Duration.ZERO)) {
-                other.open(now(), "shop", "plan").append(List.of(SETTLED));
+                other.openJournal(currentState(), "shop", "plan").append(List.of(SETTLED));
 
                 assertThatThrownBy(() -> journal.append(List.of(new JournalEntry.Gone(HOST))))
                         .isInstanceOf(StateLockedException.class);
                 assertThatThrownBy(() -> journal.close(state)).isInstanceOf(StateLockedException.class);
-                assertThatThrownBy(() -> frozen.open(state, "shop", "plan")).isInstanceOf(StateLockedException.class);
+                assertThatThrownBy(() -> stalled.openJournal(state, "shop", "plan")).isInstanceOf(StateLockedException.class);
             }
         }
-        assertThat(now().serial()).isEqualTo(2);
-        assertThat(now().recorded(HOST).orElseThrow().pending()).isFalse();
+        assertThat(currentState().serial()).isEqualTo(2);
+        assertThat(currentState().resource(HOST).orElseThrow().isPending()).isFalse();
     }
 
     @Test
     void retains_only_the_latest_generations() {
-        State state = begun();
+        State state = initializeState();
         for (int round = 0; round < 5; round++) {
             state = store().replace(state, state);
         }
@@ -224,30 +224,30 @@ public abstract class StateStoreContract {
         assertThat(store().generations().list())
                 .extracting(Generations.Generation::serial)
                 .containsExactly(3L, 4L, 5L);
-        assertThat(store().generations().at(4).serial()).isEqualTo(4);
+        assertThat(store().generations().stateAt(4).serial()).isEqualTo(4);
     }
 
     @Test
     void rejects_a_snapshot_from_a_newer_skep() {
-        begun();
+        initializeState();
         String name = ObjectName.SNAPSHOT.of(0);
-        String newer = new String(shelf().read(name).orElseThrow(), StandardCharsets.UTF_8)
+        String newer = new String(backend().read(name).orElseThrow(), StandardCharsets.UTF_8)
                 .replace("{\"sealed\":1", "{\"sealed\":2");
-        shelf().put(name, newer.getBytes(StandardCharsets.UTF_8));
+        backend().put(name, newer.getBytes(StandardCharsets.UTF_8));
 
-        assertThatThrownBy(this::now).isInstanceOf(UserError.class).hasMessageContaining("newer skep");
+        assertThatThrownBy(this::currentState).isInstanceOf(UserError.class).hasMessageContaining("newer skep");
     }
 
     @Test
     void rejects_a_swapped_or_tampered_snapshot() {
-        State state = store().replace(begun(), now());
+        State state = store().replace(initializeState(), currentState());
         store().replace(state, state);
-        byte[] older = shelf().read(ObjectName.SNAPSHOT.of(1)).orElseThrow();
+        byte[] older = backend().read(ObjectName.SNAPSHOT.of(1)).orElseThrow();
 
-        shelf().put(ObjectName.SNAPSHOT.of(2), older);
-        assertThatThrownBy(this::now).isInstanceOf(UserError.class).hasMessageContaining("state-2.json");
+        backend().put(ObjectName.SNAPSHOT.of(2), older);
+        assertThatThrownBy(this::currentState).isInstanceOf(UserError.class).hasMessageContaining("state-2.json");
         older[older.length - 2] ^= 1;
-        shelf().put(ObjectName.SNAPSHOT.of(2), older);
-        assertThatThrownBy(this::now).isInstanceOf(UserError.class).hasMessageContaining("without the key");
+        backend().put(ObjectName.SNAPSHOT.of(2), older);
+        assertThatThrownBy(this::currentState).isInstanceOf(UserError.class).hasMessageContaining("without the key");
     }
 }

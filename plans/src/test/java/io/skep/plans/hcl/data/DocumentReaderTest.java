@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.syntax.Document;
-import io.skep.plans.hcl.syntax.Shown;
+import io.skep.plans.hcl.syntax.SyntaxPrinter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,17 +17,17 @@ class DocumentReaderTest {
     private final DocumentReader reader = new DocumentReader(BlockShapes.NONE, diagnostics);
 
     @Test
-    void selects_the_syntax_by_file_extension(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("x.yml"), "\uFEFFa: é\n");
+    void selects_the_syntax_by_file_extension(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("x.yml"), "\uFEFFa: é\n");
         Document document = reader.read(file, "x.yml").orElseThrow();
-        assertThat(Shown.of(document.body())).isEqualTo("a = 'é'");
+        assertThat(SyntaxPrinter.print(document.body())).isEqualTo("a = 'é'");
         assertThat(document.source().name()).isEqualTo("x.yml");
         assertThat(diagnostics.isEmpty()).isTrue();
     }
 
     @Test
-    void reports_a_missing_file(@TempDir Path folder) {
-        assertThat(reader.read(folder.resolve("x.hcl"), "x.hcl")).isEmpty();
+    void reports_a_missing_file(@TempDir Path directory) {
+        assertThat(reader.read(directory.resolve("x.hcl"), "x.hcl")).isEmpty();
         assertThat(diagnostics.list().getFirst().summary()).isEqualTo("File cannot be read");
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.Shown;
+import io.skep.plans.hcl.syntax.SyntaxPrinter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,18 +15,18 @@ class JsonReaderTest {
     @Test
     void values_are_read_exactly() {
         String json = "{\"a\": [1, 1.50, 1e2, true, false, null, \"x\\n\\u00e9\"], \"b\": {\"c d\": \"${x}\"}}";
-        assertThat(Shown.of(Data.read("t.json", json)))
+        assertThat(SyntaxPrinter.print(DataSnippets.read("t.json", json)))
                 .isEqualTo("a = [1, 1.50, 100, true, false, null, 'x\\né']; b = {'c d' = W{x}}");
     }
 
     @Test
     void every_value_has_its_source_range() {
         String json = "{\n  \"é\": [12, \"a ${x}\", \"\\\"${y}\", {\"k\": true}]\n}\n";
-        Body body = Data.read("t.json", json);
+        Body body = DataSnippets.read("t.json", json);
         Expression list = body.attributes().getFirst().expression();
         assertThat(list.children())
-                .extracting(each -> json.substring(
-                        each.range().start().offset(), each.range().end().offset()))
+                .extracting(child -> json.substring(
+                        child.range().start().offset(), child.range().end().offset()))
                 .containsExactly("12", "\"a ${x}\"", "\"\\\"${y}\"", "{\"k\": true}");
         assertThat(list.children().get(1).children().getFirst().range()).hasToString("t.json:2:18");
         assertThat(list.range()).hasToString("t.json:2:8");
@@ -57,15 +57,15 @@ class JsonReaderTest {
                 "{\"swarm\": [[{}]]}  ## 1:12-16 Invalid block ## needs a mapping here",
                 "{\"a\": 1e9999}      ## 1:7-13 Number out of range ## 1000",
             })
-    void reports_an_error_with_its_range_and_an_explanation(String text, String brief, String part) {
-        List<Diagnostic> problems = Data.problems("t.json", text.replace("|", "\n"));
-        assertThat(problems).extracting(Data::brief).containsExactly(brief);
-        assertThat(problems.getFirst().detail()).contains(part);
+    void reports_an_error_with_its_range_and_an_explanation(String text, String expectedSummary, String expectedDetail) {
+        List<Diagnostic> diagnostics = DataSnippets.diagnosticsOf("t.json", text.replace("|", "\n"));
+        assertThat(diagnostics).extracting(DataSnippets::summarize).containsExactly(expectedSummary);
+        assertThat(diagnostics.getFirst().detail()).contains(expectedDetail);
     }
 
     @Test
     void deep_nesting_is_an_error() {
-        assertThat(Data.problems("t.json", "{\"a\":" + "[".repeat(20_000))
+        assertThat(DataSnippets.diagnosticsOf("t.json", "{\"a\":" + "[".repeat(20_000))
                         .getFirst()
                         .detail())
                 .contains("levels deep");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
-import io.skep.plans.hcl.syntax.Shown;
+import io.skep.plans.hcl.syntax.SyntaxPrinter;
 import org.junit.jupiter.api.Test;
 
 class ObjectToBodyTest {
@@ -38,22 +38,22 @@ class ObjectToBodyTest {
                 {"host": {"bravo": {"name": "b-${x}", "driver": {"generic": {"address": "10.0.0.1"}},
                   "engine": {"version": 28.5}}, "charlie": {"driver": {"lab": {}}}}, "swarm": {}}
                 """;
-        String expected = Shown.of(Data.read("t.hcl", HCL));
-        assertThat(Shown.of(Data.read("t.yaml", yaml))).isEqualTo(expected);
-        assertThat(Shown.of(Data.read("t.json", json))).isEqualTo(expected);
+        String expected = SyntaxPrinter.print(DataSnippets.read("t.hcl", HCL));
+        assertThat(SyntaxPrinter.print(DataSnippets.read("t.yaml", yaml))).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(DataSnippets.read("t.json", json))).isEqualTo(expected);
     }
 
     @Test
     void a_list_produces_several_blocks() {
-        Body body = Data.read("t.yaml", "host:\n- a: {driver: [{lab: {}}, {lab: {x: 1}}]}\n- b: [{}, {}]\n");
-        assertThat(Shown.of(body))
+        Body body = DataSnippets.read("t.yaml", "host:\n- a: {driver: [{lab: {}}, {lab: {x: 1}}]}\n- b: [{}, {}]\n");
+        assertThat(SyntaxPrinter.print(body))
                 .isEqualTo(
                         "host \"a\" { driver \"lab\" {  }; driver \"lab\" { x = 1 } }; host \"b\" {  }; host \"b\" {  }");
     }
 
     @Test
     void blocks_have_source_ranges() {
-        Block host = Data.read("t.yaml", "host:\n  a:\n    engine: {x: 1}\n")
+        Block host = DataSnippets.read("t.yaml", "host:\n  a:\n    engine: {x: 1}\n")
                 .blocks()
                 .getFirst();
         assertThat(host.typeRange()).hasToString("t.yaml:1:1");
@@ -64,26 +64,26 @@ class ObjectToBodyTest {
 
     @Test
     void names_that_are_not_block_types_remain_attributes() {
-        assertThat(Shown.of(Data.read("t.yaml", "engine: {a: 1}\n"))).isEqualTo("engine = {'a' = 1}");
+        assertThat(SyntaxPrinter.print(DataSnippets.read("t.yaml", "engine: {a: 1}\n"))).isEqualTo("engine = {'a' = 1}");
     }
 
     @Test
     void rejects_values_that_cannot_be_blocks() {
-        assertThat(Data.problems("t.yaml", "host: 3\nswarm:\n"))
-                .extracting(Data::brief)
+        assertThat(DataSnippets.diagnosticsOf("t.yaml", "host: 3\nswarm:\n"))
+                .extracting(DataSnippets::summarize)
                 .containsExactly("1:7-8 Invalid block", "2:7-7 Invalid block");
-        assertThat(Data.problems("t.yaml", "host: {a: x, \"${b}\": {}}\n"))
-                .extracting(Data::brief)
+        assertThat(DataSnippets.diagnosticsOf("t.yaml", "host: {a: x, \"${b}\": {}}\n"))
+                .extracting(DataSnippets::summarize)
                 .containsExactly("1:14-20 Template not allowed in name", "1:11-12 Invalid block");
     }
 
     @Test
     void reads_comments_and_lists_of_bodies_according_to_the_hcl_json_specification() {
-        Body body = Data.read("t.json", """
+        Body body = DataSnippets.read("t.json", """
                 [{"//": "the first", "a": 1, "host": {"x": {"//": ["any", {"value": "${"}], "b": 2}}},
                  {"//": null, "host": [{"y": [{"c": 3}, {}]}, {"x": {}}]}]
                 """.replace(", {\"value\": \"${\"}", ""));
-        assertThat(Shown.of(body))
+        assertThat(SyntaxPrinter.print(body))
                 .isEqualTo("a = 1; host \"x\" { b = 2 }; host \"y\" { c = 3 }; host \"y\" {  }; host \"x\" {  }");
     }
 
@@ -93,14 +93,14 @@ class ObjectToBodyTest {
                 {"//": "one", "host": {"b": {}}, "swarm": {}, "//": "two", "host": {"a": {}}}
                 """;
 
-        assertThat(Shown.of(Data.read("t.json", json)))
-                .isEqualTo(Shown.of(Data.read("t.hcl", "host \"b\" {}\nswarm {}\nhost \"a\" {}\n")));
+        assertThat(SyntaxPrinter.print(DataSnippets.read("t.json", json)))
+                .isEqualTo(SyntaxPrinter.print(DataSnippets.read("t.hcl", "host \"b\" {}\nswarm {}\nhost \"a\" {}\n")));
     }
 
     @Test
     void rejects_an_attribute_set_in_two_bodies_of_a_list() {
-        assertThat(Data.problems("t.json", "[{\"a\": 1},\n {\"a\": 2}]"))
-                .extracting(Data::brief)
+        assertThat(DataSnippets.diagnosticsOf("t.json", "[{\"a\": 1},\n {\"a\": 2}]"))
+                .extracting(DataSnippets::summarize)
                 .containsExactly("2:3-6 Attribute redefined");
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.Shown;
+import io.skep.plans.hcl.syntax.SyntaxPrinter;
 import io.skep.plans.text.SourceRange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,17 +49,17 @@ class YamlReaderTest {
             })
     void values_follow_the_core_schema(String text, String expected) {
         String yaml = "v: " + text.replace("|| ", "|\n ").replaceAll("\\|(?!\n)", "\n");
-        Body body = Data.read("t.yaml", yaml + "\n");
-        assertThat(Shown.of(body.attributes().getFirst().expression())).isEqualTo(expected);
+        Body body = DataSnippets.read("t.yaml", yaml + "\n");
+        assertThat(SyntaxPrinter.print(body.attributes().getFirst().expression())).isEqualTo(expected);
     }
 
     @Test
     void records_the_source_range_of_every_value() {
         String yaml = "a: é ${x}\nb: |\n  one\n    two ${y}\nc: \"\\t${z}\"\nd: [1,\n  2]\ne:\n  f: 1\n\n\n";
-        Body body = Data.read("t.yaml", yaml);
-        assertThat(inner(body, "a")).hasToString("t.yaml:1:8");
-        assertThat(inner(body, "b")).hasToString("t.yaml:4:11");
-        assertThat(inner(body, "c")).hasToString("t.yaml:5:9");
+        Body body = DataSnippets.read("t.yaml", yaml);
+        assertThat(interpolationRange(body, "a")).hasToString("t.yaml:1:8");
+        assertThat(interpolationRange(body, "b")).hasToString("t.yaml:4:11");
+        assertThat(interpolationRange(body, "c")).hasToString("t.yaml:5:9");
         SourceRange list = body.attribute("d").orElseThrow().expression().range();
         assertThat(yaml.substring(list.start().offset(), list.end().offset())).isEqualTo("[1,\n  2]");
         SourceRange mapping = body.attribute("e").orElseThrow().range();
@@ -67,25 +67,25 @@ class YamlReaderTest {
                 .isEqualTo("e:\n  f: 1");
     }
 
-    private static SourceRange inner(Body body, String name) {
+    private static SourceRange interpolationRange(Body body, String name) {
         Expression template = body.attribute(name).orElseThrow().expression();
         return template.children().getFirst().range();
     }
 
     @Test
     void positions_are_correct_after_a_surrogate_pair() {
-        Body body = Data.read("t.yaml", "x: 😀\ny: z\n");
+        Body body = DataSnippets.read("t.yaml", "x: 😀\ny: z\n");
         assertThat(body.attribute("y").orElseThrow().nameRange()).hasToString("t.yaml:2:1");
     }
 
     @Test
     void resolves_an_alias_to_its_anchored_value() {
-        assertThat(Shown.of(Data.read("t.yaml", "a: &l [1, 2]\nb: *l\n"))).isEqualTo("a = [1, 2]; b = [1, 2]");
+        assertThat(SyntaxPrinter.print(DataSnippets.read("t.yaml", "a: &l [1, 2]\nb: *l\n"))).isEqualTo("a = [1, 2]; b = [1, 2]");
     }
 
     @Test
     void an_empty_file_is_an_empty_body() {
-        assertThat(Data.read("t.yaml", "# nothing\n").attributes()).isEmpty();
+        assertThat(DataSnippets.read("t.yaml", "# nothing\n").attributes()).isEmpty();
     }
 
     @ParameterizedTest
@@ -117,22 +117,22 @@ class YamlReaderTest {
                 "a: x ${y         ## 1:6-8 Unclosed template sequence ## closing brace",
                 "\"${x}\": 1      ## 1:1-7 Template as a name ## plain text",
             })
-    void reports_an_error_with_its_range_and_an_explanation(String text, String brief, String part) {
-        List<Diagnostic> problems = Data.problems("t.yaml", text.replace("|", "\n") + "\n");
-        assertThat(problems).extracting(Data::brief).containsExactly(brief);
-        assertThat(problems.getFirst().detail()).contains(part);
+    void reports_an_error_with_its_range_and_an_explanation(String text, String brief, String detailFragment) {
+        List<Diagnostic> problems = DataSnippets.diagnosticsOf("t.yaml", text.replace("|", "\n") + "\n");
+        assertThat(problems).extracting(DataSnippets::summarize).containsExactly(brief);
+        assertThat(problems.getFirst().detail()).contains(detailFragment);
     }
 
     @Test
     void neither_depth_nor_aliases_can_exhaust_memory() {
-        assertThat(Data.problems("t.yaml", "a: " + "[".repeat(20_000)))
+        assertThat(DataSnippets.diagnosticsOf("t.yaml", "a: " + "[".repeat(20_000)))
                 .extracting(Diagnostic::summary)
                 .containsExactly("Nested too deeply");
-        StringBuilder laughs = new StringBuilder("a0: &a0 [x, x]\n");
+        StringBuilder billionLaughs = new StringBuilder("a0: &a0 [x, x]\n");
         for (int index = 1; index < 60; index++) {
-            laughs.append("a%d: &a%d [*a%d, *a%d]\n".formatted(index, index, index - 1, index - 1));
+            billionLaughs.append("a%d: &a%d [*a%d, *a%d]\n".formatted(index, index, index - 1, index - 1));
         }
-        assertThat(Data.problems("t.yaml", laughs.toString()))
+        assertThat(DataSnippets.diagnosticsOf("t.yaml", billionLaughs.toString()))
                 .extracting(Diagnostic::summary)
                 .containsExactly("Too many aliases");
     }

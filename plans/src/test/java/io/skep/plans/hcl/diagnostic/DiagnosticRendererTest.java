@@ -14,14 +14,14 @@ class DiagnosticRendererTest {
             new SourceFile("main.hcl", "host \"a\" {\n\tsize = var.big\n}\nx = \"日本\" + 1\n[\n1,\n2,\n3,\n4]\n");
 
     private final Document document = HclSyntax.parseHcl(FILE, new Diagnostics());
-    private final DiagnosticRenderer text = DiagnosticRenderer.plain(new Documents(List.of(document)));
+    private final DiagnosticRenderer renderer = DiagnosticRenderer.plain(new Documents(List.of(document)));
 
     @Test
     void renders_location_context_source_values_detail_and_hint() {
         Diagnostic diagnostic = Diagnostic.error("Size too big", "The size must be below 3.", FILE.range(19, 26))
                 .withValues(List.of(new DiagnosticValue("var.big", "9")))
                 .withHint("Did you mean 2?");
-        assertThat(text.render(diagnostic)).isEqualTo("""
+        assertThat(renderer.render(diagnostic)).isEqualTo("""
                         Error: Size too big
 
                           on main.hcl line 2, in host "a":
@@ -37,14 +37,14 @@ class DiagnosticRendererTest {
     @Test
     void aligns_carets_after_wide_characters() {
         int start = FILE.text().indexOf("+");
-        assertThat(text.render(Diagnostic.warning("W", "D.", FILE.range(start, start + 1))))
+        assertThat(renderer.render(Diagnostic.warning("W", "D.", FILE.range(start, start + 1))))
                 .isEqualTo("Warning: W\n\n  on main.hcl line 4:\n   4: x = \"日本\" + 1\n                 ^\n\nD.\n");
     }
 
     @Test
     void shows_only_the_first_lines_of_a_long_range() {
         int start = FILE.text().indexOf("[");
-        assertThat(text.render(Diagnostic.error(
+        assertThat(renderer.render(Diagnostic.error(
                         "E", "D.", FILE.range(start, FILE.text().length()))))
                 .contains("   5: [\n      ^\n   6: 1,\n      ^^\n   7: 2,\n      ^^\n      ...\n")
                 .doesNotContain("8:");
@@ -52,15 +52,15 @@ class DiagnosticRendererTest {
 
     @Test
     void renders_only_the_wrapped_detail_without_a_range() {
-        assertThat(text.render(Diagnostic.error("E", "word ".repeat(30).strip())))
+        assertThat(renderer.render(Diagnostic.error("E", "word ".repeat(30).strip())))
                 .isEqualTo("Error: E\n\n" + "word ".repeat(15).strip() + "\n"
                         + "word ".repeat(15).strip() + "\n");
     }
 
     @Test
     void applies_the_style_supplied_by_the_caller() {
-        DiagnosticRenderer painted = new DiagnosticRenderer(Sources.NONE, (part, each) -> "<" + part + ":" + each + ">", 78);
-        assertThat(painted.render(Diagnostic.error("E", "D.").withHint("H")))
+        DiagnosticRenderer styledRenderer = new DiagnosticRenderer(Sources.NONE, (part, content) -> "<" + part + ":" + content + ">", 78);
+        assertThat(styledRenderer.render(Diagnostic.error("E", "D.").withHint("H")))
                 .isEqualTo("<ERROR_HEADING:Error: E>\n\nD.\n<HINT:H>\n");
     }
 }

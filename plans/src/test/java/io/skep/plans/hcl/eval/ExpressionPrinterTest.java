@@ -30,17 +30,17 @@ class ExpressionPrinterTest {
                 "\"${a}\"",
             })
     void prints_an_expression_as_it_was_parsed(String text) {
-        assertThat(ExpressionPrinter.of(parsed(text))).isEqualTo(text);
+        assertThat(ExpressionPrinter.print(parse(text))).isEqualTo(text);
     }
 
     @Test
     void prints_a_heredoc_as_a_quoted_string() {
-        assertThat(ExpressionPrinter.of(parsed("<<-EOT\n  a ${b}\n  c\n  EOT\n"))).isEqualTo("\"a ${b}\\nc\\n\"");
+        assertThat(ExpressionPrinter.print(parse("<<-EOT\n  a ${b}\n  c\n  EOT\n"))).isEqualTo("\"a ${b}\\nc\\n\"");
     }
 
-    private static Expression parsed(String text) {
-        Diagnostics problems = new Diagnostics();
-        return HclSyntax.parseExpression(new SourceFile("test", text), problems)
-                .orElseThrow(() -> new AssertionError(problems.list()));
+    private static Expression parse(String text) {
+        Diagnostics diagnostics = new Diagnostics();
+        return HclSyntax.parseExpression(new SourceFile("test", text), diagnostics)
+                .orElseThrow(() -> new AssertionError(diagnostics.list()));
     }
 }

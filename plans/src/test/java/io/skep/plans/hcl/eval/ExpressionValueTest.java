@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExpressionValueTest {
 
     static List<Arguments> expressions() {
-        return Language.table("""
+        return ExpressionTester.parseTable("""
             1 + 2 * 3   => 7
             (1 + 2) * 3   => 9
             -2 * -3   => 6
@@ -72,12 +72,12 @@ class ExpressionValueTest {
 
     @ParameterizedTest
     @MethodSource("expressions")
-    void evaluates_operators_literals_and_accesses(String expression, String value) {
-        assertThat(Language.plain().print(expression)).isEqualTo(value);
+    void evaluates_operators_literals_and_accesses(String expression, String expected) {
+        assertThat(ExpressionTester.withEmptyScope().print(expression)).isEqualTo(expected);
     }
 
     static List<Arguments> loops() {
-        return Language.table("""
+        return ExpressionTester.parseTable("""
             "$${x} %%{y}"   => "$${x} %%{y}"
             "%{ if true }a%{ else }b%{ endif }"   => "a"
             "%{ if false }a%{ endif }"   => ""
@@ -107,7 +107,7 @@ class ExpressionValueTest {
 
     @ParameterizedTest
     @MethodSource("loops")
-    void evaluates_loops_splats_and_templates(String expression, String value) {
-        assertThat(Language.plain().print(expression)).isEqualTo(value);
+    void evaluates_loops_splats_and_templates(String expression, String expected) {
+        assertThat(ExpressionTester.withEmptyScope().print(expression)).isEqualTo(expected);
     }
 }

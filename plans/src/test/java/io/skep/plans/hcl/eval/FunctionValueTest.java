@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FunctionValueTest {
 
     static List<Arguments> collections() {
-        return Language.table("""
+        return ExpressionTester.parseTable("""
             length([1, 2])   => 2
             length({a = 1})   => 1
             length("naïve")   => 5
@@ -49,12 +49,12 @@ class FunctionValueTest {
 
     @ParameterizedTest
     @MethodSource("collections")
-    void evaluates_collection_functions(String expression, String value) {
-        assertThat(Language.plain().print(expression)).isEqualTo(value);
+    void evaluates_collection_functions(String expression, String expected) {
+        assertThat(ExpressionTester.withEmptyScope().print(expression)).isEqualTo(expected);
     }
 
     static List<Arguments> values() {
-        return Language.table("""
+        return ExpressionTester.parseTable("""
             tonumber("1.50")   => 1.5
             tonumber(null)   => null
             tostring(1.0)   => "1"
@@ -144,7 +144,7 @@ class FunctionValueTest {
 
     @ParameterizedTest
     @MethodSource("values")
-    void evaluates_scalar_functions(String expression, String value) {
-        assertThat(Language.plain().print(expression)).isEqualTo(value);
+    void evaluates_scalar_functions(String expression, String expected) {
+        assertThat(ExpressionTester.withEmptyScope().print(expression)).isEqualTo(expected);
     }
 }

@@ -15,40 +15,40 @@ import org.junit.jupiter.api.Test;
 
 class LimitsTest {
 
-    private static final SourceRange PLACE = new SourceRange("test", SourcePosition.START, SourcePosition.START);
+    private static final SourceRange RANGE = new SourceRange("test", SourcePosition.START, SourcePosition.START);
 
     @Test
     void rejects_a_deeply_nested_expression_without_crashing() {
-        Expression deep = new Literal.Bool(true, PLACE);
+        Expression deep = new Literal.Bool(true, RANGE);
         for (int level = 0; level < 100_000; level++) {
-            deep = new Parentheses(deep, PLACE);
+            deep = new Parentheses(deep, RANGE);
         }
-        Diagnostics problems = new Diagnostics();
+        Diagnostics diagnostics = new Diagnostics();
 
-        new Evaluator(Functions.in(Path.of("."))).evaluate(deep, Scope.EMPTY, problems);
+        new Evaluator(Functions.in(Path.of("."))).evaluate(deep, Scope.EMPTY, diagnostics);
 
-        assertThat(problems.list()).extracting(problem -> problem.summary()).containsExactly("Expression too deep");
+        assertThat(diagnostics.list()).extracting(diagnostic -> diagnostic.summary()).containsExactly("Expression too deep");
     }
 
     @Test
     void rejects_a_string_that_exceeds_the_length_limit() {
         String doubled = "format(\"%s%s\", x, x)";
         String text = "\"0123456789\"";
-        for (int turn = 0; turn < 22; turn++) {
+        for (int round = 0; round < 22; round++) {
             text = "[for x in [" + text + "] : " + doubled + "][0]";
         }
-        assertThat(Language.plain().problems(text)).contains("String too long");
+        assertThat(ExpressionTester.withEmptyScope().errors(text)).contains("String too long");
     }
 
     @Test
     void rejects_a_list_that_exceeds_the_size_limit() {
-        assertThat(Language.plain().problems("setproduct(range(1000), range(1000))"))
+        assertThat(ExpressionTester.withEmptyScope().errors("setproduct(range(1000), range(1000))"))
                 .contains("Collection too large");
     }
 
     @Test
     void rejects_a_number_that_exceeds_the_digit_limit() {
-        assertThat(Language.plain().problems("pow(1e900, 2) * pow(1e900, 2)")).contains("too large");
-        assertThat(Language.plain().problems("1e900 * 1e900 * 1e900")).contains("Number too large");
+        assertThat(ExpressionTester.withEmptyScope().errors("pow(1e900, 2) * pow(1e900, 2)")).contains("too large");
+        assertThat(ExpressionTester.withEmptyScope().errors("1e900 * 1e900 * 1e900")).contains("Number too large");
     }
 }

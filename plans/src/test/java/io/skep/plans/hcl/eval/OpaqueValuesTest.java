@@ -29,7 +29,7 @@ class OpaqueValuesTest {
             Entries.of(Map.of("a", Values.text("swordfish"), "b", Values.text("hunter2"))),
             new Source("var.tokens", Entries.NONE));
 
-    private final Language language = Language.with(Map.of(
+    private final ExpressionTester evaluator = ExpressionTester.withBindings(Map.of(
             "host",
             Entries.of(Map.of(
                     "web",
@@ -40,7 +40,7 @@ class OpaqueValuesTest {
             Entries.of(Map.of("password", PASSWORD, "tokens", TOKENS, "port", Values.number(80)))));
 
     static List<Arguments> known() {
-        return Language.table("""
+        return ExpressionTester.parseTable("""
             host.web.role   => "manager"
             [host.web.address, 1]   => [(known after apply), 1]
             {a = host.web.address, b = 1}.b   => 1
@@ -70,7 +70,7 @@ class OpaqueValuesTest {
     @ParameterizedTest
     @MethodSource("known")
     void known_elements_stay_known(String expression, String value) {
-        assertThat(language.print(expression)).isEqualTo(value);
+        assertThat(evaluator.print(expression)).isEqualTo(value);
     }
 
     static List<String> later() {
@@ -99,7 +99,7 @@ class OpaqueValuesTest {
     @ParameterizedTest
     @MethodSource("later")
     void inspecting_an_unknown_value_yields_an_unknown_value_with_its_origins(String expression) {
-        Value value = language.value(expression);
+        Value value = evaluator.value(expression);
 
         assertThat(value).isInstanceOf(Later.class);
         assertThat(((Later) value).source().expression()).isNotEmpty();
@@ -130,41 +130,41 @@ class OpaqueValuesTest {
     @ParameterizedTest
     @MethodSource("secret")
     void inspecting_a_secret_yields_a_secret_whose_source_reveals_nothing(String expression) {
-        Value value = language.value(expression);
+        Value value = evaluator.value(expression);
 
         assertThat(value).isInstanceOf(Secret.class);
         assertThat(((Secret) value).source().expression()).doesNotContain("hunter2", "swordfish");
-        assertClean(((Secret) value).source().captured());
+        assertNoPlainTextSecrets(((Secret) value).source().captured());
     }
 
     @Test
     void a_source_captures_only_the_referenced_values() {
-        Later value = (Later) language.value("\"${host.web.address}:${var.port}\"");
+        Later value = (Later) evaluator.value("\"${host.web.address}:${var.port}\"");
 
         assertThat(value.source().expression()).isEqualTo("\"${host.web.address}:${var.port}\"");
-        assertThat(ValuePrinter.line(value.source().captured()))
+        assertThat(ValuePrinter.print(value.source().captured()))
                 .isEqualTo("{host = {web = {address = (known after apply)}}, var = {port = 80}}");
     }
 
     @Test
     void captures_the_loop_variables_of_the_current_iteration() {
-        Items values = (Items) language.value("[for i, h in host.all : \"${h}/${i}\"]");
+        Items values = (Items) evaluator.value("[for i, h in host.all : \"${h}/${i}\"]");
 
         Later second = (Later) values.items().get(1);
-        assertThat(ValuePrinter.line(second.source().captured())).isEqualTo("{h = (known after apply), i = 1}");
+        assertThat(ValuePrinter.print(second.source().captured())).isEqualTo("{h = (known after apply), i = 1}");
         assertThat(second.origins()).containsExactly(new Origin("host.db", "address"));
     }
 
     @Test
     void a_plain_reference_returns_the_unknown_value_itself() {
-        assertThat(language.value("host.web.address")).isEqualTo(ADDRESS);
-        assertThat(language.value("(host.web[\"address\"])")).isEqualTo(ADDRESS);
-        assertThat(language.value("\"${host.web.address}\"")).isEqualTo(ADDRESS);
+        assertThat(evaluator.value("host.web.address")).isEqualTo(ADDRESS);
+        assertThat(evaluator.value("(host.web[\"address\"])")).isEqualTo(ADDRESS);
+        assertThat(evaluator.value("\"${host.web.address}\"")).isEqualTo(ADDRESS);
     }
 
     @Test
     void an_unknown_value_keeps_captured_secrets_sensitive() {
-        Later value = (Later) language.value("\"${var.password}@${host.web.address}\"");
+        Later value = (Later) evaluator.value("\"${var.password}@${host.web.address}\"");
 
         Entries captured = (Entries) value.source().captured().get("var");
         assertThat(captured.get("password")).isEqualTo(PASSWORD);
@@ -172,7 +172,7 @@ class OpaqueValuesTest {
 
     @Test
     void rejects_an_unknown_for_condition_and_names_its_dependency() {
-        assertThat(language.problems("[for x in [1] : x if host.web.address == \"\"]"))
+        assertThat(evaluator.errors("[for x in [1] : x if host.web.address == \"\"]"))
                 .contains("1:22")
                 .contains("Condition known only after apply")
                 .contains("depends on the output \"address\" of host.web");
@@ -180,35 +180,35 @@ class OpaqueValuesTest {
 
     @Test
     void an_error_does_not_quote_a_secret() {
-        assertThat(language.problems("tonumber(var.password)"))
+        assertThat(evaluator.errors("tonumber(var.password)"))
                 .contains("1:10: Invalid function argument")
                 .contains("not shown")
                 .contains("var.password is (sensitive value)")
                 .doesNotContain("hunter2");
-        assertThat(language.problems("{a = 1}[var.password]")).doesNotContain("hunter2");
-        assertThat(language.problems("\"a${var.tokens}\"")).doesNotContain("hunter2");
+        assertThat(evaluator.errors("{a = 1}[var.password]")).doesNotContain("hunter2");
+        assertThat(evaluator.errors("\"a${var.tokens}\"")).doesNotContain("hunter2");
     }
 
     @Test
     void diagnostics_show_the_referenced_values() {
-        assertThat(language.problems("var.port + host.web.role"))
+        assertThat(evaluator.errors("var.port + host.web.role"))
                 .isEqualTo("1:12: Invalid operand; The + operator requires a number, but the operand is a string that cannot" + " be converted to a number. {var.port is 80, host.web.role is \"manager\"}");
     }
 
     @Test
     void suggests_a_correction_for_an_unknown_name() {
-        assertThat(language.problems("hots.web")).contains("Did you mean \"host\"?");
-        assertThat(language.problems("host.wbe.role")).contains("Did you mean \"web\"?");
-        assertThat(language.problems("[for value in [1] : vlaue]")).contains("Did you mean \"value\"?");
+        assertThat(evaluator.errors("hots.web")).contains("Did you mean \"host\"?");
+        assertThat(evaluator.errors("host.wbe.role")).contains("Did you mean \"web\"?");
+        assertThat(evaluator.errors("[for value in [1] : vlaue]")).contains("Did you mean \"value\"?");
     }
 
-    private static void assertClean(Value captured) {
+    private static void assertNoPlainTextSecrets(Value captured) {
         switch (captured) {
             case Value.Text(String text) -> assertThat(text).doesNotContain("hunter2", "swordfish");
-            case Items(var items) -> items.forEach(OpaqueValuesTest::assertClean);
-            case Entries(var entries) -> entries.values().forEach(OpaqueValuesTest::assertClean);
-            case Later(Source source, var _) -> assertClean(source.captured());
-            case Secret secret -> assertClean(secret.source().captured());
+            case Items(var items) -> items.forEach(OpaqueValuesTest::assertNoPlainTextSecrets);
+            case Entries(var entries) -> entries.values().forEach(OpaqueValuesTest::assertNoPlainTextSecrets);
+            case Later(Source source, var _) -> assertNoPlainTextSecrets(source.captured());
+            case Secret secret -> assertNoPlainTextSecrets(secret.source().captured());
             case Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _, Value.Masked _ -> {}
         }
     }

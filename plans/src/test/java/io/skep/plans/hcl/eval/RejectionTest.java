@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RejectionTest {
 
     static List<Arguments> single() {
-        return Language.table("""
+        return ExpressionTester.parseTable("""
             1 / 0   => 1:5: Division by zero; A number cannot be divided by zero.
             5 % 0   => 1:5: Division by zero; A number cannot be divided by zero.
             1 + "a"   => 1:5: Invalid operand; The + operator requires a number, but the operand is a string that cannot be converted to a number.
@@ -105,12 +105,12 @@ class RejectionTest {
 
     @ParameterizedTest
     @MethodSource("single")
-    void reports_an_evaluation_error_at_its_location(String expression, String problem) {
-        assertThat(Language.plain().problems(expression)).isEqualTo(problem);
+    void reports_an_evaluation_error_at_its_location(String expression, String expected) {
+        assertThat(ExpressionTester.withEmptyScope().errors(expression)).isEqualTo(expected);
     }
 
     static List<Arguments> several() {
-        return Language.table("""
+        return ExpressionTester.parseTable("""
             "a${{}}b${missing}"   => 1:5: Invalid template interpolation and 1:11: Unknown name
             try(1 / 0, nope)   => 1:9: Division by zero and 1:12: Unknown name
             [1 / 0, nope, 1 + "a"]   => 1:6: Division by zero and 1:9: Unknown name and 1:19: Invalid operand
@@ -122,8 +122,8 @@ class RejectionTest {
 
     @ParameterizedTest
     @MethodSource("several")
-    void reports_all_errors_of_an_expression_together(String expression, String problems) {
-        assertThat(Language.plain().problems(expression).lines().map(line -> line.replaceFirst(";.*", "")))
-                .containsExactlyElementsOf(List.of(problems.split(" and ")));
+    void reports_all_errors_of_an_expression_together(String expression, String expected) {
+        assertThat(ExpressionTester.withEmptyScope().errors(expression).lines().map(line -> line.replaceFirst(";.*", "")))
+                .containsExactlyElementsOf(List.of(expected.split(" and ")));
     }
 }

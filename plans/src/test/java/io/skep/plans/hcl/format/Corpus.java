@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * recorded cases, {@code ␍} stands for a carriage return and {@code ␀} removes the newline after it.
  */
 final class Corpus {
-    record Case(String name, String written, String laidOut) {
+    record Case(String name, String input, String formatted) {
         @Override
         public String toString() {
             return name;
@@ -25,28 +25,28 @@ final class Corpus {
 
     private Corpus() {}
 
-    static List<Case> recorded() {
-        try (InputStream record = Corpus.class.getResourceAsStream("terraform-fmt.txt")) {
-            String all = new String(Objects.requireNonNull(record).readAllBytes(), StandardCharsets.UTF_8);
-            return Arrays.stream(all.split("(?m)^=== "))
+    static List<Case> recordedCases() {
+        try (InputStream stream = Corpus.class.getResourceAsStream("terraform-fmt.txt")) {
+            String content = new String(Objects.requireNonNull(stream).readAllBytes(), StandardCharsets.UTF_8);
+            return Arrays.stream(content.split("(?m)^=== "))
                     .filter(text -> !text.isEmpty())
-                    .map(Corpus::read)
+                    .map(Corpus::parseCase)
                     .toList();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private static Case read(String text) {
-        int name = text.indexOf('\n');
-        int becomes = text.indexOf("--- becomes\n");
+    private static Case parseCase(String text) {
+        int nameEnd = text.indexOf('\n');
+        int separatorIndex = text.indexOf("--- becomes\n");
         return new Case(
-                text.substring(0, name),
-                decoded(text.substring(name + 1, becomes)),
-                decoded(text.substring(becomes + "--- becomes\n".length())));
+                text.substring(0, nameEnd),
+                decode(text.substring(nameEnd + 1, separatorIndex)),
+                decode(text.substring(separatorIndex + "--- becomes\n".length())));
     }
 
-    private static String decoded(String text) {
+    private static String decode(String text) {
         return text.replace("␀\n", "").replace("␍", "\r");
     }
 
@@ -57,23 +57,23 @@ final class Corpus {
                             file.toString().endsWith(".hcl") || file.toString().endsWith(".skepvars"))
                     .sorted()
                     .toList();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     static String textOf(Path file) {
         try {
             return Files.readString(file);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     /** Returns the input and output of every recorded case, and the text of every example. */
     static List<String> texts() {
         return Stream.concat(
-                        recorded().stream().flatMap(each -> Stream.of(each.written(), each.laidOut())),
+                        recordedCases().stream().flatMap(testCase -> Stream.of(testCase.input(), testCase.formatted())),
                         examples().stream().map(Corpus::textOf))
                 .toList();
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HclFormatterTest {
-    private static final List<String> SPLINTERS = List.of(
+    private static final List<String> FRAGMENTS = List.of(
             " ",
             "  ",
             "\t",
@@ -76,38 +76,38 @@ class HclFormatterTest {
     @MethodSource("texts")
     void formatting_is_idempotent_and_preserves_tokens(String text) {
         assertThat(format(text)).isPresent();
-        check(text);
+        formatAndVerify(text);
     }
 
     @Test
     void ten_thousand_mutated_inputs_are_rejected_or_keep_their_tokens() {
         List<String> texts = texts();
         Random random = new Random(20261121);
-        int laidOut = 0;
+        int formattedCount = 0;
         for (int round = 0; round < 10_000; round++) {
             StringBuilder text = new StringBuilder(texts.get(random.nextInt(texts.size())));
-            for (int damage = 0; damage <= round % 5; damage++) {
-                damage(text, random);
+            for (int mutate = 0; mutate <= round % 5; mutate++) {
+                mutate(text, random);
             }
-            laidOut += check(text.toString()) ? 1 : 0;
+            formattedCount += formatAndVerify(text.toString()) ? 1 : 0;
         }
-        assertThat(laidOut).isBetween(1_000, 9_000);
+        assertThat(formattedCount).isBetween(1_000, 9_000);
     }
 
     @Test
     void ten_thousand_inputs_with_added_whitespace_keep_their_tokens() {
         List<String> texts = texts();
         Random random = new Random(7);
-        int laidOut = 0;
+        int formattedCount = 0;
         for (int round = 0; round < 10_000; round++) {
             StringBuilder text = new StringBuilder(texts.get(random.nextInt(texts.size())));
             for (int change = 0; change < 8; change++) {
-                int at = random.nextInt(text.length() + 1);
-                text.insert(at, SPLINTERS.get(random.nextInt(6)));
+                int offset = random.nextInt(text.length() + 1);
+                text.insert(offset, FRAGMENTS.get(random.nextInt(6)));
             }
-            laidOut += check(text.toString()) ? 1 : 0;
+            formattedCount += formatAndVerify(text.toString()) ? 1 : 0;
         }
-        assertThat(laidOut).isGreaterThan(1_000);
+        assertThat(formattedCount).isGreaterThan(1_000);
     }
 
     @ParameterizedTest
@@ -124,18 +124,18 @@ class HclFormatterTest {
                 "/* x"
             })
     void rejects_a_syntax_error_with_its_range(String text) {
-        Diagnostics problems = new Diagnostics();
-        assertThat(HclFormatter.format(new SourceFile("test.hcl", text), problems)).isEmpty();
-        assertThat(problems.hasErrors()).isTrue();
-        assertThat(problems.list().getFirst().subject()).isPresent();
+        Diagnostics diagnostics = new Diagnostics();
+        assertThat(HclFormatter.format(new SourceFile("test.hcl", text), diagnostics)).isEmpty();
+        assertThat(diagnostics.hasErrors()).isTrue();
+        assertThat(diagnostics.list().getFirst().subject()).isPresent();
     }
 
-    private static void damage(StringBuilder text, Random random) {
-        int at = random.nextInt(text.length() + 1);
-        if (random.nextBoolean() && at < text.length()) {
-            text.deleteCharAt(at);
+    private static void mutate(StringBuilder text, Random random) {
+        int offset = random.nextInt(text.length() + 1);
+        if (random.nextBoolean() && offset < text.length()) {
+            text.deleteCharAt(offset);
         } else {
-            text.insert(at, SPLINTERS.get(random.nextInt(SPLINTERS.size())));
+            text.insert(offset, FRAGMENTS.get(random.nextInt(FRAGMENTS.size())));
         }
     }
 
@@ -143,13 +143,13 @@ class HclFormatterTest {
      * Returns whether the text could be formatted. If so, asserts that formatting is idempotent and preserves the
      * tokens.
      */
-    private static boolean check(String text) {
-        Optional<String> once = format(text);
-        if (once.isEmpty()) {
+    private static boolean formatAndVerify(String text) {
+        Optional<String> formatted = format(text);
+        if (formatted.isEmpty()) {
             return false;
         }
-        assertThat(tokens(once.get())).as("tokens of\n%s", text).isEqualTo(tokens(text));
-        assertThat(format(once.get())).as("again\n%s", text).isEqualTo(once);
+        assertThat(tokens(formatted.get())).as("tokens of\n%s", text).isEqualTo(tokens(text));
+        assertThat(format(formatted.get())).as("again\n%s", text).isEqualTo(formatted);
         return true;
     }
 

@@ -24,16 +24,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TerraformFmtTest {
     /** Supplies the expected formatting of a case. */
     private interface Oracle {
-        String laidOut(Corpus.Case each) throws IOException;
+        String format(Corpus.Case testCase) throws IOException;
     }
 
-    private static final Path TERRAFORM = onPath("terraform").orElse(Path.of(""));
+    private static final Path TERRAFORM = findOnPath("terraform").orElse(Path.of(""));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     static List<Corpus.Case> recorded() {
-        return Corpus.recorded();
+        return Corpus.recordedCases();
     }
 
     @Test
@@ -43,66 +43,66 @@ class TerraformFmtTest {
 
     @ParameterizedTest
     @MethodSource("recorded")
-    void matches_the_recorded_terraform_output(Corpus.Case each) {
-        assertThat(laidOut(each.written())).isEqualTo(each.laidOut());
+    void matches_the_recorded_terraform_output(Corpus.Case testCase) {
+        assertThat(format(testCase.input())).isEqualTo(testCase.formatted());
     }
 
     @Test
     void matches_the_output_of_an_installed_terraform() throws IOException, InterruptedException {
-        Oracle oracle = TERRAFORM.toString().isEmpty() ? Corpus.Case::laidOut : installed();
-        for (Corpus.Case each : recorded()) {
-            assertThat(laidOut(each.written())).as(each.name()).isEqualTo(oracle.laidOut(each));
+        Oracle oracle = TERRAFORM.toString().isEmpty() ? Corpus.Case::formatted : installedTerraform();
+        for (Corpus.Case testCase : recorded()) {
+            assertThat(format(testCase.input())).as(testCase.name()).isEqualTo(oracle.format(testCase));
         }
     }
 
     @Test
     void preserves_unquoted_labels_and_interpolation_only_strings() {
-        assertThat(laidOut("a  b{x=\"${ y }\"}\nvariable z { type=\"string\" }\n"))
+        assertThat(format("a  b{x=\"${ y }\"}\nvariable z { type=\"string\" }\n"))
                 .isEqualTo("a b { x = \"${y}\" }\nvariable z { type = \"string\" }\n");
     }
 
     @Test
     void separates_items_on_one_line_with_two_spaces() {
-        assertThat(laidOut("a {x=1 yy = 2    b {z=3 u=[4 ,5]}}\n"))
+        assertThat(format("a {x=1 yy = 2    b {z=3 u=[4 ,5]}}\n"))
                 .isEqualTo("a { x = 1  yy = 2  b { z = 3  u = [4, 5] } }\n");
     }
 
     @Test
     void removes_trailing_whitespace_at_the_end_of_the_file() {
-        assertThat(laidOut("a=1  ")).isEqualTo("a = 1");
-        assertThat(laidOut("  ")).isEmpty();
+        assertThat(format("a=1  ")).isEqualTo("a = 1");
+        assertThat(format("  ")).isEmpty();
     }
 
     /** Formats all cases with a single run of the installed Terraform. */
-    private Oracle installed() throws IOException, InterruptedException {
+    private Oracle installedTerraform() throws IOException, InterruptedException {
         List<Corpus.Case> cases = recorded();
         for (int index = 0; index < cases.size(); index++) {
-            Files.writeString(folder.resolve(index + ".tf"), cases.get(index).written());
+            Files.writeString(directory.resolve(index + ".tf"), cases.get(index).input());
         }
-        ProcessBuilder builder = new ProcessBuilder(TERRAFORM.toString(), "fmt", "-list=false", folder.toString());
+        ProcessBuilder builder = new ProcessBuilder(TERRAFORM.toString(), "fmt", "-list=false", directory.toString());
         builder.environment().put("CHECKPOINT_DISABLE", "1");
         builder.environment().put("TF_CLI_CONFIG_FILE", "/dev/null");
         Process terraform = builder.redirectErrorStream(true).start();
-        String said = new String(terraform.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
-        assertThat(terraform.waitFor()).as(said).isZero();
-        List<String> laidOut = new ArrayList<>();
+        String output = new String(terraform.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
+        assertThat(terraform.waitFor()).as(output).isZero();
+        List<String> outputs = new ArrayList<>();
         for (int index = 0; index < cases.size(); index++) {
-            laidOut.add(Files.readString(folder.resolve(index + ".tf")));
+            outputs.add(Files.readString(directory.resolve(index + ".tf")));
         }
-        return each -> laidOut.get(cases.indexOf(each));
+        return testCase -> outputs.get(cases.indexOf(testCase));
     }
 
-    private static Optional<Path> onPath(String program) {
+    private static Optional<Path> findOnPath(String program) {
         return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, program))
+                .map(pathEntry -> Path.of(pathEntry, program))
                 .filter(Files::isExecutable)
                 .findFirst();
     }
 
-    private static String laidOut(String text) {
-        Diagnostics problems = new Diagnostics();
-        Optional<String> formatted = HclFormatter.format(new SourceFile("test.hcl", text), problems);
-        assertThat(problems.list()).isEmpty();
+    private static String format(String text) {
+        Diagnostics diagnostics = new Diagnostics();
+        Optional<String> formatted = HclFormatter.format(new SourceFile("test.hcl", text), diagnostics);
+        assertThat(diagnostics.list()).isEmpty();
         return formatted.orElseThrow();
     }
 }

@@ -49,9 +49,9 @@ class CidrTest {
         "10.0.0.0/24, 10.0.1.0/24, false, false",
         "::/0, 10.0.0.0/8, false, false"
     })
-    void compares_ranges(String one, String other, boolean contains, boolean overlaps) {
-        assertThat(block(one).contains(block(other))).isEqualTo(contains);
-        assertThat(block(one).overlaps(block(other))).isEqualTo(overlaps);
+    void compares_ranges(String first, String second, boolean contains, boolean overlaps) {
+        assertThat(block(first).contains(block(second))).isEqualTo(contains);
+        assertThat(block(first).overlaps(block(second))).isEqualTo(overlaps);
     }
 
     @Test

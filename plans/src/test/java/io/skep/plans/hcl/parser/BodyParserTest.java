@@ -3,7 +3,7 @@ package io.skep.plans.hcl.parser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.hcl.syntax.Body;
-import io.skep.plans.hcl.syntax.Shown;
+import io.skep.plans.hcl.syntax.SyntaxPrinter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,31 +29,31 @@ class BodyParserTest {
                 "for = 1|if = 2|in { null = 3 }   # for = 1; if = 2; in { null = 3 }",
             })
     void a_body_holds_attributes_and_blocks(String text, String expected) {
-        assertThat(Shown.of(Read.body(text.replace("|", "\n")))).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(HclSnippets.body(text.replace("|", "\n")))).isEqualTo(expected);
     }
 
     @Test
     void comments_of_all_three_kinds_are_skipped() {
         String text = "# one\na = 1 # two\n// three\nb = 2 // four\n/* five\n six */ c = 3 /* seven */\n/**/";
-        assertThat(Shown.of(Read.body(text))).isEqualTo("a = 1; b = 2; c = 3");
+        assertThat(SyntaxPrinter.print(HclSnippets.body(text))).isEqualTo("a = 1; b = 2; c = 3");
     }
 
     @Test
     void accepts_tabs_carriage_returns_and_a_leading_byte_order_mark() {
-        assertThat(Shown.of(Read.body("\uFEFFhost \"a\" {\r\n\tx\t=\t1\r\n}\r\n")))
+        assertThat(SyntaxPrinter.print(HclSnippets.body("\uFEFFhost \"a\" {\r\n\tx\t=\t1\r\n}\r\n")))
                 .isEqualTo("host \"a\" { x = 1 }");
     }
 
     @Test
     void an_empty_file_is_an_empty_body() {
-        Body body = Read.body("");
+        Body body = HclSnippets.body("");
         assertThat(body.attributes()).isEmpty();
         assertThat(body.blocks()).isEmpty();
     }
 
     @Test
     void blocks_of_one_type_keep_their_order() {
-        Body body = Read.body("h \"b\" {}\nx {}\nh \"a\" {}\n");
+        Body body = HclSnippets.body("h \"b\" {}\nx {}\nh \"a\" {}\n");
         assertThat(body.blocks("h"))
                 .extracting(block -> block.labels().getFirst().text())
                 .containsExactly("b", "a");

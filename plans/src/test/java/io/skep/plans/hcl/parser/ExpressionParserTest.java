@@ -2,7 +2,7 @@ package io.skep.plans.hcl.parser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.hcl.syntax.Shown;
+import io.skep.plans.hcl.syntax.SyntaxPrinter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -76,7 +76,7 @@ class ExpressionParserTest {
                 "true && null == false    # (true && (null == false))",
             })
     void parses_expressions_with_the_correct_grouping(String text, String expected) {
-        assertThat(Shown.of(Read.expression(text))).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(HclSnippets.expression(text))).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -93,7 +93,7 @@ class ExpressionParserTest {
         "1.5e2, 150",
     })
     void a_number_is_exact(String text, String expected) {
-        assertThat(Shown.of(Read.expression(text))).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(HclSnippets.expression(text))).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -116,12 +116,12 @@ class ExpressionParserTest {
                 "{ a = 1 /* x */, b = 2 } ## {'a' = 1, 'b' = 2}",
             })
     void skips_newlines_and_comments_inside_brackets(String text, String expected) {
-        assertThat(Shown.of(Read.attribute("v = " + text.replace("\\n", "\n")))).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(HclSnippets.attribute("v = " + text.replace("\\n", "\n")))).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"été, été", "_x, _x", "a_b-c1, a_b-c1", "变量, 变量", "𝒳y, 𝒳y"})
     void a_name_may_use_the_letters_of_any_script(String text, String expected) {
-        assertThat(Shown.of(Read.expression(text))).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(HclSnippets.expression(text))).isEqualTo(expected);
     }
 }

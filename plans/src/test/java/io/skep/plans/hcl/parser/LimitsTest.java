@@ -10,27 +10,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LimitsTest {
-    private static final int MANY = 20_000;
+    private static final int REPETITIONS = 20_000;
 
     @ParameterizedTest
     @ValueSource(strings = {"[", "(", "{a=", "-", "!", "f(", "x[", "a?", "\"${", "[for x in ", "1+("})
     void deep_nesting_is_an_error_instead_of_a_stack_overflow(String opener) {
-        List<Diagnostic> problems = Read.problems("a = " + opener.repeat(MANY) + "\n");
-        assertThat(problems)
+        List<Diagnostic> diagnostics = HclSnippets.diagnosticsOf("a = " + opener.repeat(REPETITIONS) + "\n");
+        assertThat(diagnostics)
                 .extracting(Diagnostic::summary)
                 .containsAnyOf("Nested too deeply", "Unclosed template sequence");
-        assertThat(problems).hasSizeLessThanOrEqualTo(2);
+        assertThat(diagnostics).hasSizeLessThanOrEqualTo(2);
     }
 
     @Test
     void deep_blocks_and_splats_are_errors_too() {
-        assertThat(Read.problems("a {\n".repeat(MANY)))
+        assertThat(HclSnippets.diagnosticsOf("a {\n".repeat(REPETITIONS)))
                 .extracting(Diagnostic::summary)
                 .containsExactly("Nested too deeply");
-        assertThat(Read.problems("a = x" + "[*]".repeat(MANY)))
+        assertThat(HclSnippets.diagnosticsOf("a = x" + "[*]".repeat(REPETITIONS)))
                 .extracting(Diagnostic::summary)
                 .containsExactly("Nested too deeply");
-        assertThat(Read.problems("a = \"" + "%{ if x }".repeat(MANY) + "\""))
+        assertThat(HclSnippets.diagnosticsOf("a = \"" + "%{ if x }".repeat(REPETITIONS) + "\""))
                 .extracting(Diagnostic::summary)
                 .containsExactly("Nested too deeply");
     }
@@ -38,42 +38,42 @@ class LimitsTest {
     @ParameterizedTest
     @ValueSource(strings = {"+1", ".b", "[0]", "&&c"})
     void rejects_a_chain_that_exceeds_the_tree_height_limit(String link) {
-        assertThat(Read.problems("a = x" + link.repeat(MANY)))
-                .extracting(Read::brief)
-                .containsExactly("1:5-" + (6 + link.length() * MANY) + " Expression too long");
-        assertThat(Read.problems("a = x" + link.repeat(500))).isEmpty();
+        assertThat(HclSnippets.diagnosticsOf("a = x" + link.repeat(REPETITIONS)))
+                .extracting(HclSnippets::summarize)
+                .containsExactly("1:5-" + (6 + link.length() * REPETITIONS) + " Expression too long");
+        assertThat(HclSnippets.diagnosticsOf("a = x" + link.repeat(500))).isEmpty();
     }
 
     @Test
     void accepts_a_hundred_nesting_levels() {
-        assertThat(Read.problems("a = " + "[".repeat(100) + "]".repeat(100))).isEmpty();
+        assertThat(HclSnippets.diagnosticsOf("a = " + "[".repeat(100) + "]".repeat(100))).isEmpty();
     }
 
     @Test
     void parses_a_large_file() {
         StringBuilder text = new StringBuilder();
-        for (int index = 0; index < MANY; index++) {
+        for (int index = 0; index < REPETITIONS; index++) {
             text.append("host \"h").append(index).append("\" {\n  name = \"é-${var.x}\"\n  list = [1, 2]\n}\n");
         }
-        Body body = Read.body(text.toString());
-        assertThat(body.blocks()).hasSize(MANY);
-        assertThat(body.blocks().getLast().range().start().line()).isEqualTo(4 * MANY - 3);
+        Body body = HclSnippets.body(text.toString());
+        assertThat(body.blocks()).hasSize(REPETITIONS);
+        assertThat(body.blocks().getLast().range().start().line()).isEqualTo(4 * REPETITIONS - 3);
     }
 
     @Test
     void parses_a_very_long_line() {
-        Body body = Read.body("a = [" + "\"é\", ".repeat(10 * MANY) + "1]\n");
+        Body body = HclSnippets.body("a = [" + "\"é\", ".repeat(10 * REPETITIONS) + "1]\n");
         assertThat(body.attributes()
                         .getFirst()
                         .expression()
                         .children()
                         .getLast()
                         .range())
-                .hasToString("test.hcl:1:" + (6 + 50 * MANY));
+                .hasToString("test.hcl:1:" + (6 + 50 * REPETITIONS));
     }
 
     @Test
     void reports_an_error_for_every_invalid_line() {
-        assertThat(Read.problems("a 1\n".repeat(MANY))).hasSize(MANY);
+        assertThat(HclSnippets.diagnosticsOf("a 1\n".repeat(REPETITIONS))).hasSize(REPETITIONS);
     }
 }

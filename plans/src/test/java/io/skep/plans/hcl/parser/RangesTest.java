@@ -34,24 +34,24 @@ class RangesTest {
                 "\"${x}\"          # \"${x}\" | x",
             })
     void every_node_has_its_exact_source_range(String text, String expected) {
-        List<String> found = new ArrayList<>();
-        collect(Read.expression(text), text, found);
-        assertThat(String.join(" | ", found)).isEqualTo(expected);
+        List<String> snippets = new ArrayList<>();
+        collect(HclSnippets.expression(text), text, snippets);
+        assertThat(String.join(" | ", snippets)).isEqualTo(expected);
     }
 
-    private static void collect(Expression expression, String text, List<String> found) {
-        found.add(cut(text, expression.range()));
-        expression.children().forEach(child -> collect(child, text, found));
+    private static void collect(Expression expression, String text, List<String> snippets) {
+        snippets.add(textOf(text, expression.range()));
+        expression.children().forEach(child -> collect(child, text, snippets));
     }
 
-    private static String cut(String text, SourceRange range) {
+    private static String textOf(String text, SourceRange range) {
         return text.substring(range.start().offset(), range.end().offset());
     }
 
     @Test
     void columns_count_grapheme_clusters() {
         String family = "\uD83D\uDC68\u200D\uD83D\uDC69\u200D\uD83D\uDC67";
-        Expression expression = Read.attribute("x = [\"e\u0301" + family + "\", here]");
+        Expression expression = HclSnippets.attribute("x = [\"e\u0301" + family + "\", here]");
         SourcePosition start = expression.children().getLast().range().start();
         assertThat(start.column()).isEqualTo(12);
         assertThat(start.offset()).isEqualTo(20 - 2 + 1);
@@ -60,21 +60,21 @@ class RangesTest {
     @Test
     void attributes_and_blocks_have_ranges_for_their_parts() {
         String text = "a = 1 # c\nhost \"x\" y {\n  b = [\n  2]\n}\n";
-        Body body = Read.body(text);
+        Body body = HclSnippets.body(text);
         AttributeSyntax attribute = body.attributes().getFirst();
-        assertThat(cut(text, attribute.range())).isEqualTo("a = 1");
-        assertThat(cut(text, attribute.nameRange())).isEqualTo("a");
+        assertThat(textOf(text, attribute.range())).isEqualTo("a = 1");
+        assertThat(textOf(text, attribute.nameRange())).isEqualTo("a");
         Block block = body.blocks().getFirst();
-        assertThat(cut(text, block.range())).isEqualTo("host \"x\" y {\n  b = [\n  2]\n}");
-        assertThat(cut(text, block.header())).isEqualTo("host \"x\" y");
-        assertThat(cut(text, block.labels().getFirst().range())).isEqualTo("\"x\"");
-        assertThat(cut(text, block.body().range())).isEqualTo("\n  b = [\n  2]\n");
+        assertThat(textOf(text, block.range())).isEqualTo("host \"x\" y {\n  b = [\n  2]\n}");
+        assertThat(textOf(text, block.header())).isEqualTo("host \"x\" y");
+        assertThat(textOf(text, block.labels().getFirst().range())).isEqualTo("\"x\"");
+        assertThat(textOf(text, block.body().range())).isEqualTo("\n  b = [\n  2]\n");
         assertThat(block.body().attributes().getFirst().range()).hasToString("test.hcl:3:3");
     }
 
     @Test
     void carriage_returns_do_not_shift_positions() {
-        Body body = Read.body("a = 1\r\nb = 2\r\n");
+        Body body = HclSnippets.body("a = 1\r\nb = 2\r\n");
         assertThat(body.attribute("b").orElseThrow().range()).hasToString("test.hcl:2:1");
     }
 }

@@ -97,9 +97,9 @@ class RejectionsTest {
                 "a {} b {}            ## 1:6-7 Missing line break             ## is complete here",
                 "= 1                  ## 1:1-2 Attribute or block expected    ## Found here: \"=\"",
             })
-    void reports_each_error_once_with_its_range_and_advice(String text, String brief, String part) {
-        List<Diagnostic> problems = Read.problems(text.replace("|", "\n").replace("b \n c", "b | c"));
-        assertThat(problems).extracting(Read::brief).containsExactly(brief);
-        assertThat(problems.getFirst().toString()).contains(part);
+    void reports_each_error_once_with_its_range_and_advice(String text, String expectedSummary, String expectedDetail) {
+        List<Diagnostic> diagnostics = HclSnippets.diagnosticsOf(text.replace("|", "\n").replace("b \n c", "b | c"));
+        assertThat(diagnostics).extracting(HclSnippets::summarize).containsExactly(expectedSummary);
+        assertThat(diagnostics.getFirst().toString()).contains(expectedDetail);
     }
 }

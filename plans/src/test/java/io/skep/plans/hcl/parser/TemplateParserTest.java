@@ -2,7 +2,7 @@ package io.skep.plans.hcl.parser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.hcl.syntax.Shown;
+import io.skep.plans.hcl.syntax.SyntaxPrinter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +37,7 @@ class TemplateParserTest {
                 "\"%{ for k, v in xs ~} ${k} %{~ endfor }\" # T<for k, v in xs<$k>>",
             })
     void a_quoted_string_is_a_template(String text, String expected) {
-        assertThat(Shown.of(Read.expression(text))).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(HclSnippets.expression(text))).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -66,13 +66,13 @@ class TemplateParserTest {
                 "f(<<E|x|E|, 1)                   # f('x\\n', 1)",
             })
     void a_heredoc_is_a_template(String text, String expected) {
-        assertThat(Shown.of(Read.expression(text.replace("|", "\n")))).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(HclSnippets.expression(text.replace("|", "\n")))).isEqualTo(expected);
     }
 
     @Test
     void a_heredoc_may_end_with_the_file_or_after_a_carriage_return() {
-        assertThat(Shown.of(Read.attribute("a = <<E\nx\nE"))).isEqualTo("'x\\n'");
-        assertThat(Shown.of(Read.attribute("a = <<E\r\nx\r\nE\r\n"))).isEqualTo("'x\r\\n'");
+        assertThat(SyntaxPrinter.print(HclSnippets.attribute("a = <<E\nx\nE"))).isEqualTo("'x\\n'");
+        assertThat(SyntaxPrinter.print(HclSnippets.attribute("a = <<E\r\nx\r\nE\r\n"))).isEqualTo("'x\r\\n'");
     }
 
     @ParameterizedTest
@@ -87,11 +87,11 @@ class TemplateParserTest {
                 "%{ if x }a%{ endif } # T<if x<a>else<>>",
             })
     void a_bare_template_treats_quotes_and_backslashes_literally(String text, String expected) {
-        assertThat(Shown.of(Read.template(text))).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(HclSnippets.template(text))).isEqualTo(expected);
     }
 
     @Test
     void an_interpolation_may_span_several_lines() {
-        assertThat(Shown.of(Read.attribute("a = \"${\n  x +\n  1\n}\"\n"))).isEqualTo("W{(x + 1)}");
+        assertThat(SyntaxPrinter.print(HclSnippets.attribute("a = \"${\n  x +\n  1\n}\"\n"))).isEqualTo("W{(x + 1)}");
     }
 }

@@ -45,9 +45,9 @@ class HclMapperTest {
 
     record Fleet(String region, List<Host> host) {}
 
-    record Named(Map<String, Host> host) {}
+    record HostsByName(Map<String, Host> host) {}
 
-    record Only(Host host) {}
+    record SingleHost(Host host) {}
 
     record Rule(@HclLabel(1) String name, @HclLabel String kind, boolean on) {}
 
@@ -75,16 +75,16 @@ class HclMapperTest {
             return title;
         }
 
-        public void setTitle(String given) {
-            title = given;
+        public void setTitle(String value) {
+            title = value;
         }
 
         public List<Integer> getNumbers() {
             return numbers;
         }
 
-        public void setNumbers(List<Integer> given) {
-            numbers = given;
+        public void setNumbers(List<Integer> value) {
+            numbers = value;
         }
     }
 
@@ -152,17 +152,17 @@ class HclMapperTest {
 
     @Test
     void binds_blocks_to_a_map_by_label_and_sets_the_label_property() {
-        Named named = mapper.readValue("host \"a\" {}\nhost \"b\" {}\n", Named.class);
-        assertThat(named.host()).containsOnlyKeys("a", "b");
-        assertThat(named.host())
+        HostsByName hostsByName = mapper.readValue("host \"a\" {}\nhost \"b\" {}\n", HostsByName.class);
+        assertThat(hostsByName.host()).containsOnlyKeys("a", "b");
+        assertThat(hostsByName.host())
                 .hasEntrySatisfying("b", host -> assertThat(host.name()).isEqualTo("b"));
     }
 
     @Test
     void binds_one_block_to_a_single_property_and_rejects_several() {
-        assertThat(mapper.readValue("host \"a\" {}\n", Only.class).host().name())
+        assertThat(mapper.readValue("host \"a\" {}\n", SingleHost.class).host().name())
                 .isEqualTo("a");
-        assertThatThrownBy(() -> mapper.readValue("host \"a\" {}\nhost \"b\" {}\n", Only.class))
+        assertThatThrownBy(() -> mapper.readValue("host \"a\" {}\nhost \"b\" {}\n", SingleHost.class))
                 .hasMessageContaining("Expected one block, but found 2")
                 .hasMessageContaining("line: 2");
     }
@@ -223,9 +223,9 @@ class HclMapperTest {
     void written_output_round_trips() {
         Fleet fleet = mapper.readValue(FLEET, Fleet.class);
         assertThat(mapper.writeValueAsString(fleet)).isEqualTo(FLEET);
-        Named named = new Named(new LinkedHashMap<>(Map.of("a", fleet.host().getFirst())));
-        assertThat(mapper.readValue(mapper.writeValueAsString(named), Named.class))
-                .isEqualTo(new Named(Map.of("a", fleet.host().getFirst())));
+        HostsByName hostsByName = new HostsByName(new LinkedHashMap<>(Map.of("a", fleet.host().getFirst())));
+        assertThat(mapper.readValue(mapper.writeValueAsString(hostsByName), HostsByName.class))
+                .isEqualTo(new HostsByName(Map.of("a", fleet.host().getFirst())));
     }
 
     @ParameterizedTest
@@ -261,7 +261,7 @@ class HclMapperTest {
         assertThatThrownBy(() -> mapper.writeValueAsString(Map.of("a", Double.NaN)))
                 .hasMessageContaining("NaN");
         Host host = new Host("a", null, null, Map.of());
-        assertThatThrownBy(() -> mapper.writeValueAsString(new Named(Map.of("b", host))))
+        assertThatThrownBy(() -> mapper.writeValueAsString(new HostsByName(Map.of("b", host))))
                 .hasMessageContaining("do not match their labels");
     }
 

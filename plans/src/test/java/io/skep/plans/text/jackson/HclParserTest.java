@@ -85,24 +85,24 @@ class HclParserTest {
         assertThatThrownBy(() -> mapper.readTree("x = 1\na = var.missing\n"))
                 .isInstanceOf(StreamReadException.class)
                 .satisfies(failure -> {
-                    TokenStreamLocation place = ((StreamReadException) failure).getLocation();
-                    assertThat(place.getLineNr()).isEqualTo(2);
-                    assertThat(place.getColumnNr()).isGreaterThanOrEqualTo(5);
+                    TokenStreamLocation location = ((StreamReadException) failure).getLocation();
+                    assertThat(location.getLineNr()).isEqualTo(2);
+                    assertThat(location.getColumnNr()).isGreaterThanOrEqualTo(5);
                 });
     }
 
     @Test
     void every_token_has_a_location() {
         String hcl = "é = \"ü\" # c\nb \"l\" {\n  c = [1, x]\n}\n";
-        List<String> places = new ArrayList<>();
+        List<String> locations = new ArrayList<>();
         try (JsonParser parser = new HclFactory().createParser(ObjectReadContext.empty(), hcl)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                TokenStreamLocation place = parser.currentTokenLocation();
-                places.add(token + " " + place.getLineNr() + ":" + place.getColumnNr() + " " + place.getCharOffset()
-                        + " " + place.getByteOffset());
+                TokenStreamLocation location = parser.currentTokenLocation();
+                locations.add(token + " " + location.getLineNr() + ":" + location.getColumnNr() + " " + location.getCharOffset()
+                        + " " + location.getByteOffset());
             }
         }
-        assertThat(places)
+        assertThat(locations)
                 .containsExactly(
                         "START_OBJECT 1:1 0 0",
                         "PROPERTY_NAME 1:1 0 0",
@@ -133,9 +133,9 @@ class HclParserTest {
         assertThatThrownBy(() -> MAPPER.readTree(hcl.replace('~', '\n')))
                 .isInstanceOf(StreamReadException.class)
                 .satisfies(failure -> {
-                    TokenStreamLocation place = ((StreamReadException) failure).getLocation();
-                    assertThat(place.getLineNr()).isEqualTo(line);
-                    assertThat(place.getColumnNr()).isEqualTo(column);
+                    TokenStreamLocation location = ((StreamReadException) failure).getLocation();
+                    assertThat(location.getLineNr()).isEqualTo(line);
+                    assertThat(location.getColumnNr()).isEqualTo(column);
                 });
     }
 

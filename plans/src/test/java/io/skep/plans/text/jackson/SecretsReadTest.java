@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.exc.StreamReadException;
 
 class SecretsReadTest {
-    record Login(String user, List<String> passwords) {}
+    record Credentials(String user, List<String> passwords) {}
 
     private static final Value PASSWORD = new Secret(Values.text("hunter2"), new Source("var.password", Entries.NONE));
     private static final Evaluation WITH_A_SECRET = new Evaluation(
@@ -40,17 +40,17 @@ class SecretsReadTest {
             })
     void rejects_a_secret_at_its_location_without_revealing_it(String expression) {
         assertThatThrownBy(() -> MAPPER.readTree("a = " + expression))
-                .isInstanceOfSatisfying(StreamReadException.class, refused -> {
-                    assertThat(refused.getOriginalMessage())
+                .isInstanceOfSatisfying(StreamReadException.class, exception -> {
+                    assertThat(exception.getOriginalMessage())
                             .isEqualTo("The value is a secret. To read secrets in plain text, use Evaluation.revealingSecrets().");
-                    assertThat(refused.getLocation().getColumnNr()).isEqualTo(5);
-                    assertThat(refused.toString()).doesNotContain("unter2").doesNotContain("HUNTER2");
+                    assertThat(exception.getLocation().getColumnNr()).isEqualTo(5);
+                    assertThat(exception.toString()).doesNotContain("unter2").doesNotContain("HUNTER2");
                 });
     }
 
     @Test
     void rejects_a_secret_when_binding_to_an_object() {
-        assertThatThrownBy(() -> MAPPER.readValue("user = var.user\npasswords = [\n  var.password\n]", Login.class))
+        assertThatThrownBy(() -> MAPPER.readValue("user = var.user\npasswords = [\n  var.password\n]", Credentials.class))
                 .isInstanceOf(StreamReadException.class)
                 .hasMessageContaining("The value is a secret")
                 .hasMessageContaining("line: 3, column: 3");
@@ -61,8 +61,8 @@ class SecretsReadTest {
         HclMapper revealing =
                 HclMapper.evaluating(WITH_A_SECRET.revealingSecrets()).build();
 
-        assertThat(revealing.readValue("user = var.user\npasswords = [\"p-${var.password}\"]", Login.class))
-                .isEqualTo(new Login("bee", List.of("p-hunter2")));
+        assertThat(revealing.readValue("user = var.user\npasswords = [\"p-${var.password}\"]", Credentials.class))
+                .isEqualTo(new Credentials("bee", List.of("p-hunter2")));
     }
 
     @Test

@@ -14,45 +14,45 @@ class ConsoleTest {
 
     @Test
     void expressions_evaluate_as_in_terraform() {
-        List<Corpus.Entry> entries = Corpus.same("console.txt");
+        List<Corpus.Entry> entries = Corpus.loadMatching("console.txt");
 
         assertThat(entries).hasSizeGreaterThan(1400);
-        check(entries, Corpus::evaluated);
+        assertResultsMatch(entries, Corpus::evaluate);
     }
 
     @Test
     void intentionally_different_expressions_have_their_documented_values() {
-        List<Corpus.Entry> entries = Corpus.different("differences.txt");
+        List<Corpus.Entry> entries = Corpus.loadDifferences("differences.txt");
 
         assertThat(entries)
                 .hasSizeBetween(40, 80)
                 .allMatch(entry -> !entry.skep().equals(entry.terraform()));
-        check(entries, Corpus::evaluated);
+        assertResultsMatch(entries, Corpus::evaluate);
     }
 
     @Test
     void rejects_a_file_at_the_same_line_as_terraform() {
-        List<Corpus.Entry> entries = Corpus.same("files.txt");
+        List<Corpus.Entry> entries = Corpus.loadMatching("files.txt");
 
         assertThat(entries).hasSizeGreaterThan(250);
-        check(entries, Corpus::firstErrorLine);
+        assertResultsMatch(entries, Corpus::firstErrorLine);
     }
 
     @Test
     void intentionally_different_files_have_their_documented_results() {
-        List<Corpus.Entry> entries = Corpus.different("files-differences.txt");
+        List<Corpus.Entry> entries = Corpus.loadDifferences("files-differences.txt");
 
         assertThat(entries)
                 .hasSizeBetween(20, 40)
                 .allMatch(entry -> !entry.skep().equals(entry.terraform()));
-        check(entries, Corpus::firstErrorLine);
+        assertResultsMatch(entries, Corpus::firstErrorLine);
     }
 
-    private static void check(List<Corpus.Entry> entries, UnaryOperator<String> skep) {
-        List<String> wrong = entries.stream()
-                .filter(entry -> !skep.apply(entry.expression()).equals(entry.skep()))
-                .map(entry -> entry.expression() + " evaluates to " + skep.apply(entry.expression()) + ", expected " + entry.skep())
+    private static void assertResultsMatch(List<Corpus.Entry> entries, UnaryOperator<String> evaluator) {
+        List<String> mismatches = entries.stream()
+                .filter(entry -> !evaluator.apply(entry.expression()).equals(entry.skep()))
+                .map(entry -> entry.expression() + " evaluates to " + evaluator.apply(entry.expression()) + ", expected " + entry.skep())
                 .toList();
-        assertThat(wrong).isEmpty();
+        assertThat(mismatches).isEmpty();
     }
 }

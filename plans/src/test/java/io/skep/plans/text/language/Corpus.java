@@ -31,8 +31,8 @@ final class Corpus {
     private Corpus() {}
 
     /** Loads entries on which Terraform and skep agree. */
-    static List<Entry> same(String resource) {
-        return lines(resource).stream()
+    static List<Entry> loadMatching(String resource) {
+        return readLines(resource).stream()
                 .filter(line -> line.contains(ARROW))
                 .filter(line -> !line.startsWith("# "))
                 .map(line -> {
@@ -44,10 +44,10 @@ final class Corpus {
     }
 
     /** Loads entries on which skep intentionally differs. */
-    static List<Entry> different(String resource) {
+    static List<Entry> loadDifferences(String resource) {
         List<Entry> entries = new ArrayList<>();
         String reason = "";
-        for (String line : lines(resource)) {
+        for (String line : readLines(resource)) {
             if (line.startsWith("## ")) {
                 reason = line.substring(3);
             } else if (line.contains(ARROW) && !line.startsWith("# ")) {
@@ -64,41 +64,41 @@ final class Corpus {
     }
 
     /** Returns the value of an expression as JSON, or {@link #ERROR}. */
-    static String evaluated(String expression) {
-        Diagnostics problems = new Diagnostics();
-        return HclSyntax.parseExpression(new SourceFile("console", "jsonencode(" + expression + ")"), problems)
-                .flatMap(parsed -> new Evaluator(Functions.in(files())).evaluate(parsed, Scope.EMPTY, problems))
-                .map(value -> OpaqueValues.revealed(value) instanceof Value.Text(String json) ? json : ERROR)
+    static String evaluate(String expression) {
+        Diagnostics diagnostics = new Diagnostics();
+        return HclSyntax.parseExpression(new SourceFile("console", "jsonencode(" + expression + ")"), diagnostics)
+                .flatMap(parsed -> new Evaluator(Functions.in(dataDirectory())).evaluate(parsed, Scope.EMPTY, diagnostics))
+                .map(value -> OpaqueValues.reveal(value) instanceof Value.Text(String json) ? json : ERROR)
                 .orElse(ERROR);
     }
 
     /** Returns the line of the first error in a file, or {@code ok}. In the file's text, ¶ stands for a line break. */
     static String firstErrorLine(String file) {
-        Diagnostics problems = new Diagnostics();
-        HclSyntax.parseHcl(new SourceFile("t.hcl", file.replace('¶', '\n')), problems);
-        return problems.list().stream()
-                .map(problem -> problem.subject().orElseThrow().start().line())
+        Diagnostics diagnostics = new Diagnostics();
+        HclSyntax.parseHcl(new SourceFile("t.hcl", file.replace('¶', '\n')), diagnostics);
+        return diagnostics.list().stream()
+                .map(diagnostic -> diagnostic.subject().orElseThrow().start().line())
                 .min(Integer::compare)
                 .map(String::valueOf)
                 .orElse("ok");
     }
 
-    static Path files() {
+    static Path dataDirectory() {
         try {
             return Path.of(
                     Objects.requireNonNull(Corpus.class.getResource("files")).toURI());
-        } catch (URISyntaxException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
         }
     }
 
-    static List<String> lines(String resource) {
+    static List<String> readLines(String resource) {
         try (InputStream stream = Objects.requireNonNull(Corpus.class.getResourceAsStream(resource), resource)) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

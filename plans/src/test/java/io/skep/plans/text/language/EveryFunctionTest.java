@@ -59,34 +59,34 @@ class EveryFunctionTest {
             """;
 
     private static final Functions FUNCTIONS =
-            Functions.in(Corpus.files(), InstantSource.fixed(Instant.parse("2026-11-21T10:00:00Z")));
-    private static final Map<String, Value> NAMES = Map.of("template", Values.text("x is ${x}"));
+            Functions.in(Corpus.dataDirectory(), InstantSource.fixed(Instant.parse("2026-11-21T10:00:00Z")));
+    private static final Map<String, Value> BINDINGS = Map.of("template", Values.text("x is ${x}"));
 
     /** Functions whose result reveals nothing about the argument, or is meant to reveal it. */
-    private static final Set<String> OPEN = Set.of("can", "issensitive", "nonsensitive");
+    private static final Set<String> NON_PROPAGATING = Set.of("can", "issensitive", "nonsensitive");
 
-    private static List<FunctionCall> calls() {
-        Expression all = parsed("[" + SAMPLES.strip().replace("\n", ",\n") + "]");
+    private static List<FunctionCall> sampleCalls() {
+        Expression all = parse("[" + SAMPLES.strip().replace("\n", ",\n") + "]");
         return all.children().stream().map(FunctionCall.class::cast).toList();
     }
 
     /** A call with one argument replaced by the name {@code hidden}, and the original argument. */
-    record Hiding(String function, String text, Expression argument) {
+    record Substitution(String function, String text, Expression argument) {
         @Override
         public String toString() {
             return text;
         }
     }
 
-    static Stream<Hiding> hidings() {
-        return calls().stream().flatMap(call -> {
-            List<Hiding> hidings = new ArrayList<>();
+    static Stream<Substitution> hidings() {
+        return sampleCalls().stream().flatMap(call -> {
+            List<Substitution> hidings = new ArrayList<>();
             for (int index = 0; index < call.arguments().size(); index++) {
                 List<String> arguments = new ArrayList<>(
-                        call.arguments().stream().map(ExpressionPrinter::of).toList());
+                        call.arguments().stream().map(ExpressionPrinter::print).toList());
                 arguments.set(index, "hidden");
                 String text = call.name() + "(" + String.join(", ", arguments) + ")";
-                hidings.add(new Hiding(call.name(), text, call.arguments().get(index)));
+                hidings.add(new Substitution(call.name(), text, call.arguments().get(index)));
             }
             return hidings.stream();
         });
@@ -95,69 +95,69 @@ class EveryFunctionTest {
     @Test
     void every_function_has_a_sample_call() {
         // environment and program have their own tests and reject sensitive arguments.
-        assertThat(Stream.concat(calls().stream().map(FunctionCall::name), Stream.of("environment", "program")))
+        assertThat(Stream.concat(sampleCalls().stream().map(FunctionCall::name), Stream.of("environment", "program")))
                 .containsExactlyInAnyOrderElementsOf(new Evaluator(FUNCTIONS).functionNames());
     }
 
     @ParameterizedTest
     @MethodSource("hidings")
-    void a_sensitive_argument_yields_a_recomputable_secret(Hiding hiding) {
-        Value clear = value(hiding.argument, Map.of());
-        Secret secret = new Secret(clear, new Source("var.hidden", Entries.NONE));
+    void a_sensitive_argument_yields_a_recomputable_secret(Substitution substitution) {
+        Value plainValue = evaluate(substitution.argument, Map.of());
+        Secret secret = new Secret(plainValue, new Source("var.hidden", Entries.NONE));
 
-        Value result = value(parsed(hiding.text), Map.of("hidden", secret));
+        Value result = evaluate(parse(substitution.text), Map.of("hidden", secret));
 
-        assertThat(OpaqueValues.hasSecret(result)).isEqualTo(!OPEN.contains(hiding.function));
-        assertThat(OpaqueValues.revealed(result).equals(OpaqueValues.revealed(value(parsed(hiding.text), Map.of("hidden", clear)))))
-                .isEqualTo(!hiding.function.equals("issensitive"));
+        assertThat(OpaqueValues.containsSecret(result)).isEqualTo(!NON_PROPAGATING.contains(substitution.function));
+        assertThat(OpaqueValues.reveal(result).equals(OpaqueValues.reveal(evaluate(parse(substitution.text), Map.of("hidden", plainValue)))))
+                .isEqualTo(!substitution.function.equals("issensitive"));
         if (result instanceof Secret(Value inner, Source source)
                 && !source.expression().equals("var.hidden")) {
             assertThat(source.captured().entries()).containsEntry("hidden", secret);
-            assertThat(OpaqueValues.revealed(again(source))).isEqualTo(inner);
+            assertThat(OpaqueValues.reveal(reevaluate(source))).isEqualTo(inner);
         }
     }
 
     @ParameterizedTest
     @MethodSource("hidings")
-    void an_unknown_argument_yields_a_deferred_value(Hiding hiding) {
-        Value clear = value(hiding.argument, Map.of());
-        Later later = new Later(
+    void an_unknown_argument_yields_a_deferred_value(Substitution substitution) {
+        Value plainValue = evaluate(substitution.argument, Map.of());
+        Later unknown = new Later(
                 new Source("host.a.address", Entries.NONE), new TreeSet<>(Set.of(new Origin("host.a", "address"))));
 
-        Value result = value(parsed(hiding.text), Map.of("hidden", later));
+        Value result = evaluate(parse(substitution.text), Map.of("hidden", unknown));
 
-        assertThat(OpaqueValues.hasLater(result)).isTrue();
-        assertThat(OpaqueValues.origins(List.of(result))).containsExactlyElementsOf(later.origins());
+        assertThat(OpaqueValues.containsUnknown(result)).isTrue();
+        assertThat(OpaqueValues.origins(List.of(result))).containsExactlyElementsOf(unknown.origins());
         if (result instanceof Later(Source source, var _)
                 && !source.expression().equals("host.a.address")) {
             TreeMap<String, Value> known = new TreeMap<>(source.captured().entries());
-            known.replaceAll((_, value) -> value.equals(later) ? clear : value);
-            Value computed = again(new Source(source.expression(), new Entries(known)));
-            assertThat(OpaqueValues.revealed(computed))
-                    .isEqualTo(OpaqueValues.revealed(value(parsed(hiding.text), Map.of("hidden", clear))));
+            known.replaceAll((_, value) -> value.equals(unknown) ? plainValue : value);
+            Value computed = reevaluate(new Source(source.expression(), new Entries(known)));
+            assertThat(OpaqueValues.reveal(computed))
+                    .isEqualTo(OpaqueValues.reveal(evaluate(parse(substitution.text), Map.of("hidden", plainValue))));
         }
     }
 
-    private static Value again(Source source) {
-        Diagnostics problems = new Diagnostics();
-        return Evaluator.again(FUNCTIONS)
+    private static Value reevaluate(Source source) {
+        Diagnostics diagnostics = new Diagnostics();
+        return Evaluator.forReevaluation(FUNCTIONS)
                 .evaluate(
-                        parsed(source.expression()),
+                        parse(source.expression()),
                         Scope.ofValues(source.captured().entries()),
-                        problems)
-                .orElseThrow(() -> new AssertionError(source.expression() + problems.list()));
+                        diagnostics)
+                .orElseThrow(() -> new AssertionError(source.expression() + diagnostics.list()));
     }
 
-    private static Value value(Expression expression, Map<String, Value> more) {
-        Diagnostics problems = new Diagnostics();
-        return Evaluator.again(FUNCTIONS)
-                .evaluate(expression, Scope.ofValues(NAMES).withValues(more), problems)
-                .orElseThrow(() -> new AssertionError(ExpressionPrinter.of(expression) + problems.list()));
+    private static Value evaluate(Expression expression, Map<String, Value> bindings) {
+        Diagnostics diagnostics = new Diagnostics();
+        return Evaluator.forReevaluation(FUNCTIONS)
+                .evaluate(expression, Scope.ofValues(BINDINGS).withValues(bindings), diagnostics)
+                .orElseThrow(() -> new AssertionError(ExpressionPrinter.print(expression) + diagnostics.list()));
     }
 
-    private static Expression parsed(String text) {
-        Diagnostics problems = new Diagnostics();
-        return HclSyntax.parseExpression(new SourceFile("sample", text), problems)
-                .orElseThrow(() -> new AssertionError(text + problems.list()));
+    private static Expression parse(String text) {
+        Diagnostics diagnostics = new Diagnostics();
+        return HclSyntax.parseExpression(new SourceFile("sample", text), diagnostics)
+                .orElseThrow(() -> new AssertionError(text + diagnostics.list()));
     }
 }

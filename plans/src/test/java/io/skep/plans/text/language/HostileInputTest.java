@@ -49,12 +49,12 @@ class HostileInputTest {
             "swarm",
             BlockShape.labels(0)));
     private static final Functions FUNCTIONS =
-            Functions.in(Corpus.files(), InstantSource.fixed(Instant.parse("2026-11-21T10:00:00Z")));
+            Functions.in(Corpus.dataDirectory(), InstantSource.fixed(Instant.parse("2026-11-21T10:00:00Z")));
     private static final HclMapper MAPPER = new HclMapper();
-    private static final Value.Source NOWHERE = new Value.Source("later", Entries.NONE);
+    private static final Value.Source UNKNOWN_SOURCE = new Value.Source("later", Entries.NONE);
     private static final Scope SCOPE = Scope.ofValues(Map.of(
             "later",
-            new Value.Later(NOWHERE, new TreeSet<>(List.of(new Value.Origin("host.a", "address")))),
+            new Value.Later(UNKNOWN_SOURCE, new TreeSet<>(List.of(new Value.Origin("host.a", "address")))),
             "secret",
             new Value.Secret(Values.texts(List.of("one", "two")), new Value.Source("var.secret", Entries.NONE)),
             "list",
@@ -72,16 +72,16 @@ class HostileInputTest {
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS, threadMode = ThreadMode.SEPARATE_THREAD)
     void random_input_yields_only_values_and_diagnostics() {
-        int inputs = Soak.size(20_000, 1_000_000);
+        int inputCount = Soak.size(20_000, 1_000_000);
         List<String> functions = List.copyOf(new Evaluator(FUNCTIONS).functionNames());
-        for (int number = 0; number < inputs; number++) {
-            Inputs made = new Inputs(number, functions);
-            String name = List.of("t.hcl", "t.hcl", "t.json", "t.yaml").get(number % 4);
-            String text = name.endsWith("hcl") ? made.hcl() : name.endsWith("json") ? made.json() : made.yaml();
+        for (int seed = 0; seed < inputCount; seed++) {
+            FuzzInputGenerator generator = new FuzzInputGenerator(seed, functions);
+            String name = List.of("t.hcl", "t.hcl", "t.json", "t.yaml").get(seed % 4);
+            String text = name.endsWith("hcl") ? generator.hcl() : name.endsWith("json") ? generator.json() : generator.yaml();
             try {
-                tried(name, text);
-            } catch (Throwable thrown) {
-                throw new AssertionError("input " + number + ", " + name + ":\n" + text, thrown);
+                parseAndEvaluate(name, text);
+            } catch (Throwable e) {
+                throw new AssertionError("input " + seed + ", " + name + ":\n" + text, e);
             }
         }
     }
@@ -133,7 +133,7 @@ class HostileInputTest {
     @ParameterizedTest
     @MethodSource("bombs")
     void pathological_hcl_yields_a_value_or_a_diagnostic(String text) {
-        tried("t.hcl", text);
+        parseAndEvaluate("t.hcl", text);
     }
 
     static List<String> dataBombs() {
@@ -168,40 +168,40 @@ class HostileInputTest {
     @ParameterizedTest
     @MethodSource("dataBombs")
     void pathological_yaml_or_json_yields_a_value_or_a_diagnostic(String text) {
-        tried("t.yaml", text);
-        tried("t.json", text);
+        parseAndEvaluate("t.yaml", text);
+        parseAndEvaluate("t.json", text);
     }
 
-    private static void tried(String name, String text) {
-        Diagnostics problems = new Diagnostics();
+    private static void parseAndEvaluate(String name, String text) {
+        Diagnostics diagnostics = new Diagnostics();
         SourceFile source = new SourceFile(name, text);
-        new DocumentReader(SHAPES, problems).read(source).ifPresent(document -> evaluated(document.body(), problems));
-        for (Diagnostic problem : problems.list()) {
-            assertThat(problem.summary()).isNotBlank();
-            assertThat(problem.subject()).isPresent();
+        new DocumentReader(SHAPES, diagnostics).read(source).ifPresent(document -> evaluateAll(document.body(), diagnostics));
+        for (Diagnostic diagnostic : diagnostics.list()) {
+            assertThat(diagnostic.summary()).isNotBlank();
+            assertThat(diagnostic.subject()).isPresent();
         }
         if (name.endsWith(".hcl")) {
-            mapped(text);
+            checkMapper(text);
         }
     }
 
-    private static void mapped(String text) {
+    private static void checkMapper(String text) {
         try {
             assertThat(MAPPER.readTree(text)).isNotNull();
-        } catch (JacksonException refused) {
-            assertThat(refused.getOriginalMessage()).isNotBlank();
+        } catch (JacksonException e) {
+            assertThat(e.getOriginalMessage()).isNotBlank();
         }
     }
 
-    private static void evaluated(Body body, Diagnostics problems) {
+    private static void evaluateAll(Body body, Diagnostics diagnostics) {
         body.attributes().forEach(attribute -> {
-            assertThat(ExpressionPrinter.of(attribute.expression())).isNotNull();
+            assertThat(ExpressionPrinter.print(attribute.expression())).isNotNull();
             new Evaluator(FUNCTIONS)
-                    .evaluate(attribute.expression(), SCOPE, problems)
-                    .ifPresent(value -> assertThat(ValuePrinter.brief(value)).isNotNull());
+                    .evaluate(attribute.expression(), SCOPE, diagnostics)
+                    .ifPresent(value -> assertThat(ValuePrinter.summarize(value)).isNotNull());
         });
         for (Block block : body.blocks()) {
-            evaluated(block.body(), problems);
+            evaluateAll(block.body(), diagnostics);
         }
     }
 }

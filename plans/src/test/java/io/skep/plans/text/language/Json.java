@@ -14,11 +14,11 @@ import java.util.Map;
 final class Json {
     private Json() {}
 
-    static Value read(String json) {
-        Diagnostics problems = new Diagnostics();
-        return HclSyntax.parseExpression(new SourceFile("json", "jsondecode(text)"), problems)
-                .flatMap(call -> new Evaluator(Functions.in(Corpus.files()))
-                        .evaluate(call, Scope.ofValues(Map.of("text", Values.text(json))), problems))
-                .orElseThrow(() -> new AssertionError(problems.list() + json));
+    static Value parse(String json) {
+        Diagnostics diagnostics = new Diagnostics();
+        return HclSyntax.parseExpression(new SourceFile("json", "jsondecode(text)"), diagnostics)
+                .flatMap(call -> new Evaluator(Functions.in(Corpus.dataDirectory()))
+                        .evaluate(call, Scope.ofValues(Map.of("text", Values.text(json))), diagnostics))
+                .orElseThrow(() -> new AssertionError(diagnostics.list() + json));
     }
 }

@@ -20,39 +20,39 @@ class LanguageGuideTest {
 
     @Test
     void the_guide_lists_exactly_the_available_functions() throws IOException {
-        String functions = Stream.of(guide().split("\n## "))
+        String functions = Stream.of(readGuide().split("\n## "))
                 .filter(section -> section.startsWith("Functions"))
                 .findFirst()
                 .orElseThrow();
 
         assertThat(FUNCTION.matcher(functions)
                         .results()
-                        .map(found -> found.group(1))
+                        .map(match -> match.group(1))
                         .toList())
                 .doesNotHaveDuplicates()
                 .containsExactlyInAnyOrderElementsOf(
-                        new TreeSet<>(new Evaluator(Functions.in(Corpus.files())).functionNames()));
+                        new TreeSet<>(new Evaluator(Functions.in(Corpus.dataDirectory())).functionNames()));
     }
 
     @Test
     void the_guide_lists_every_difference_in_the_corpus() throws IOException {
-        String guide = guide();
+        String guide = readGuide();
 
         assertThat(Stream.concat(
-                                Corpus.different("differences.txt").stream(),
-                                Corpus.different("files-differences.txt").stream())
+                                Corpus.loadDifferences("differences.txt").stream(),
+                                Corpus.loadDifferences("files-differences.txt").stream())
                         .map(entry -> entry.reason().replace("||", "&#124;&#124;"))
                         .collect(Collectors.toSet()))
                 .hasSizeGreaterThan(15)
                 .allMatch(guide::contains);
     }
 
-    private static String guide() throws IOException {
-        Path here = Path.of("").toAbsolutePath();
-        Path own = here.resolve("docs").resolve("reference").resolve("language.md");
+    private static String readGuide() throws IOException {
+        Path workingDirectory = Path.of("").toAbsolutePath();
+        Path localGuide = workingDirectory.resolve("docs").resolve("reference").resolve("language.md");
         return Files.readString(
-                Files.exists(own)
-                        ? own
-                        : here.resolveSibling("docs").resolve("reference").resolve("language.md"));
+                Files.exists(localGuide)
+                        ? localGuide
+                        : workingDirectory.resolveSibling("docs").resolve("reference").resolve("language.md"));
     }
 }

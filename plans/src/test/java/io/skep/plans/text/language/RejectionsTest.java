@@ -17,7 +17,7 @@ class RejectionsTest {
     private static final String ARROW = "   => ";
 
     static List<Arguments> rejected() {
-        return Corpus.lines("rejections.txt").stream()
+        return Corpus.readLines("rejections.txt").stream()
                 .filter(line -> line.contains(ARROW) && !line.startsWith("# "))
                 .map(line -> line.split(ARROW))
                 .map(parts -> Arguments.of(parts[0], parts[1]))
@@ -26,14 +26,14 @@ class RejectionsTest {
 
     @ParameterizedTest
     @MethodSource("rejected")
-    void reports_a_syntax_error_at_its_location(String file, String places) {
-        Diagnostics problems = new Diagnostics();
-        HclSyntax.parseHcl(new SourceFile("t.hcl", file.replace('¶', '\n')), problems);
+    void reports_a_syntax_error_at_its_location(String file, String expected) {
+        Diagnostics diagnostics = new Diagnostics();
+        HclSyntax.parseHcl(new SourceFile("t.hcl", file.replace('¶', '\n')), diagnostics);
 
-        assertThat(problems.list().stream()
-                        .map(problem -> problem.subject().orElseThrow().start().line() + ":"
-                                + problem.subject().orElseThrow().start().column() + " " + problem.summary())
+        assertThat(diagnostics.list().stream()
+                        .map(diagnostic -> diagnostic.subject().orElseThrow().start().line() + ":"
+                                + diagnostic.subject().orElseThrow().start().column() + " " + diagnostic.summary())
                         .collect(Collectors.joining("; ")))
-                .isEqualTo(places);
+                .isEqualTo(expected);
     }
 }

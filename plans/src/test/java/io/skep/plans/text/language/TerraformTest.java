@@ -29,30 +29,30 @@ import org.junit.jupiter.api.io.TempDir;
 class TerraformTest {
 
     private static final String VERSION = "Terraform v1.11.";
-    private static final int BATCH = 100;
-    private static final Set<String> NOT_SYNTAX = Set.of("Unsupported argument", "Unsupported block type");
+    private static final int BATCH_SIZE = 100;
+    private static final Set<String> NON_SYNTAX_ERRORS = Set.of("Unsupported argument", "Unsupported block type");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void recorded_expression_results_match_terraform() throws Exception {
-        List<Corpus.Entry> all = new ArrayList<>(Corpus.same("console.txt"));
-        all.addAll(Corpus.different("differences.txt"));
+        List<Corpus.Entry> all = new ArrayList<>(Corpus.loadMatching("console.txt"));
+        all.addAll(Corpus.loadDifferences("differences.txt"));
         assertThat(all).isNotEmpty();
         assumeTerraform(all.size() + " expressions");
         copyFiles();
-        List<Corpus.Entry> plain = all.stream()
-                .filter(entry -> !entry.terraform().equals(Corpus.STATIC) && !alone(entry.terraform()))
+        List<Corpus.Entry> batchable = all.stream()
+                .filter(entry -> !entry.terraform().equals(Corpus.STATIC) && !needsSeparateRun(entry.terraform()))
                 .toList();
-        for (int from = 0; from < plain.size(); from += BATCH) {
-            List<Corpus.Entry> batch = plain.subList(from, Math.min(plain.size(), from + BATCH));
-            assertThat(answers(batch))
+        for (int from = 0; from < batchable.size(); from += BATCH_SIZE) {
+            List<Corpus.Entry> batch = batchable.subList(from, Math.min(batchable.size(), from + BATCH_SIZE));
+            assertThat(evaluateBatch(batch))
                     .isEqualTo(batch.stream().map(Corpus.Entry::terraform).toList());
         }
         for (Corpus.Entry entry :
-                all.stream().filter(each -> alone(each.terraform())).toList()) {
-            assertThat(console("jsonencode(" + entry.expression() + ")"))
+                all.stream().filter(item -> needsSeparateRun(item.terraform())).toList()) {
+            assertThat(runConsole("jsonencode(" + entry.expression() + ")"))
                     .as(entry.expression())
                     .isEqualTo(entry.terraform());
         }
@@ -60,67 +60,67 @@ class TerraformTest {
 
     @Test
     void recorded_file_results_match_terraform() throws Exception {
-        List<Corpus.Entry> all = new ArrayList<>(Corpus.same("files.txt"));
-        all.addAll(Corpus.different("files-differences.txt"));
+        List<Corpus.Entry> all = new ArrayList<>(Corpus.loadMatching("files.txt"));
+        all.addAll(Corpus.loadDifferences("files-differences.txt"));
         assertThat(all).isNotEmpty();
         assumeTerraform(all.size() + " files");
         for (int number = 0; number < all.size(); number++) {
             String text = all.get(number).expression().replace('¶', '\n');
-            Files.writeString(folder.resolve("f%04d.tf".formatted(number)), text);
+            Files.writeString(directory.resolve("f%04d.tf".formatted(number)), text);
         }
-        Value found = Json.read(terraform("", "validate", "-json", "-no-color"));
-        TreeMap<String, Long> first = new TreeMap<>();
-        for (Value each : Values.itemsOf((Entries) found, "diagnostics")) {
-            Entries problem = (Entries) each;
-            Entries range = Values.entriesOf(problem, "range");
-            if (!NOT_SYNTAX.contains(Values.textOf(problem, "summary").orElse(""))) {
+        Value report = Json.parse(runTerraform("", "validate", "-json", "-no-color"));
+        TreeMap<String, Long> firstErrorLines = new TreeMap<>();
+        for (Value item : Values.itemsOf((Entries) report, "diagnostics")) {
+            Entries diagnostic = (Entries) item;
+            Entries range = Values.entriesOf(diagnostic, "range");
+            if (!NON_SYNTAX_ERRORS.contains(Values.textOf(diagnostic, "summary").orElse(""))) {
                 long line =
                         Values.longOf(Values.entriesOf(range, "start"), "line").orElseThrow();
-                first.merge(Values.textOf(range, "filename").orElseThrow(), line, Math::min);
+                firstErrorLines.merge(Values.textOf(range, "filename").orElseThrow(), line, Math::min);
             }
         }
         for (int number = 0; number < all.size(); number++) {
-            Long line = first.get("f%04d.tf".formatted(number));
+            Long line = firstErrorLines.get("f%04d.tf".formatted(number));
             assertThat(line == null ? "ok" : line.toString())
                     .as(all.get(number).expression())
                     .isEqualTo(all.get(number).terraform());
         }
     }
 
-    private static boolean alone(String answer) {
-        return answer.startsWith("(") && !answer.equals(Corpus.ERROR) && !answer.equals(Corpus.STATIC);
+    private static boolean needsSeparateRun(String result) {
+        return result.startsWith("(") && !result.equals(Corpus.ERROR) && !result.equals(Corpus.STATIC);
     }
 
     /** Evaluates a batch as one expression in one process, because a piped console prints only its last result. */
-    private List<String> answers(List<Corpus.Entry> batch) throws Exception {
-        String tried = String.join(
+    private List<String> evaluateBatch(List<Corpus.Entry> batch) throws Exception {
+        String expressions = String.join(
                 ", ",
                 batch.stream()
                         .map(entry -> "try(jsonencode(" + entry.expression() + "), \"" + Corpus.ERROR + "\")")
                         .toList());
-        String hex = console("base64encode(jsonencode([" + tried + "]))").replace("\"", "");
-        Value json = Json.read(new String(java.util.Base64.getDecoder().decode(hex), StandardCharsets.UTF_8));
+        String base64 = runConsole("base64encode(jsonencode([" + expressions + "]))").replace("\"", "");
+        Value json = Json.parse(new String(java.util.Base64.getDecoder().decode(base64), StandardCharsets.UTF_8));
         return ((Items) json).items().stream().map(item -> ((Text) item).text()).toList();
     }
 
-    private String console(String expression) throws Exception {
-        return terraform(expression + "\n", "console").strip();
+    private String runConsole(String expression) throws Exception {
+        return runTerraform(expression + "\n", "console").strip();
     }
 
-    private void assumeTerraform(String what) throws Exception {
-        boolean there = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+    private void assumeTerraform(String subject) throws Exception {
+        boolean isInstalled = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .anyMatch(path -> Files.isExecutable(Path.of(path, "terraform")));
-        String version = there ? terraform("", "version").lines().findFirst().orElse("") : "no terraform on the PATH";
-        boolean right = version.startsWith(VERSION);
-        System.out.println("TerraformTest: " + what + (right ? " compared with " : " NOT compared with Terraform, only with its recorded results: ") + version);
-        assumeTrue(right, "put " + VERSION + "x on the PATH to verify the recorded results");
+        String version = isInstalled ? runTerraform("", "version").lines().findFirst().orElse("") : "no terraform on the PATH";
+        boolean isExpectedVersion = version.startsWith(VERSION);
+        System.out.println("TerraformTest: " + subject + (isExpectedVersion ? " compared with " : " NOT compared with Terraform, only with its recorded results: ") + version);
+        assumeTrue(isExpectedVersion, "put " + VERSION + "x on the PATH to verify the recorded results");
     }
 
-    private String terraform(String input, String... words) throws Exception {
+    private String runTerraform(String input, String... args) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(
-                        Stream.concat(Stream.of("terraform"), Stream.of(words)).toList())
-                .directory(folder.toFile())
-                .redirectError(folder.resolve("errors").toFile());
+                        Stream.concat(Stream.of("terraform"), Stream.of(args)).toList())
+                .directory(directory.toFile())
+                .redirectError(directory.resolve("errors").toFile());
         builder.environment().put("CHECKPOINT_DISABLE", "1");
         builder.environment().put("TF_CLI_CONFIG_FILE", "/dev/null");
         Process process = builder.start();
@@ -133,9 +133,9 @@ class TerraformTest {
     }
 
     private void copyFiles() throws IOException {
-        try (Stream<Path> files = Files.walk(Corpus.files())) {
+        try (Stream<Path> files = Files.walk(Corpus.dataDirectory())) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = folder.resolve(Corpus.files().relativize(file).toString());
+                Path copy = directory.resolve(Corpus.dataDirectory().relativize(file).toString());
                 Files.createDirectories(copy.getParent());
                 Files.copy(file, copy);
             }

@@ -28,12 +28,12 @@ final class NumericTest {
         "123456789012345678901234567890.10,123456789012345678901234567890.1",
         "1e-3,0.001"
     })
-    void equal_numbers_are_equal_in_any_notation(String written, String plain) {
-        Numeric spelled = Numeric.spelled(written);
-        Numeric made = new Numeric(new BigDecimal(written));
-        assertThat(spelled).isEqualTo(made).hasSameHashCodeAs(made).hasToString(plain);
-        assertThat(spelled.plain()).isEqualTo(plain);
-        assertThat(spelled.number()).isEqualByComparingTo(plain);
+    void equal_numbers_are_equal_in_any_notation(String text, String plain) {
+        Numeric parsed = Numeric.spelled(text);
+        Numeric constructed = new Numeric(new BigDecimal(text));
+        assertThat(parsed).isEqualTo(constructed).hasSameHashCodeAs(constructed).hasToString(plain);
+        assertThat(parsed.plain()).isEqualTo(plain);
+        assertThat(parsed.number()).isEqualByComparingTo(plain);
     }
 
     @ParameterizedTest

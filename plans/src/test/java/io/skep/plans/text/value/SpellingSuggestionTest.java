@@ -13,8 +13,8 @@ class SpellingSuggestionTest {
 
     @ParameterizedTest
     @CsvSource({"pln, plan", "plna, plan", "aply, apply", "destory, destroy", "vresion, version", "shwo, show"})
-    void suggests_the_intended_name_for_a_typo(String typed, String meant) {
-        assertThat(NameSuggester.closest(typed, COMMANDS)).contains(meant);
+    void suggests_the_intended_name_for_a_typo(String typed, String intended) {
+        assertThat(NameSuggester.closest(typed, COMMANDS)).contains(intended);
     }
 
     @ParameterizedTest

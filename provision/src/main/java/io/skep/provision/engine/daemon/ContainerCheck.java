@@ -45,27 +45,27 @@ public final class ContainerCheck {
 
     /** Returns the check command with additional options for {@code docker run}. */
     static Command command(List<String> options) {
-        Stream<String> words = Stream.concat(Stream.of("sh", "-c", SCRIPT, "sh"), options.stream());
-        return Command.changing(words.toArray(String[]::new)).within(Duration.ofMinutes(5));
+        Stream<String> args = Stream.concat(Stream.of("sh", "-c", SCRIPT, "sh"), options.stream());
+        return Command.mutating(args.toArray(String[]::new)).withTimeout(Duration.ofMinutes(5));
     }
 
     /**
      * Runs the check and returns why the container did not start. Returns empty if it started or the check was
      * inconclusive.
      */
-    public static Optional<String> failure(EngineHost host, List<String> options)
+    public static Optional<String> findFailure(EngineHost host, List<String> options)
             throws RemoteException, InterruptedException {
         CommandResult output = host.connection().run(command(options));
-        String reason = output.out()
+        String reason = output.stdout()
                 .lines()
                 .filter(line -> !line.isBlank() && !line.contains("docker run --help") && !line.contains("level=error"))
                 .map(line -> line.replaceFirst("^(docker: )?(Error response from daemon: )?", "")
                         .replaceFirst("\\.$", ""))
                 .collect(Collectors.joining("; "));
-        if (output.exit() == INCONCLUSIVE) {
-            host.world().say("warning: cannot check that " + host.name() + " starts containers: " + reason);
+        if (output.exitCode() == INCONCLUSIVE) {
+            host.context().progress("warning: cannot check that " + host.name() + " starts containers: " + reason);
             return Optional.empty();
         }
-        return output.ok() ? Optional.empty() : Optional.of(reason);
+        return output.isSuccess() ? Optional.empty() : Optional.of(reason);
     }
 }

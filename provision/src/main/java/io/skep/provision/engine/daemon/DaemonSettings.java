@@ -28,7 +28,7 @@ public final class DaemonSettings {
     private static final String OPTIONS = "options";
 
     /** Maps each attribute that corresponds to a single {@code daemon.json} key to that key. */
-    private static final Map<String, String> KEYS = Map.of(
+    private static final Map<String, String> KEYS_BY_ATTRIBUTE = Map.of(
             "storage_driver",
             "storage-driver",
             "storage_opts",
@@ -47,20 +47,20 @@ public final class DaemonSettings {
             LABELS);
 
     /** The keys that a running engine applies on reload. */
-    private static final Set<String> RELOADABLE =
+    private static final Set<String> RELOADABLE_KEYS =
             Set.of(LABELS, "registry-mirrors", "insecure-registries", "debug", "live-restore");
 
     /** The keys that point a TLS-enabled engine to its certificates and private key. */
-    private static final SortedMap<String, String> FILES = Collections.unmodifiableSortedMap(new TreeMap<>(
+    private static final SortedMap<String, String> TLS_FILE_KEYS = Collections.unmodifiableSortedMap(new TreeMap<>(
             Map.of("tlscacert", TlsFiles.AUTHORITIES, "tlscert", TlsFiles.CERTIFICATE, "tlskey", TlsFiles.KEY)));
 
-    private static final String VERIFY = "tlsverify";
+    private static final String TLS_VERIFY = "tlsverify";
 
     private DaemonSettings() {}
 
     /** Returns the attribute that corresponds to a {@code daemon.json} key, if any. */
     public static Optional<String> attributeOf(String key) {
-        return KEYS.entrySet().stream()
+        return KEYS_BY_ATTRIBUTE.entrySet().stream()
                 .filter(entry -> entry.getValue().equals(key))
                 .map(Map.Entry::getKey)
                 .findFirst();
@@ -68,7 +68,7 @@ public final class DaemonSettings {
 
     /** Returns the {@code daemon.json} key that corresponds to an attribute, if any. */
     public static Optional<String> keyOf(String attribute) {
-        return Optional.ofNullable(KEYS.get(attribute));
+        return Optional.ofNullable(KEYS_BY_ATTRIBUTE.get(attribute));
     }
 
     /**
@@ -77,26 +77,26 @@ public final class DaemonSettings {
      * @param current the current content, which is not modified
      * @param dropped the settings of the previous spec that this spec no longer has
      */
-    public static ObjectNode merged(ObjectNode current, Entries spec, Entries dropped) {
+    public static ObjectNode merge(ObjectNode current, Entries spec, Entries dropped) {
         ObjectNode merged = current.deepCopy();
         dropped.entries().keySet().stream()
                 .filter(name -> !name.equals(LABELS) && !spec.entries().containsKey(name))
-                .forEach(name -> Optional.ofNullable(KEYS.get(name)).ifPresent(merged::remove));
+                .forEach(name -> Optional.ofNullable(KEYS_BY_ATTRIBUTE.get(name)).ifPresent(merged::remove));
         Values.entriesOf(dropped, OPTIONS).entries().keySet().forEach(merged::remove);
-        KEYS.forEach((name, key) -> {
+        KEYS_BY_ATTRIBUTE.forEach((name, key) -> {
             if (spec.entries().containsKey(name) && !name.equals(LABELS)) {
-                put(merged, key, JsonValues.of(spec.get(name)));
+                putIfChanged(merged, key, JsonValues.toJson(spec.get(name)));
             }
         });
-        Values.entriesOf(spec, OPTIONS).entries().forEach((key, value) -> put(merged, key, JsonValues.of(value)));
-        LogLimit.follow(current, merged, spec);
+        Values.entriesOf(spec, OPTIONS).entries().forEach((key, value) -> putIfChanged(merged, key, JsonValues.toJson(value)));
+        LogLimit.removeOnDriverChange(current, merged, spec);
         mergeLabels(merged, Values.textMapOf(spec, LABELS), Values.entriesOf(dropped, LABELS));
         if (spec.get(EngineSpec.TLS) instanceof Entries) {
-            put(merged, VERIFY, merged.booleanNode(true));
-            FILES.forEach((key, path) -> put(merged, key, merged.stringNode(path)));
+            putIfChanged(merged, TLS_VERIFY, merged.booleanNode(true));
+            TLS_FILE_KEYS.forEach((key, path) -> putIfChanged(merged, key, merged.stringNode(path)));
         } else if (dropped.get(EngineSpec.TLS) instanceof Entries) {
-            merged.remove(VERIFY);
-            FILES.keySet().forEach(merged::remove);
+            merged.remove(TLS_VERIFY);
+            TLS_FILE_KEYS.keySet().forEach(merged::remove);
         }
         return merged;
     }
@@ -105,41 +105,41 @@ public final class DaemonSettings {
      * Returns the file's values for the attributes that a spec sets, under their attribute names. Labels and options
      * that the spec does not set are unmanaged and left out.
      */
-    public static Entries seen(ObjectNode file, Entries asked) {
-        TreeMap<String, Value> seen = new TreeMap<>();
-        KEYS.forEach((name, key) -> {
-            if (asked.entries().containsKey(name) && file.has(key)) {
-                seen.put(
+    public static Entries observe(ObjectNode file, Entries managed) {
+        TreeMap<String, Value> observed = new TreeMap<>();
+        KEYS_BY_ATTRIBUTE.forEach((name, key) -> {
+            if (managed.entries().containsKey(name) && file.has(key)) {
+                observed.put(
                         name,
                         name.equals(LABELS)
-                                ? observeLabels(file, Values.entriesOf(asked, LABELS))
-                                : JsonValues.read(file.path(key)));
+                                ? observeLabels(file, Values.entriesOf(managed, LABELS))
+                                : JsonValues.fromJson(file.path(key)));
             }
         });
-        TreeMap<String, Value> others = new TreeMap<>();
-        Values.entriesOf(asked, OPTIONS).entries().keySet().stream()
+        TreeMap<String, Value> options = new TreeMap<>();
+        Values.entriesOf(managed, OPTIONS).entries().keySet().stream()
                 .filter(file::has)
-                .forEach(key -> others.put(key, JsonValues.read(file.path(key))));
-        if (!others.isEmpty()) {
-            seen.put(OPTIONS, new Entries(others));
+                .forEach(key -> options.put(key, JsonValues.fromJson(file.path(key))));
+        if (!options.isEmpty()) {
+            observed.put(OPTIONS, new Entries(options));
         }
-        return new Entries(seen);
+        return new Entries(observed);
     }
 
     /** Returns whether a {@code daemon.json} key configures TLS. */
-    public static boolean aboutTls(String key) {
-        return key.equals(VERIFY) || FILES.containsKey(key) || key.equals(EngineSpec.TLS);
+    public static boolean isTlsKey(String key) {
+        return key.equals(TLS_VERIFY) || TLS_FILE_KEYS.containsKey(key) || key.equals(EngineSpec.TLS);
     }
 
     /** Returns whether the file requires client certificates and refers to the TLS files that skep writes. */
-    public static boolean asksForCertificates(ObjectNode file) {
-        return file.path(VERIFY).asBoolean(false)
-                && FILES.entrySet().stream()
-                        .allMatch(each -> file.path(each.getKey()).asString("").equals(each.getValue()));
+    public static boolean requiresClientCertificates(ObjectNode file) {
+        return file.path(TLS_VERIFY).asBoolean(false)
+                && TLS_FILE_KEYS.entrySet().stream()
+                        .allMatch(entry -> file.path(entry.getKey()).asString("").equals(entry.getValue()));
     }
 
     /** Returns the keys whose values differ between two files. */
-    public static Set<String> changed(ObjectNode before, ObjectNode after) {
+    public static Set<String> changedKeys(ObjectNode before, ObjectNode after) {
         TreeSet<String> keys = new TreeSet<>();
         before.propertyNames().forEach(keys::add);
         after.propertyNames().forEach(keys::add);
@@ -148,28 +148,28 @@ public final class DaemonSettings {
     }
 
     /** Returns whether a running engine can apply changes to all these keys without a restart. */
-    public static boolean reloadable(Set<String> keys) {
-        return RELOADABLE.containsAll(keys);
+    public static boolean isReloadable(Set<String> keys) {
+        return RELOADABLE_KEYS.containsAll(keys);
     }
 
-    private static void put(ObjectNode file, String key, JsonNode value) {
+    private static void putIfChanged(ObjectNode file, String key, JsonNode value) {
         if (!file.path(key).equals(value)) {
             file.set(key, value);
         }
     }
 
-    private static void mergeLabels(ObjectNode file, SortedMap<String, String> wanted, Entries dropped) {
-        if (wanted.isEmpty() && dropped.entries().isEmpty()) {
+    private static void mergeLabels(ObjectNode file, SortedMap<String, String> desired, Entries dropped) {
+        if (desired.isEmpty() && dropped.entries().isEmpty()) {
             return;
         }
         List<String> labels = new ArrayList<>();
-        TreeMap<String, String> missing = new TreeMap<>(wanted);
+        TreeMap<String, String> missing = new TreeMap<>(desired);
         for (JsonNode label : file.path(LABELS)) {
             String name = label.asString("").split("=", 2)[0];
-            String ours = missing.remove(name);
-            if (ours != null) {
-                labels.add(name + "=" + ours);
-            } else if (!dropped.entries().containsKey(name) && !wanted.containsKey(name)) {
+            String desiredValue = missing.remove(name);
+            if (desiredValue != null) {
+                labels.add(name + "=" + desiredValue);
+            } else if (!dropped.entries().containsKey(name) && !desired.containsKey(name)) {
                 labels.add(label.asString(""));
             }
         }
@@ -179,15 +179,15 @@ public final class DaemonSettings {
         } else {
             ArrayNode array = file.arrayNode();
             labels.forEach(array::add);
-            put(file, LABELS, array);
+            putIfChanged(file, LABELS, array);
         }
     }
 
-    private static Entries observeLabels(ObjectNode file, Entries asked) {
+    private static Entries observeLabels(ObjectNode file, Entries managed) {
         TreeMap<String, String> labels = new TreeMap<>();
         for (JsonNode label : file.path(LABELS)) {
             String[] parts = label.asString("").split("=", 2);
-            if (asked.entries().containsKey(parts[0])) {
+            if (managed.entries().containsKey(parts[0])) {
                 labels.put(parts[0], parts.length == 2 ? parts[1] : "");
             }
         }

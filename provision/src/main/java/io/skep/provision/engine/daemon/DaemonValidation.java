@@ -21,13 +21,13 @@ public final class DaemonValidation {
      * validates its configuration before it sets up logging. With this level it always exits at that point, and it
      * complains about the level only if it accepted everything else.
      */
-    private static final String NO_SUCH_LEVEL = "skep-validation";
+    private static final String INVALID_LOG_LEVEL = "skep-validation";
 
     /**
      * Reads two lines from standard input: the candidate, then the candidate with the invalid log level. Standard input
      * keeps secrets out of argument lists.
      */
-    public static final Command COMMAND = Command.reading("sh", "-c", """
+    public static final Command COMMAND = Command.readOnly("sh", "-c", """
             IFS= read -r candidate && IFS= read -r aborting || exit 2
             if dockerd --help | grep -q -- '--validate'; then
               printf '%s' "$candidate" | timeout 30 dockerd --validate --config-file /dev/stdin 2>&1
@@ -36,27 +36,27 @@ public final class DaemonValidation {
             fi
             """);
 
-    private static final Set<String> LEVELS =
+    private static final Set<String> LOG_LEVELS =
             Set.of("", "trace", "debug", "info", "warn", "warning", "error", "fatal", "panic");
 
     private DaemonValidation() {}
 
     /** Returns dockerd's reason for rejecting the file, or empty if the file is valid. */
-    public static Optional<String> rejection(ReadOnlyConnection host, ObjectNode daemon) throws RemoteException, InterruptedException {
+    public static Optional<String> findRejection(ReadOnlyConnection host, ObjectNode daemon) throws RemoteException, InterruptedException {
         String level = daemon.path("log-level").asString("");
-        if (!LEVELS.contains(level.toLowerCase(Locale.ROOT))) {
+        if (!LOG_LEVELS.contains(level.toLowerCase(Locale.ROOT))) {
             return Optional.of("invalid logging level: " + level);
         }
-        String input = daemon + "\n" + daemon.deepCopy().put("log-level", NO_SUCH_LEVEL) + "\n";
-        CommandResult output = host.look(COMMAND.fed(input.getBytes(StandardCharsets.UTF_8)));
-        if (output.ok() || output.out().contains(NO_SUCH_LEVEL)) {
+        String input = daemon + "\n" + daemon.deepCopy().put("log-level", INVALID_LOG_LEVEL) + "\n";
+        CommandResult output = host.look(COMMAND.withInput(input.getBytes(StandardCharsets.UTF_8)));
+        if (output.isSuccess() || output.stdout().contains(INVALID_LOG_LEVEL)) {
             return Optional.empty();
         }
-        if (output.exit() != 1) {
+        if (output.exitCode() != 1) {
             throw new RemoteException(
-                    "dockerd could not validate the settings: " + (output.out() + output.err()).strip(), false);
+                    "dockerd could not validate the settings: " + (output.stdout() + output.stderr()).strip(), false);
         }
         return Optional.of(
-                output.out().strip().replace("unable to configure the Docker daemon with file /dev/stdin: ", ""));
+                output.stdout().strip().replace("unable to configure the Docker daemon with file /dev/stdin: ", ""));
     }
 }

@@ -21,10 +21,10 @@ import java.util.TreeSet;
  */
 public final class DockerGroup {
 
-    private static final String NAME = "docker";
+    private static final String GROUP_NAME = "docker";
 
     /** Prints the group's entry in the format of group(5). */
-    public static final Command READING = Command.reading("getent", "group", NAME);
+    public static final Command READ_MEMBERS = Command.readOnly("getent", "group", GROUP_NAME);
 
     private DockerGroup() {}
 
@@ -32,37 +32,37 @@ public final class DockerGroup {
      * Returns the members that the configuration or the state lists, or an absent value if there are none. Queries the
      * host only if either lists a user.
      */
-    public static Value seen(ReadOnlyConnection host, RefreshTarget target) throws RemoteException, InterruptedException {
-        SortedSet<String> ours = named(target.wanted().orElse(Entries.NONE));
-        ours.addAll(named(target.recorded().orElse(Entries.NONE)));
-        if (!ours.isEmpty()) {
-            ours.retainAll(members(host));
+    public static Value observe(ReadOnlyConnection host, RefreshTarget target) throws RemoteException, InterruptedException {
+        SortedSet<String> managedUsers = usersOf(target.desired().orElse(Entries.NONE));
+        managedUsers.addAll(usersOf(target.stored().orElse(Entries.NONE)));
+        if (!managedUsers.isEmpty()) {
+            managedUsers.retainAll(readMembers(host));
         }
-        return ours.isEmpty() ? Value.NOTHING : Values.texts(List.copyOf(ours));
+        return managedUsers.isEmpty() ? Value.NOTHING : Values.texts(List.copyOf(managedUsers));
     }
 
     /** Returns the users that a spec lists. */
-    public static SortedSet<String> named(Entries spec) {
+    public static SortedSet<String> usersOf(Entries spec) {
         return new TreeSet<>(Values.textsOf(spec, EngineSpec.USERS));
     }
 
     /** Adds the users to the group. Adds none of them if one does not exist on the host. */
-    public static void admit(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
+    public static void addMembers(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
         SortedSet<String> missing = new TreeSet<>(users);
         if (!missing.isEmpty()) {
-            missing.removeAll(members(host.connection()));
+            missing.removeAll(readMembers(host.connection()));
         }
-        checkExist(host, missing);
+        checkUsersExist(host, missing);
         for (String user : missing) {
-            EngineFiles.checked(host.connection().run(adding(user, host.facts())));
+            EngineFiles.requireSuccess(host.connection().run(addCommand(user, host.facts())));
         }
     }
 
     /** Fails if any of the users does not exist on the host. */
-    public static void checkExist(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
+    public static void checkUsersExist(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
         List<String> unknown = new ArrayList<>();
         for (String user : users) {
-            if (!host.connection().look(knowing(user)).ok()) {
+            if (!host.connection().look(lookupCommand(user)).isSuccess()) {
                 unknown.add(user);
             }
         }
@@ -72,36 +72,36 @@ public final class DockerGroup {
     }
 
     /** Removes the users from the group, skipping those who are not members. */
-    public static void dismiss(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
-        SortedSet<String> leaving = new TreeSet<>(users);
-        if (!leaving.isEmpty()) {
-            leaving.retainAll(members(host.connection()));
+    public static void removeMembers(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
+        SortedSet<String> toRemove = new TreeSet<>(users);
+        if (!toRemove.isEmpty()) {
+            toRemove.retainAll(readMembers(host.connection()));
         }
-        for (String user : leaving) {
-            EngineFiles.checked(host.connection().run(removing(user, host.facts())));
+        for (String user : toRemove) {
+            EngineFiles.requireSuccess(host.connection().run(removeCommand(user, host.facts())));
         }
     }
 
     /** Returns a command that succeeds if the user exists. */
-    public static Command knowing(String user) {
-        return Command.reading("getent", "passwd", user);
+    public static Command lookupCommand(String user) {
+        return Command.readOnly("getent", "passwd", user);
     }
 
-    public static Command adding(String user, HostFacts facts) {
-        return small(facts) ? Command.changing("addgroup", user, NAME) : Command.changing("gpasswd", "-a", user, NAME);
+    public static Command addCommand(String user, HostFacts facts) {
+        return usesBusyBox(facts) ? Command.mutating("addgroup", user, GROUP_NAME) : Command.mutating("gpasswd", "-a", user, GROUP_NAME);
     }
 
-    public static Command removing(String user, HostFacts facts) {
-        return small(facts) ? Command.changing("delgroup", user, NAME) : Command.changing("gpasswd", "-d", user, NAME);
+    public static Command removeCommand(String user, HostFacts facts) {
+        return usesBusyBox(facts) ? Command.mutating("delgroup", user, GROUP_NAME) : Command.mutating("gpasswd", "-d", user, GROUP_NAME);
     }
 
     /** Returns whether the host is Alpine, which manages groups with BusyBox's commands. */
-    private static boolean small(HostFacts facts) {
-        return facts.packages().equals("apk");
+    private static boolean usesBusyBox(HostFacts facts) {
+        return facts.packageManager().equals("apk");
     }
 
-    private static List<String> members(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        String line = host.look(READING).out().strip();
+    private static List<String> readMembers(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+        String line = host.look(READ_MEMBERS).stdout().strip();
         return List.of(line.substring(line.lastIndexOf(':') + 1).split(",", -1));
     }
 }

@@ -15,17 +15,17 @@ public final class EngineEndpoint {
      * listen address, or the host's address if the engine listens on all addresses.
      *
      * @param spec the engine's spec from the state
-     * @param host the outputs of the engine's host
+     * @param hostOutputs the outputs of the engine's host
      */
-    public static Optional<String> of(Entries spec, Entries host) {
-        return EngineSpec.listen(spec)
-                .flatMap(listen -> listen.everywhere()
-                        ? Values.textOf(host, "address").map(address -> bracketed(address) + ":" + listen.port())
-                        : Optional.of(listen.text()))
-                .map(where -> "tcp://" + where);
+    public static Optional<String> of(Entries spec, Entries hostOutputs) {
+        return EngineSpec.listenAddress(spec)
+                .flatMap(listen -> listen.isWildcard()
+                        ? Values.textOf(hostOutputs, "address").map(address -> bracketIfIpv6(address) + ":" + listen.port())
+                        : Optional.of(listen.hostAndPort()))
+                .map(hostAndPort -> "tcp://" + hostAndPort);
     }
 
-    private static String bracketed(String address) {
+    private static String bracketIfIpv6(String address) {
         return address.contains(":") ? "[" + address + "]" : address;
     }
 }

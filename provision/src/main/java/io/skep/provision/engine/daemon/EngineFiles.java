@@ -30,24 +30,24 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
     public static final String STATIC_BINARIES = STATIC_VERSIONS + "/current";
 
 
-    public static final String DAEMON = "/etc/docker/daemon.json";
+    public static final String DAEMON_JSON = "/etc/docker/daemon.json";
     public static final String DROP_IN = "/etc/systemd/system/docker.service.d/skep.conf";
-    static final String KEPT = "/var/lib/skep/engine-before";
+    static final String BACKUP_DIRECTORY = "/var/lib/skep/engine-before";
 
     /** The paths of all configuration files. */
     public static final List<String> PATHS = Stream.concat(
-                    Stream.of(DAEMON, DROP_IN, EnvironmentFile.EXPORTS), TlsFiles.ALL.stream())
+                    Stream.of(DAEMON_JSON, DROP_IN, EnvironmentFile.EXPORTS), TlsFiles.PATHS.stream())
             .toList();
 
-    private static final String PAIRS = "daemon.json=" + DAEMON + " skep.conf=" + DROP_IN + " skep.env="
+    private static final String BACKUP_ENTRIES = "daemon.json=" + DAEMON_JSON + " skep.conf=" + DROP_IN + " skep.env="
             + EnvironmentFile.EXPORTS + " skep-socket.conf="
             + TlsFiles.SOCKET + " ca.pem=" + TlsFiles.AUTHORITIES + " server.pem=" + TlsFiles.CERTIFICATE
-            + " server-key.pem=" + TlsFiles.KEY + " 10-machine.conf=" + TlsFiles.MACHINE;
+            + " server-key.pem=" + TlsFiles.KEY + " 10-machine.conf=" + TlsFiles.MACHINE_DROP_IN;
 
     /**
      * Backs up the files, unless a backup from an unfinished change exists. The backup directory is created atomically.
      */
-    public static final Command KEEP = Command.changing("sh", "-c", """
+    public static final Command BACK_UP = Command.mutating("sh", "-c", """
             set -e
             [ ! -e %1$s ] || exit 0
             rm -rf %1$s.new
@@ -57,10 +57,10 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
             done
             sync
             mv %1$s.new %1$s
-            """.formatted(KEPT, PAIRS));
+            """.formatted(BACKUP_DIRECTORY, BACKUP_ENTRIES));
 
     /** Restores the backup. If {@code daemon.json} is a symbolic link, its target is restored. */
-    public static final Command RESTORE = Command.changing("sh", "-c", """
+    public static final Command RESTORE = Command.mutating("sh", "-c", """
             set -e
             [ -e %1$s ] || exit 0
             for pair in %2$s; do
@@ -77,25 +77,25 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
             done
             [ ! -d /run/systemd/system ] || systemctl daemon-reload
             rm -rf %1$s
-            """.formatted(KEPT, PAIRS));
+            """.formatted(BACKUP_DIRECTORY, BACKUP_ENTRIES));
 
     /** Deletes the backup, which marks the change as finished. */
-    public static final Command FORGET = Command.changing("rm", "-rf", KEPT);
+    public static final Command DELETE_BACKUP = Command.mutating("rm", "-rf", BACKUP_DIRECTORY);
 
     /** Reads the files from a host. */
-    public static EngineFiles of(ReadOnlyConnection host, String name) throws RemoteException, InterruptedException {
-        String daemon = text(host, DAEMON);
-        Optional<ObjectNode> object = daemon.isBlank() ? Optional.of(JsonValues.empty()) : JsonValues.object(daemon);
+    public static EngineFiles read(ReadOnlyConnection host, String name) throws RemoteException, InterruptedException {
+        String daemon = readText(host, DAEMON_JSON);
+        Optional<ObjectNode> object = daemon.isBlank() ? Optional.of(JsonValues.empty()) : JsonValues.parseObject(daemon);
         return new EngineFiles(
-                object.orElseThrow(() -> new UserError(name + ": " + DAEMON + " is not a JSON object, so Docker Engine cannot read it either." + " Fix or remove the file on the host")),
-                text(host, EnvironmentFile.of(host).path()),
-                TlsFiles.of(host));
+                object.orElseThrow(() -> new UserError(name + ": " + DAEMON_JSON + " is not a JSON object, so Docker Engine cannot read it either." + " Fix or remove the file on the host")),
+                readText(host, EnvironmentFile.of(host).path()),
+                TlsFiles.read(host));
     }
 
     /** Writes the files that differ from {@code before}. The caller is responsible for the backup. */
     public void write(Connection host, EngineFiles before) throws RemoteException, InterruptedException {
         if (!daemon.equals(before.daemon)) {
-            HostSetup.of(host).writeDaemon(host, daemon);
+            HostSetup.read(host).writeDaemon(host, daemon);
         }
         if (!dropIn.equals(before.dropIn)) {
             EnvironmentFile.of(host).write(host, dropIn);
@@ -104,15 +104,15 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
     }
 
     /** Returns the result of a command, or throws if the command failed. */
-    public static CommandResult checked(CommandResult output) throws RemoteException {
-        if (!output.ok()) {
-            throw new RemoteException((output.err() + output.out()).strip(), false);
+    public static CommandResult requireSuccess(CommandResult output) throws RemoteException {
+        if (!output.isSuccess()) {
+            throw new RemoteException((output.stderr() + output.stdout()).strip(), false);
         }
         return output;
     }
 
     /** Returns the content of a file on a host, or an empty string if the file does not exist. */
-    public static String text(ReadOnlyConnection host, String path) throws RemoteException, InterruptedException {
+    public static String readText(ReadOnlyConnection host, String path) throws RemoteException, InterruptedException {
         return host.download(path)
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .orElse("");

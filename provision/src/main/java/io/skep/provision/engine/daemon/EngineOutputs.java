@@ -17,13 +17,13 @@ public final class EngineOutputs {
     /**
      * The internal output that holds the reason for a rollback. The steps of the swarm node, which run next, read it.
      */
-    public static final String HELD_BACK = "held_back";
+    public static final String ROLLBACK_REASON = "held_back";
 
     /**
      * The internal output that holds the version in the state when a different one is installed. An interrupted upgrade
      * uses it to roll back.
      */
-    public static final String FORMER = "former_version";
+    public static final String PREVIOUS_VERSION = "former_version";
 
     /** The output that holds the expiry of the engine's certificate, if it has one. {@code skep status} reads it. */
     static final String CERTIFICATE_EXPIRES = "certificate_expires";
@@ -31,40 +31,40 @@ public final class EngineOutputs {
     private EngineOutputs() {}
 
     /** Returns the outputs with the certificate's expiry added, or unchanged if the text is not a certificate. */
-    public static Entries certified(Entries outputs, String certificate) {
-        return ServerCertificate.end(certificate)
-                .map(end -> outputs.with(CERTIFICATE_EXPIRES, Values.text(end.toString())))
+    public static Entries withCertificateExpiry(Entries outputs, String certificate) {
+        return ServerCertificate.expiry(certificate)
+                .map(expiry -> outputs.with(CERTIFICATE_EXPIRES, Values.text(expiry.toString())))
                 .orElse(outputs);
     }
 
     /**
-     * Returns the outputs with the stored version as {@link #FORMER} if the host has a different version. Otherwise
+     * Returns the outputs with the stored version as {@link #PREVIOUS_VERSION} if the host has a different version. Otherwise
      * clears any earlier value of that output.
      */
-    public static Entries seen(Entries outputs, Entries recorded, EngineStatus status) {
-        String now = status.answers().map(EngineStatus.Running::version).orElse(status.binary());
-        return Values.textOf(recorded, "version")
-                .filter(former -> !former.equals(now))
-                .map(former -> outputs.with(FORMER, Values.text(former)))
+    public static Entries withPreviousVersion(Entries outputs, Entries stored, EngineStatus status) {
+        String currentVersion = status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
+        return Values.textOf(stored, "version")
+                .filter(storedVersion -> !storedVersion.equals(currentVersion))
+                .map(storedVersion -> outputs.with(PREVIOUS_VERSION, Values.text(storedVersion)))
                 .orElseGet(() ->
-                        Values.textOf(recorded, FORMER).isPresent() ? outputs.with(FORMER, Values.text("")) : outputs);
+                        Values.textOf(stored, PREVIOUS_VERSION).isPresent() ? outputs.with(PREVIOUS_VERSION, Values.text("")) : outputs);
     }
 
     /** Returns the outputs with the rollback reason of an earlier run cleared, if there is one. */
-    public static Entries settled(Entries outputs, Entries earlier) {
-        return Values.textOf(earlier, HELD_BACK).isPresent() ? outputs.with(HELD_BACK, Values.text("")) : outputs;
+    public static Entries clearRollbackReason(Entries outputs, Entries priorOutputs) {
+        return Values.textOf(priorOutputs, ROLLBACK_REASON).isPresent() ? outputs.with(ROLLBACK_REASON, Values.text("")) : outputs;
     }
 
     /** Returns the outputs. Those that only a running engine reports are absent if the engine does not respond. */
     public static Entries of(EngineStatus status, HostFacts facts) {
         TreeMap<String, Value> outputs = new TreeMap<>();
-        outputs.put("os", Values.text(facts.shown()));
+        outputs.put("os", Values.text(facts.displayName()));
         outputs.put("kernel", Values.text(facts.kernel()));
         outputs.put("ip_vs", Values.bool(facts.ipVs()));
         outputs.put("docker_socket", Values.text("/var/run/docker.sock"));
-        status.answers().ifPresent(running -> {
+        status.daemon().ifPresent(running -> {
             outputs.put("version", Values.text(running.version()));
-            outputs.put("api_version", Values.text(running.api()));
+            outputs.put("api_version", Values.text(running.apiVersion()));
             outputs.put("architecture", Values.text(running.architecture()));
         });
         return new Entries(outputs);

@@ -10,18 +10,18 @@ import java.util.List;
  */
 public final class EngineService {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /**
      * Validates {@code daemon.json}. Succeeds without checking on engines before 23.0, which lack {@code --validate}.
      */
-    public static final Command VALIDATE = Command.changing("sh", "-c", """
+    public static final Command VALIDATE = Command.mutating("sh", "-c", """
             [ -s %1$s ] || exit 0
             dockerd --help | grep -q -- '--validate' || exit 0
             dockerd --validate --config-file %1$s 2>&1
-            """.formatted(EngineFiles.DAEMON));
+            """.formatted(EngineFiles.DAEMON_JSON));
 
-    private static final String RESTARTED = """
+    private static final String RESTART_SCRIPT = """
             systemctl daemon-reload
             systemctl is-enabled --quiet docker.service || systemctl enable --quiet docker.service
             systemctl reset-failed docker.service docker.socket containerd.service 2> /dev/null
@@ -38,35 +38,35 @@ public final class EngineService {
      * Starts or restarts the engine and waits until it responds. Also enables it at boot, which only Debian's packages
      * do themselves, and resets systemd's start limit, which a bad configuration exhausts.
      */
-    public static final Command RESTART = Command.changing("sh", "-c", RESTARTED).within(PATIENCE);
+    public static final Command RESTART = Command.mutating("sh", "-c", RESTART_SCRIPT).withTimeout(TIMEOUT);
 
     /**
      * Like {@link #RESTART}, but also reopens the sockets at their configured addresses. It stops the service first,
      * because systemd does not open the socket of a running service.
      */
-    public static final Command REOPEN = Command.changing("sh", "-c", """
+    public static final Command REOPEN = Command.mutating("sh", "-c", """
             systemctl daemon-reload
             timeout 180 systemctl stop docker.service docker.socket || exit 1
             if ! systemctl start docker.socket; then
               journalctl -u docker.socket -n 5 --no-pager -o cat
               exit 1
             fi
-            """ + RESTARTED).within(PATIENCE);
+            """ + RESTART_SCRIPT).withTimeout(TIMEOUT);
 
     /** Reloads {@code daemon.json} and waits for the engine's reload event. Fails if the event does not arrive. */
-    public static final Command RELOAD = reloading("systemctl reload docker.service");
+    public static final Command RELOAD = reloadCommand("systemctl reload docker.service");
 
     /** Stops the engine and its socket. */
-    public static final Command STOP = Command.changing("systemctl", "stop", "docker.socket", "docker.service");
+    public static final Command STOP = Command.mutating("systemctl", "stop", "docker.socket", "docker.service");
 
     /** Prints the last lines of the engine's journal. */
-    public static final Command JOURNAL = Command.reading("journalctl", "-u", "docker", "-n", "60", "--no-pager", "-o", "cat");
+    public static final Command JOURNAL = Command.readOnly("journalctl", "-u", "docker", "-n", "60", "--no-pager", "-o", "cat");
 
     private EngineService() {}
 
     /** Returns a command like {@link #RELOAD} that triggers the reload with the given shell script. */
-    static Command reloading(String telling) {
-        return Command.changing("sh", "-c", "since=$(date +%s.%N)\n" + telling + " || exit 1\n" + """
+    static Command reloadCommand(String triggerScript) {
+        return Command.mutating("sh", "-c", "since=$(date +%s.%N)\n" + triggerScript + " || exit 1\n" + """
                 for try in $(seq 1 50); do
                   [ -z "$(docker events --since "$since" --until "$(date +%s.%N)" --filter type=daemon --filter event=reload)" ] || exit 0
                   sleep 0.2
@@ -76,8 +76,8 @@ public final class EngineService {
     }
 
     /** Returns up to three lines of the journal that explain why the engine did not start. */
-    static List<String> reasons(String journal) {
-        List<String> told = journal.lines()
+    static List<String> failureReasons(String journal) {
+        List<String> errors = journal.lines()
                 .map(String::strip)
                 .filter(line -> line.contains("level=fatal")
                         || line.contains("failed to start daemon")
@@ -87,12 +87,12 @@ public final class EngineService {
                 .map(line -> line.replaceFirst("^time=\\S+ level=\\S+ (msg=)?", ""))
                 .distinct()
                 .toList();
-        List<String> lines = told.isEmpty()
+        List<String> lines = errors.isEmpty()
                 ? journal.lines()
                         .map(String::strip)
                         .filter(line -> !line.isEmpty())
                         .toList()
-                : told;
+                : errors;
         return lines.subList(Math.max(0, lines.size() - 3), lines.size());
     }
 }

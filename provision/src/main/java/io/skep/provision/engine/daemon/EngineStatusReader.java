@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class EngineStatusReader {
 
-    private static final String INFO = "{\"driver\":{{json .Driver}},\"status\":{{json .DriverStatus}},"
+    private static final String INFO_FORMAT = "{\"driver\":{{json .Driver}},\"status\":{{json .DriverStatus}},"
             + "\"root\":{{json .DockerRootDir}},\"containers\":{{json .Containers}},\"images\":{{json .Images}},"
             + "\"swarm\":{{json .Swarm.LocalNodeState}}}";
 
@@ -35,41 +35,41 @@ public final class EngineStatusReader {
               echo "version $(timeout 30 docker version --format '{{json .Server}}')"
               echo "info $(timeout 30 docker info --format '%s')"
             fi
-            """.formatted(EngineFiles.KEPT, Rootless.ASKABLE, INFO);
+            """.formatted(EngineFiles.BACKUP_DIRECTORY, Rootless.SAFE_TO_QUERY, INFO_FORMAT);
 
-    public static final Command COMMAND = Command.reading("sh", "-c", SCRIPT);
+    public static final Command COMMAND = Command.readOnly("sh", "-c", SCRIPT);
 
-    private static final Pattern BINARY = Pattern.compile("Docker version ([^ ,]+)");
+    private static final Pattern BINARY_VERSION = Pattern.compile("Docker version ([^ ,]+)");
 
     private EngineStatusReader() {}
 
-    public static EngineStatus of(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+    public static EngineStatus read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         CommandResult output = host.look(COMMAND);
-        if (!output.ok()) {
+        if (!output.isSuccess()) {
             throw new RemoteException(
-                    "cannot read the status of Docker Engine: " + output.err().strip(), false);
+                    "cannot read the status of Docker Engine: " + output.stderr().strip(), false);
         }
-        return parse(output.out());
+        return parse(output.stdout());
     }
 
-    public static EngineStatus parse(String printed) {
+    public static EngineStatus parse(String output) {
         Map<String, String> lines = new TreeMap<>();
-        printed.lines().forEach(line -> {
+        output.lines().forEach(line -> {
             String[] parts = line.split(" ", 2);
             lines.put(parts[0], parts.length == 2 ? parts[1] : "");
         });
-        Matcher binary = BINARY.matcher(lines.getOrDefault("installed", ""));
+        Matcher binary = BINARY_VERSION.matcher(lines.getOrDefault("installed", ""));
         return new EngineStatus(
                 lines.containsKey("installed"),
                 binary.find() ? binary.group(1) : "",
                 lines.containsKey("unfinished"),
                 lines.containsKey("pending"),
-                running(lines.getOrDefault("version", ""), lines.getOrDefault("info", "")));
+                parseRunning(lines.getOrDefault("version", ""), lines.getOrDefault("info", "")));
     }
 
-    private static Optional<Running> running(String version, String info) {
-        Optional<ObjectNode> server = JsonValues.object(version);
-        Optional<ObjectNode> state = JsonValues.object(info);
+    private static Optional<Running> parseRunning(String version, String info) {
+        Optional<ObjectNode> server = JsonValues.parseObject(version);
+        Optional<ObjectNode> state = JsonValues.parseObject(info);
         if (server.isEmpty() || state.isEmpty()) {
             return Optional.empty();
         }

@@ -31,103 +31,103 @@ import java.util.TreeMap;
  */
 public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) {
 
-    private static final List<String> NOWHERE_SEEN =
+    private static final List<String> UNOBSERVABLE_ATTRIBUTES =
             List.of(EngineSpec.SANS, EngineSpec.KEY_TYPE, EngineSpec.VALID, EngineSpec.PEER);
 
     /** Reads the host's network for the spec's {@code tls} block. Returns empty if the spec does not enable TLS. */
     public static Optional<EngineTls> of(Entries spec, ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        Optional<ListenAddress> listen = EngineSpec.listen(spec);
+        Optional<ListenAddress> listen = EngineSpec.listenAddress(spec);
         if (!(spec.get(EngineSpec.TLS) instanceof Entries tls) || listen.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new EngineTls(
-                tls, listen.get(), HostNetwork.of(host, listen.get().port())));
+                tls, listen.get(), HostNetwork.read(host, listen.get().port())));
     }
 
     /**
      * Returns the subject alternative names for the certificate: the host's names and addresses, and the configured
      * names.
      */
-    SortedSet<String> names(Entries hostOutputs, String name) {
-        List<String> all = new ArrayList<>(List.of(name, "localhost", "127.0.0.1"));
+    SortedSet<String> subjectAltNames(Entries hostOutputs, String name) {
+        List<String> names = new ArrayList<>(List.of(name, "localhost", "127.0.0.1"));
         for (String output : List.of("address", "private_address")) {
-            Values.textOf(hostOutputs, output).ifPresent(all::add);
+            Values.textOf(hostOutputs, output).ifPresent(names::add);
         }
-        if (!listen.everywhere()) {
-            all.add(listen.address());
+        if (!listen.isWildcard()) {
+            names.add(listen.address());
         }
-        all.addAll(network.addresses());
-        all.addAll(Values.textsOf(tls, EngineSpec.SANS));
-        return SubjectAltNames.of(all);
+        names.addAll(network.addresses());
+        names.addAll(Values.textsOf(tls, EngineSpec.SANS));
+        return SubjectAltNames.normalize(names);
     }
 
     /**
      * Returns the observed {@code tls} block. Attributes that only affect the next certificate keep their configured
      * values.
      *
-     * @param used whether {@code daemon.json} requires client certificates
+     * @param verifiesClients whether {@code daemon.json} requires client certificates
      */
-    public Entries seen(ReadContext window, RefreshTarget target, TlsFiles files, boolean used) {
-        TreeMap<String, Value> seen = new TreeMap<>();
-        boolean handed = network.listens() && files.machine().isEmpty();
-        SocketDropIn.seen(files.socket()).filter(_ -> handed).ifPresent(there -> {
-            Value written = there.equals(listen) ? tls.get(EngineSpec.LISTEN) : Values.text(there.text());
-            seen.put(EngineSpec.LISTEN, written);
+    public Entries observe(ReadContext context, RefreshTarget target, TlsFiles files, boolean verifiesClients) {
+        TreeMap<String, Value> observed = new TreeMap<>();
+        boolean listensThroughSystemd = network.listening() && files.machineDropIn().isEmpty();
+        SocketDropIn.parse(files.socket()).filter(_ -> listensThroughSystemd).ifPresent(actual -> {
+            Value value = actual.equals(listen) ? tls.get(EngineSpec.LISTEN) : Values.text(actual.hostAndPort());
+            observed.put(EngineSpec.LISTEN, value);
         });
-        for (String name : NOWHERE_SEEN) {
+        for (String name : UNOBSERVABLE_ATTRIBUTES) {
             if (!(tls.get(name) instanceof Nothing)) {
-                seen.put(name, tls.get(name));
+                observed.put(name, tls.get(name));
             }
         }
-        Value rotation = target.recorded()
+        Value rotation = target.stored()
                 .map(spec -> Values.entriesOf(spec, EngineSpec.TLS).get(EngineSpec.ROTATION))
                 .orElse(Value.NOTHING);
         if (!(rotation instanceof Nothing)) {
-            seen.put(EngineSpec.ROTATION, rotation);
+            observed.put(EngineSpec.ROTATION, rotation);
         }
         Address host = target.address().as("host");
-        String name = Values.textOf(window.outputs(host), "name").orElse(host.label());
-        String standing = new ServerCertificate(tls, names(window.outputs(host), name))
-                .judged(window, files.certificate(), files.authorities());
-        seen.put(
+        String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
+        String certificateStatus = new ServerCertificate(tls, subjectAltNames(context.outputs(host), name))
+                .status(context, files.certificate(), files.authorities());
+        observed.put(
                 EngineSpec.CERTIFICATE,
-                Values.text(standing.equals(ServerCertificate.VALID) && !used ? "not asked of clients" : standing));
-        return new Entries(seen);
+                Values.text(certificateStatus.equals(ServerCertificate.VALID) && !verifiesClients ? "not asked of clients" : certificateStatus));
+        return new Entries(observed);
     }
 
     /**
      * Returns the desired TLS files. A valid certificate is kept.
      *
-     * @param renews whether to issue a new key and certificate even if the current ones are valid
+     * @param renewCertificate whether to issue a new key and certificate even if the current ones are valid
      */
-    TlsFiles wanted(ApplyContext world, Address engine, String name, TlsFiles found, boolean renews) {
-        CertificateAuthority authority = ServerCertificate.authority(world);
-        String socket = SocketDropIn.of(listen);
-        ServerCertificate server = new ServerCertificate(tls, names(world.outputs(engine.as("host")), name));
-        boolean stays = !renews
-                && server.judged(authority, found.certificate(), world.now()).equals(ServerCertificate.VALID);
-        if (stays) {
-            return new TlsFiles(socket, "", authority.bundle(), found.certificate(), Optional.empty());
+    TlsFiles desiredFiles(ApplyContext context, Address engine, String name, TlsFiles current, boolean renewCertificate) {
+        CertificateAuthority authority = ServerCertificate.authority(context);
+        String socket = SocketDropIn.render(listen);
+        ServerCertificate server = new ServerCertificate(tls, subjectAltNames(context.outputs(engine.as("host")), name));
+        boolean keepCertificate = !renewCertificate
+                && server.status(authority, current.certificate(), context.now()).equals(ServerCertificate.VALID);
+        if (keepCertificate) {
+            return new TlsFiles(socket, "", authority.bundle(), current.certificate(), Optional.empty());
         }
-        IssuedCertificate issued = server.issued(world, name);
+        IssuedCertificate issued = server.issue(context, name);
         return new TlsFiles(
-                socket, "", authority.bundle(), Pem.of(issued.certificate()), Optional.of(issued.keyText()));
+                socket, "", authority.bundle(), Pem.encode(issued.certificate()), Optional.of(issued.keyPem()));
     }
 
     /** Fails if the engine could not listen on the configured address on this host. */
     public void check(String host, HostFacts facts, boolean installed) {
-        if (facts.scripted()) {
-            throw new UserError(host + ": tls requires systemd to open the engine's port, but " + facts.shown() + " uses " + facts.init() + ". Remove the tls block. The engine remains reachable over SSH");
+        if (facts.usesInitScripts()) {
+            throw new UserError(host + ": tls requires systemd to open the engine's port, but " + facts.displayName() + " uses " + facts.init() + ". Remove the tls block. The engine remains reachable over SSH");
         }
-        if (installed && !network.handed()) {
+        if (installed && !network.socketActivated()) {
             throw new UserError(
-                    host + ": Docker Engine cannot listen on " + listen.text() + " because its unit does not use systemd socket activation (-H fd:// is missing)." + " Restore the unit from Docker's packages, or remove the tls block");
+                    host + ": Docker Engine cannot listen on " + listen.hostAndPort() + " because its unit does not use systemd socket activation (-H fd:// is missing)." + " Restore the unit from Docker's packages, or remove the tls block");
         }
-        boolean known = network.addresses().isEmpty()
-                || listen.everywhere()
-                || SubjectAltNames.of(network.addresses()).contains(listen.address())
+        boolean isLocalAddress = network.addresses().isEmpty()
+                || listen.isWildcard()
+                || SubjectAltNames.normalize(network.addresses()).contains(listen.address())
                 || listen.address().startsWith("127.");
-        if (!known) {
+        if (!isLocalAddress) {
             throw new UserError(host + ": Docker Engine cannot listen on " + listen.address() + " because the host's addresses are " + String.join(", ", network.addresses()) + ". Set listen to one of these, or to 0.0.0.0 for all of them");
         }
     }

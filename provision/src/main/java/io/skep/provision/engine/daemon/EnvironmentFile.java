@@ -14,22 +14,22 @@ import java.nio.charset.StandardCharsets;
  * or the user, so skep adds only one line to it.
  *
  * @param path the file that skep owns
- * @param reader the configuration file that sources it; empty under systemd, which finds drop-ins itself
+ * @param sourcedBy the configuration file that sources it; empty under systemd, which finds drop-ins itself
  */
-public record EnvironmentFile(String path, String reader) {
+public record EnvironmentFile(String path, String sourcedBy) {
 
     /** The path on hosts where an init script starts the engine. */
     static final String EXPORTS = "/etc/docker/skep.env";
 
     private static final EnvironmentFile SYSTEMD = new EnvironmentFile(EngineFiles.DROP_IN, "");
-    private static final String LINE = "[ ! -r " + EXPORTS + " ] || . " + EXPORTS;
+    private static final String SOURCE_LINE = "[ ! -r " + EXPORTS + " ] || . " + EXPORTS;
 
     static EnvironmentFile of(HostFacts facts) {
-        if (!facts.scripted()) {
+        if (!facts.usesInitScripts()) {
             return SYSTEMD;
         }
         return new EnvironmentFile(
-                EXPORTS, facts.packages().equals("apk") ? "/etc/conf.d/docker" : "/etc/default/docker");
+                EXPORTS, facts.packageManager().equals("apk") ? "/etc/conf.d/docker" : "/etc/default/docker");
     }
 
     public static EnvironmentFile of(ReadOnlyConnection host) throws RemoteException, InterruptedException {
@@ -37,32 +37,32 @@ public record EnvironmentFile(String path, String reader) {
     }
 
     /** Returns the file's content for a fully resolved spec, or an empty string if no file is needed. */
-    public String text(Entries spec) {
-        return reader.isEmpty() ? ServiceDropIn.of(spec) : ServiceExports.of(ServiceDropIn.variables(spec));
+    public String render(Entries spec) {
+        return sourcedBy.isEmpty() ? ServiceDropIn.render(spec) : ServiceExports.render(ServiceDropIn.variables(spec));
     }
 
     void write(Connection host, String text) throws RemoteException, InterruptedException {
         if (text.isEmpty()) {
-            EngineFiles.checked(host.run(Command.changing("rm", "-f", path)));
+            EngineFiles.requireSuccess(host.run(Command.mutating("rm", "-f", path)));
         } else {
             host.upload(text.getBytes(StandardCharsets.UTF_8), path, "0600");
         }
-        if (!reader.isEmpty()) {
-            EngineFiles.checked(host.run(text.isEmpty() ? unread() : read()));
+        if (!sourcedBy.isEmpty()) {
+            EngineFiles.requireSuccess(host.run(text.isEmpty() ? removeSourceLine() : addSourceLine()));
         }
     }
 
     /** Returns a command that adds the source line if it is missing. */
-    Command read() {
-        return Command.changing(
-                "sh", "-c", "grep -qxF '%1$s' %2$s 2> /dev/null || echo '%1$s' >> %2$s".formatted(LINE, reader));
+    Command addSourceLine() {
+        return Command.mutating(
+                "sh", "-c", "grep -qxF '%1$s' %2$s 2> /dev/null || echo '%1$s' >> %2$s".formatted(SOURCE_LINE, sourcedBy));
     }
 
     /** Returns a command that removes the source line, and deletes the configuration file if that leaves it empty. */
-    Command unread() {
-        return Command.changing(
+    Command removeSourceLine() {
+        return Command.mutating(
                 "sh",
                 "-c",
-                "[ -e %2$s ] || exit 0; sed -i '\\,%1$s,d' %2$s; [ -s %2$s ] || rm %2$s".formatted(EXPORTS, reader));
+                "[ -e %2$s ] || exit 0; sed -i '\\,%1$s,d' %2$s; [ -s %2$s ] || rm %2$s".formatted(EXPORTS, sourcedBy));
     }
 }

@@ -26,7 +26,7 @@ public final class Hardening {
      * The error for options that cannot be merged with these settings without losing some of them or revealing a
      * secret.
      */
-    public static final String UNFIT =
+    public static final String CANNOT_MERGE_ERROR =
             "hardening and options must be known before apply. List the keys of options individually;" + " only the value of a key may be an output or a secret";
 
     private static final String OPTIONS = "options";
@@ -35,16 +35,16 @@ public final class Hardening {
 
     /**
      * Merges the hardened settings into the options of a spec that enables hardening. Explicit options take precedence.
-     * If merging is impossible, the returned spec keeps the attribute; see {@link #UNFIT}.
+     * If merging is impossible, the returned spec keeps the attribute; see {@link #CANNOT_MERGE_ERROR}.
      */
-    public static Entries under(Entries spec) {
-        Value written = spec.get(OPTIONS);
-        boolean readable = written instanceof Value.Nothing || written instanceof Entries;
-        if (Values.textOf(spec, ATTRIBUTE).isEmpty() || !readable) {
+    public static Entries applyTo(Entries spec) {
+        Value configuredOptions = spec.get(OPTIONS);
+        boolean mergeable = configuredOptions instanceof Value.Nothing || configuredOptions instanceof Entries;
+        if (Values.textOf(spec, ATTRIBUTE).isEmpty() || !mergeable) {
             return spec;
         }
         Entries options = Values.entriesOf(spec, OPTIONS);
-        return spec.with(ATTRIBUTE, Value.NOTHING).with(OPTIONS, beside(options).overlaidWith(options));
+        return spec.with(ATTRIBUTE, Value.NOTHING).with(OPTIONS, compatibleSettings(options).overlaidWith(options));
     }
 
     /**
@@ -52,20 +52,20 @@ public final class Hardening {
      * rules does not start with {@code icc = false}, and its published ports are unreachable without the userland
      * proxy.
      */
-    private static Entries beside(Entries options) {
-        boolean rules = Values.boolOf(options, "iptables").orElse(true)
+    private static Entries compatibleSettings(Entries options) {
+        boolean managesFirewall = Values.boolOf(options, "iptables").orElse(true)
                 && Values.boolOf(options, "ip6tables").orElse(true);
-        return rules ? SETTINGS : SETTINGS.with("icc", Value.NOTHING).with("userland-proxy", Value.NOTHING);
+        return managesFirewall ? SETTINGS : SETTINGS.with("icc", Value.NOTHING).with("userland-proxy", Value.NOTHING);
     }
 
     /**
      * Returns the daemon.json settings that an engine's spec requests, whether they come from the topology or from
      * hardening.
      */
-    public static Entries asked(Entries spec) {
-        TreeMap<String, Value> asked =
+    public static Entries daemonSettings(Entries spec) {
+        TreeMap<String, Value> settings =
                 new TreeMap<>(Values.entriesOf(spec, OPTIONS).entries());
-        spec.entries().forEach((name, value) -> DaemonSettings.keyOf(name).ifPresent(key -> asked.put(key, value)));
-        return new Entries(asked);
+        spec.entries().forEach((name, value) -> DaemonSettings.keyOf(name).ifPresent(key -> settings.put(key, value)));
+        return new Entries(settings);
     }
 }

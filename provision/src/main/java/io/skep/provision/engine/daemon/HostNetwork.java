@@ -10,17 +10,17 @@ import java.util.List;
  * The network facts of a host that matter to an engine listening on a TCP port.
  *
  * @param addresses the host's addresses, excluding container networks and transient addresses
- * @param listens whether any process listens on the port
- * @param handed whether the engine's service uses systemd socket activation, as packaged units do; also true if only
+ * @param listening whether any process listens on the port
+ * @param socketActivated whether the engine's service uses systemd socket activation, as packaged units do; also true if only
  *     Docker Machine's drop-in disables it
  */
-public record HostNetwork(List<String> addresses, boolean listens, boolean handed) {
+public record HostNetwork(List<String> addresses, boolean listening, boolean socketActivated) {
 
     /** A substring that identifies this command, because no other command contains it. */
-    public static final String MARK = "/proc/net/tcp6";
+    public static final String COMMAND_MARKER = "/proc/net/tcp6";
 
     /** Returns the command that reads the facts for a port. */
-    public static Command reading(int port) {
+    public static Command readCommand(int port) {
         // Reading /proc needs no tool that a host might lack. State 0A is LISTEN.
         String script = """
             ip -o addr show scope global 2> /dev/null | grep -vE ' (temporary|deprecated|tentative|dadfailed)' |
@@ -33,21 +33,21 @@ public record HostNetwork(List<String> addresses, boolean listens, boolean hande
               [ ! -e %2$s ] || cat "$(systemctl show -p FragmentPath docker.service | cut -d = -f 2-)"
             } | grep -q 'fd://' && echo handed
             exit 0
-            """.formatted("%04X".formatted(port), TlsFiles.MACHINE);
-        return Command.reading("sh", "-c", script);
+            """.formatted("%04X".formatted(port), TlsFiles.MACHINE_DROP_IN);
+        return Command.readOnly("sh", "-c", script);
     }
 
-    static HostNetwork of(ReadOnlyConnection host, int port) throws RemoteException, InterruptedException {
-        CommandResult output = host.look(reading(port));
-        if (!output.ok()) {
+    static HostNetwork read(ReadOnlyConnection host, int port) throws RemoteException, InterruptedException {
+        CommandResult output = host.look(readCommand(port));
+        if (!output.isSuccess()) {
             throw new RemoteException(
-                    "cannot read the host's addresses: " + output.err().strip(), false);
+                    "cannot read the host's addresses: " + output.stderr().strip(), false);
         }
-        return parse(output.out());
+        return parse(output.stdout());
     }
 
-    static HostNetwork parse(String printed) {
-        List<String> lines = printed.lines().map(String::strip).toList();
+    static HostNetwork parse(String output) {
+        List<String> lines = output.lines().map(String::strip).toList();
         return new HostNetwork(
                 lines.stream()
                         .filter(line -> line.startsWith("address "))

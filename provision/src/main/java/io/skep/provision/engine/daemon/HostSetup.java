@@ -28,7 +28,7 @@ public record HostSetup(Map<String, List<String>> lines) {
      * Prints the setup. Unit files are read from disk, because skep reloads systemd before a restart. If there is no
      * unit yet, it reads the files that the packages will use.
      */
-    public static final Command COMMAND = Command.reading("sh", "-c", """
+    public static final Command COMMAND = Command.readOnly("sh", "-c", """
             show() { for file; do [ ! -f "$file" ] || { echo "# $file"; cat "$file"; echo; }; done; }
             if [ -e %1$s ]; then
               :
@@ -44,7 +44,7 @@ public record HostSetup(Map<String, List<String>> lines) {
             done
             if [ -L %2$s ] && { [ -f %2$s ] || [ ! -e %2$s ]; }; then readlink -f %2$s | sed 's/^/link /'; fi
             [ ! -f %2$s ] || { stat -L -c 'mode %%a' %2$s; stat -L -c 'owner %%u:%%g' %2$s; }
-            """.formatted(Rootless.MARK, EngineFiles.DAEMON));
+            """.formatted(Rootless.MARKER_FILE, EngineFiles.DAEMON_JSON));
 
     private static final Pattern HEADER = Pattern.compile("# (/\\S+)");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)}?");
@@ -69,41 +69,41 @@ public record HostSetup(Map<String, List<String>> lines) {
 
     private record Line(String text, String file) {}
 
-    public static HostSetup of(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        return parse(EngineFiles.checked(host.look(COMMAND)).out());
+    public static HostSetup read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+        return parse(EngineFiles.requireSuccess(host.look(COMMAND)).stdout());
     }
 
-    static HostSetup parse(String printed) {
+    static HostSetup parse(String output) {
         Map<String, List<String>> lines = new TreeMap<>();
-        printed.lines()
+        output.lines()
                 .map(line -> line.split(" ", 2))
-                .filter(words -> words.length == 2)
-                .forEach(words ->
-                        lines.computeIfAbsent(words[0], _ -> new ArrayList<>()).add(words[1]));
+                .filter(parts -> parts.length == 2)
+                .forEach(parts ->
+                        lines.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]));
         return new HostSetup(lines);
     }
 
     /** Returns the flags that the engine will start with once {@code files} are in place. */
     public List<Flag> flags(EngineFiles files) {
         Map<String, Line> variables = new TreeMap<>();
-        Line start = new Line("$DOCKER_OPTS $OPTIONS", "");
-        for (Line line : joined("unit")) {
+        Line execStart = new Line("$DOCKER_OPTS $OPTIONS", "");
+        for (Line line : logicalLines("unit")) {
             boolean replaced = line.file().equals(EngineFiles.DROP_IN)
-                    || (line.file().equals(TlsFiles.MACHINE)
-                            && files.tls().machine().isEmpty());
+                    || (line.file().equals(TlsFiles.MACHINE_DROP_IN)
+                            && files.tls().machineDropIn().isEmpty());
             if (!replaced && line.text().startsWith("ExecStart=")) {
-                start = line;
+                execStart = line;
             } else if (!replaced && line.text().startsWith("Environment=")) {
                 ENVIRONMENT
                         .matcher(line.text().substring("Environment=".length()))
                         .results()
-                        .forEach(found -> {
-                            int name = found.group(1) == null ? 3 : 1;
-                            variables.put(found.group(name), new Line(found.group(name + 1), line.file()));
+                        .forEach(match -> {
+                            int name = match.group(1) == null ? 3 : 1;
+                            variables.put(match.group(name), new Line(match.group(name + 1), line.file()));
                         });
             }
         }
-        for (Line line : joined("variable")) {
+        for (Line line : logicalLines("variable")) {
             Matcher assignment = ASSIGNMENT.matcher(line.text());
             if (assignment.matches()) {
                 variables.put(
@@ -111,7 +111,7 @@ public record HostSetup(Map<String, List<String>> lines) {
             }
         }
         // Flags before dockerd's name belong to a wrapper, such as sh -c.
-        Line command = new Line(start.text().replaceFirst("^.*?dockerd\\b", ""), start.file());
+        Line command = new Line(execStart.text().replaceFirst("^.*?dockerd\\b", ""), execStart.file());
         Stream<Line> expanded = VARIABLE.matcher(command.text())
                 .results()
                 .flatMap(variable -> Optional.ofNullable(variables.get(variable.group(1))).stream());
@@ -123,8 +123,8 @@ public record HostSetup(Map<String, List<String>> lines) {
     }
 
     /** Returns the engine's masked units. */
-    public List<String> masked() {
-        return all("masked");
+    public List<String> maskedUnits() {
+        return linesOf("masked");
     }
 
     /**
@@ -132,50 +132,50 @@ public record HostSetup(Map<String, List<String>> lines) {
      * is written.
      */
     void writeDaemon(Connection host, ObjectNode daemon) throws RemoteException, InterruptedException {
-        String path = first("link", EngineFiles.DAEMON);
-        String mode = first("mode", "644");
-        String owner = first("owner", "0:0");
-        boolean ordinary = path.equals(EngineFiles.DAEMON) && mode.equals("644") && owner.equals("0:0");
-        if (daemon.isEmpty() && ordinary) {
-            EngineFiles.checked(host.run(Command.changing("rm", "-f", path)));
+        String path = firstLine("link", EngineFiles.DAEMON_JSON);
+        String mode = firstLine("mode", "644");
+        String owner = firstLine("owner", "0:0");
+        boolean hasDefaultMetadata = path.equals(EngineFiles.DAEMON_JSON) && mode.equals("644") && owner.equals("0:0");
+        if (daemon.isEmpty() && hasDefaultMetadata) {
+            EngineFiles.requireSuccess(host.run(Command.mutating("rm", "-f", path)));
             return;
         }
-        host.upload(JsonValues.file(daemon), path, "0".repeat(Math.max(0, 4 - mode.length())) + mode);
+        host.upload(JsonValues.toBytes(daemon), path, "0".repeat(Math.max(0, 4 - mode.length())) + mode);
         if (!owner.equals("0:0")) {
-            EngineFiles.checked(host.run(Command.changing("chown", owner, path)));
+            EngineFiles.requireSuccess(host.run(Command.mutating("chown", owner, path)));
         }
     }
 
     /** Returns the lines of one kind, each with its file. Comments are dropped and continuation lines are joined. */
-    private List<Line> joined(String kind) {
-        List<Line> joined = new ArrayList<>();
+    private List<Line> logicalLines(String kind) {
+        List<Line> result = new ArrayList<>();
         String file = "";
-        String begun = "";
+        String continued = "";
         String previous = "";
-        for (String raw : all(kind)) {
+        for (String raw : linesOf(kind)) {
             String text = raw.strip();
             Matcher header = HEADER.matcher(text);
             if (header.matches() && previous.isEmpty()) {
                 file = header.group(1);
             } else if (!text.startsWith("#") && !text.startsWith(";")) {
                 if (text.endsWith("\\")) {
-                    begun += text.substring(0, text.length() - 1) + " ";
+                    continued += text.substring(0, text.length() - 1) + " ";
                 } else {
-                    joined.add(new Line(begun + text, file));
-                    begun = "";
+                    result.add(new Line(continued + text, file));
+                    continued = "";
                 }
             }
             previous = text;
         }
-        return joined;
+        return result;
     }
 
-    private List<String> all(String kind) {
+    private List<String> linesOf(String kind) {
         return lines.getOrDefault(kind, List.of());
     }
 
-    private String first(String kind, String otherwise) {
-        return all(kind).stream().findFirst().orElse(otherwise);
+    private String firstLine(String kind, String fallback) {
+        return linesOf(kind).stream().findFirst().orElse(fallback);
     }
 
     /** Omits the lines, because unit files may hold credentials. */

@@ -16,7 +16,7 @@ public final class LogLimit {
 
     private static final String DRIVER = "log-driver";
     private static final String OPTIONS = "log-opts";
-    private static final String USUAL = "json-file";
+    private static final String DEFAULT_DRIVER = "json-file";
     private static final Entries LIMIT = Values.textEntries(Map.of("max-size", "10m", "max-file", "3"));
 
     private LogLimit() {}
@@ -26,37 +26,37 @@ public final class LogLimit {
      *
      * @param file the current {@code daemon.json}, which may exist before the engine is installed
      */
-    public static Entries first(Entries spec, ObjectNode file) {
-        boolean written = spec.entries().containsKey("log_driver")
+    public static Entries withDefault(Entries spec, ObjectNode file) {
+        boolean configured = spec.entries().containsKey("log_driver")
                 || spec.entries().containsKey("log_opts")
                 || file.has(DRIVER)
                 || file.has(OPTIONS);
-        return written ? spec : spec.with("log_opts", LIMIT);
+        return configured ? spec : spec.with("log_opts", LIMIT);
     }
 
     /**
      * Returns whether dockerd's flags already configure logging, so that the limit would keep the engine from starting.
      */
-    public static boolean overriddenBy(List<HostSetup.Flag> flags) {
+    public static boolean isOverriddenBy(List<HostSetup.Flag> flags) {
         return flags.stream()
                 .anyMatch(flag -> flag.key().equals(OPTIONS)
-                        || (flag.key().equals(DRIVER) && !flag.value().equals(USUAL)));
+                        || (flag.key().equals(DRIVER) && !flag.value().equals(DEFAULT_DRIVER)));
     }
 
     /**
      * Removes the limit from {@code after} if the log driver changes from json-file, because most other drivers reject
      * these options.
      */
-    static void follow(ObjectNode before, ObjectNode after, Entries spec) {
-        boolean another = usual(before) && !usual(after);
-        if (another
+    static void removeOnDriverChange(ObjectNode before, ObjectNode after, Entries spec) {
+        boolean driverChanged = usesDefaultDriver(before) && !usesDefaultDriver(after);
+        if (driverChanged
                 && !spec.entries().containsKey("log_opts")
-                && after.path(OPTIONS).equals(JsonValues.of(LIMIT))) {
+                && after.path(OPTIONS).equals(JsonValues.toJson(LIMIT))) {
             after.remove(OPTIONS);
         }
     }
 
-    private static boolean usual(ObjectNode file) {
-        return !file.has(DRIVER) || file.path(DRIVER).asString("").equals(USUAL);
+    private static boolean usesDefaultDriver(ObjectNode file) {
+        return !file.has(DRIVER) || file.path(DRIVER).asString("").equals(DEFAULT_DRIVER);
     }
 }

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads the systemd drop-in that Docker Machine wrote ({@link TlsFiles#MACHINE}). It sets everything through flags, so
+ * Reads the systemd drop-in that Docker Machine wrote ({@link TlsFiles#MACHINE_DROP_IN}). It sets everything through flags, so
  * those settings are lost when the file is removed.
  */
 public final class MachineUnit {
@@ -16,14 +16,14 @@ public final class MachineUnit {
      * Returns a copy of {@code daemon.json} with the data root and storage driver from the unit's flags, so that
      * containers, images and volumes are still found.
      */
-    public static ObjectNode storageKept(String unit, ObjectNode daemon) {
-        ObjectNode kept = daemon.deepCopy();
-        flag(unit, "--data-root|--graph|--?g").ifPresent(root -> kept.put("data-root", root));
-        flag(unit, "--storage-driver").ifPresent(driver -> kept.put("storage-driver", driver));
-        return kept;
+    public static ObjectNode preserveStorage(String unit, ObjectNode daemon) {
+        ObjectNode result = daemon.deepCopy();
+        flagValue(unit, "--data-root|--graph|--?g").ifPresent(root -> result.put("data-root", root));
+        flagValue(unit, "--storage-driver").ifPresent(driver -> result.put("storage-driver", driver));
+        return result;
     }
 
-    private static Optional<String> flag(String unit, String names) {
+    private static Optional<String> flagValue(String unit, String names) {
         return Pattern.compile("\\s(?:" + names + ")[= ]([^\\s-]\\S*)")
                 .matcher(unit)
                 .results()

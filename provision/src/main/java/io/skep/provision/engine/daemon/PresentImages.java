@@ -16,44 +16,44 @@ import java.util.TreeSet;
  *
  * @param ids the image IDs
  * @param tags the image ID of each tag
- * @param renamed whether the engine uses containerd's image store, whose IDs differ from those in an archive, so that
+ * @param usesContainerdStore whether the engine uses containerd's image store, whose IDs differ from those in an archive, so that
  *     only tags can be compared
  */
-public record PresentImages(Set<String> ids, Map<String, String> tags, boolean renamed) {
+public record PresentImages(Set<String> ids, Map<String, String> tags, boolean usesContainerdStore) {
 
     public static final Command COMMAND =
-            Command.reading("docker", "image", "ls", "--no-trunc", "--format", "{{.ID}} {{.Repository}}:{{.Tag}}");
+            Command.readOnly("docker", "image", "ls", "--no-trunc", "--format", "{{.ID}} {{.Repository}}:{{.Tag}}");
 
     /** Lists the engine's images. Fails if the engine does not respond. */
-    public static PresentImages of(ReadOnlyConnection host, EngineStatus status) throws RemoteException, InterruptedException {
+    public static PresentImages read(ReadOnlyConnection host, EngineStatus status) throws RemoteException, InterruptedException {
         CommandResult output = host.look(COMMAND);
-        if (!output.ok()) {
+        if (!output.isSuccess()) {
             throw new RemoteException(
-                    "cannot list the engine's images: " + output.err().strip(), true);
+                    "cannot list the engine's images: " + output.stderr().strip(), true);
         }
         return parse(
-                output.out(),
-                status.answers().filter(EngineStatus.Running::snapshots).isPresent());
+                output.stdout(),
+                status.daemon().filter(EngineStatus.Running::usesContainerdStore).isPresent());
     }
 
-    public static PresentImages parse(String printed, boolean renamed) {
+    public static PresentImages parse(String output, boolean usesContainerdStore) {
         TreeSet<String> ids = new TreeSet<>();
         TreeMap<String, String> tags = new TreeMap<>();
-        printed.lines().map(String::strip).filter(line -> line.contains(" ")).forEach(line -> {
+        output.lines().map(String::strip).filter(line -> line.contains(" ")).forEach(line -> {
             String[] parts = line.split(" ", 2);
             ids.add(parts[0]);
             tags.put(parts[1], parts[0]);
         });
-        return new PresentImages(ids, tags, renamed);
+        return new PresentImages(ids, tags, usesContainerdStore);
     }
 
     /** Returns whether every image of the archive is present under all of its tags. */
-    public boolean all(ImageArchive archive) {
-        return archive.images().stream().allMatch(this::has);
+    public boolean containsAll(ImageArchive archive) {
+        return archive.images().stream().allMatch(this::contains);
     }
 
-    private boolean has(ImageArchive.Image image) {
-        if (renamed && !image.tags().isEmpty()) {
+    private boolean contains(ImageArchive.Image image) {
+        if (usesContainerdStore && !image.tags().isEmpty()) {
             return tags.keySet().containsAll(image.tags());
         }
         return ids.contains(image.id())

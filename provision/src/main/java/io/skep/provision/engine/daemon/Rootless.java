@@ -20,14 +20,14 @@ public final class Rootless {
 
 
     /** The marker file, which holds the user's name. */
-    public static final String MARK = "/etc/docker/skep-rootless";
+    public static final String MARKER_FILE = "/etc/docker/skep-rootless";
 
     /**
      * A shell condition that is true if querying the engine will not start it through socket activation. Read-only
      * commands test it first.
      */
-    public static final String ASKABLE =
-            "[ ! -d /run/systemd/system ] || [ -e " + MARK + " ] || systemctl is-active --quiet docker";
+    public static final String SAFE_TO_QUERY =
+            "[ ! -d /run/systemd/system ] || [ -e " + MARKER_FILE + " ] || systemctl is-active --quiet docker";
 
     private Rootless() {}
 
@@ -38,11 +38,11 @@ public final class Rootless {
 
     /** Returns the user in the host's marker file, or empty for root. */
     public static Optional<String> user(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        return Optional.of(EngineFiles.text(host, MARK).strip()).filter(name -> !name.isEmpty());
+        return Optional.of(EngineFiles.readText(host, MARKER_FILE).strip()).filter(name -> !name.isEmpty());
     }
 
     /** Returns whether a spec sets {@code rootless}, even if the value is not known yet. */
-    public static boolean asked(Entries spec) {
+    public static boolean isRequested(Entries spec) {
         return !(spec.get(EngineSpec.ROOTLESS) instanceof Value.Nothing);
     }
 
@@ -50,29 +50,29 @@ public final class Rootless {
      * Disables the host's rootless engine, if it has one. First removes the data root from the settings and deletes
      * their backup, because root's engine would otherwise run whatever the user left in that directory.
      */
-    public static void leave(EngineHost host) throws RemoteException, InterruptedException {
+    public static void disable(EngineHost host) throws RemoteException, InterruptedException {
         if (user(host.connection()).isEmpty()) {
             return;
         }
-        EngineFiles files = host.files();
+        EngineFiles files = host.readFiles();
         ObjectNode daemon = files.daemon().deepCopy();
         daemon.remove("data-root");
         new EngineFiles(daemon, files.dropIn(), files.tls()).write(host.connection(), files);
-        EngineFiles.checked(host.connection().run(EngineFiles.FORGET));
-        EngineFiles.checked(host.connection().run(RootlessService.LEAVE));
+        EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
+        EngineFiles.requireSuccess(host.connection().run(RootlessService.DISABLE));
     }
 
     /** Returns the errors in a spec that relate to rootless mode. */
-    public static List<String> problems(Entries spec) {
+    public static List<String> validate(Entries spec) {
         List<String> problems = new ArrayList<>();
         user(spec)
                 .filter(name -> name.equals("root") || !name.matches("[A-Za-z_][A-Za-z0-9_.-]*"))
                 .ifPresent(name ->
                         problems.add("rootless must be the name of a user other than root, but is \"" + name + "\""));
-        if (asked(spec) && !(spec.get(EngineSpec.TLS) instanceof Value.Nothing)) {
+        if (isRequested(spec) && !(spec.get(EngineSpec.TLS) instanceof Value.Nothing)) {
             problems.add("rootless conflicts with the tls block, because a rootless engine is reached only over SSH." + " Remove one of them");
         }
-        if (asked(spec) && !Values.itemsOf(spec, EngineSpec.USERS).isEmpty()) {
+        if (isRequested(spec) && !Values.itemsOf(spec, EngineSpec.USERS).isEmpty()) {
             problems.add("rootless conflicts with users, because a rootless engine belongs to a single user." + " Remove one of them");
         }
         return problems;

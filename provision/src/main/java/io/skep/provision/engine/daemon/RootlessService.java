@@ -10,7 +10,7 @@ import java.time.Duration;
  */
 public final class RootlessService {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** The engine's search path. Debian installs Docker's rootless script in a separate directory. */
     private static final String PATH = EngineFiles.STATIC_BINARIES
@@ -44,7 +44,7 @@ public final class RootlessService {
      * A script prefix that, given {@code $user}, sets the paths of the user's files and {@code $own}, the command
      * prefix that runs a program as the user.
      */
-    private static final String PLACES = """
+    private static final String USER_VARIABLES = """
             cd /
             uid=$(id -u "$user")
             home=$(getent passwd "$user" | cut -d : -f 6)
@@ -53,33 +53,33 @@ public final class RootlessService {
             own="runuser -u $user -- env XDG_RUNTIME_DIR=/run/user/$uid"
             """;
 
-    private static final String MARKED = "user=$(cat " + Rootless.MARK + ")\n" + PLACES;
+    private static final String MARKER_USER_VARIABLES = "user=$(cat " + Rootless.MARKER_FILE + ")\n" + USER_VARIABLES;
 
     /**
      * Restarts the engine. The user gets a copy of the environment drop-in, because only root can read the original.
      */
-    private static final Command RESTART = Command.changing("sh", "-c", MARKED + """
+    private static final Command RESTART = Command.mutating("sh", "-c", MARKER_USER_VARIABLES + """
             systemctl start "user@$uid.service" || exit 1
             cat %s 2> /dev/null | $own sh -c 'umask 077; mkdir -p "$1" && cat > "$1/skep.conf"' sh "$unit.d" || exit 1
             $own systemctl --user daemon-reload
             $own systemctl --user reset-failed docker.service 2> /dev/null
             timeout 180 $own systemctl --user restart docker.service || exit 1
             """.formatted(EngineFiles.DROP_IN))
-            .within(PATIENCE);
+            .withTimeout(TIMEOUT);
 
     private static final Command RELOAD =
-            EngineService.reloading(MARKED + "$own systemctl --user reload docker.service");
+            EngineService.reloadCommand(MARKER_USER_VARIABLES + "$own systemctl --user reload docker.service");
 
     private static final Command STOP =
-            Command.changing("sh", "-c", MARKED + "$own systemctl --user stop docker.service\n");
+            Command.mutating("sh", "-c", MARKER_USER_VARIABLES + "$own systemctl --user stop docker.service\n");
 
     /** Prints the engine's log without the shell trace of Docker's script, whose lines start with a plus sign. */
-    private static final Command JOURNAL = Command.reading("sh", "-c", MARKED + """
+    private static final Command JOURNAL = Command.readOnly("sh", "-c", MARKER_USER_VARIABLES + """
             journalctl "_UID=$uid" _SYSTEMD_USER_UNIT=docker.service -n 200 --no-pager -o cat | grep -v '^+' | tail -n 60
             """);
 
     /** Prints one line for each required program that is missing. */
-    public static final Command MISSING = Command.reading("sh", "-c", """
+    public static final Command FIND_MISSING_PROGRAMS = Command.readOnly("sh", "-c", """
             PATH=%s
             for program in dockerd-rootless.sh rootlesskit slirp4netns newuidmap runuser; do
               command -v $program > /dev/null || echo "$program is missing"
@@ -92,8 +92,8 @@ public final class RootlessService {
      * Stops the user's engine and allows root's engine to start again. The user's images, volumes and lingering are
      * kept.
      */
-    public static final Command LEAVE =
-            Command.changing("sh", "-c", """
+    public static final Command DISABLE =
+            Command.mutating("sh", "-c", """
             set -e
             [ -e %1$s ] || exit 0
             user=$(cat %1$s)
@@ -106,13 +106,13 @@ public final class RootlessService {
             rm -f /etc/tmpfiles.d/skep-docker.conf /run/docker.sock
             systemctl daemon-reload
             rm %1$s
-            """.formatted(Rootless.MARK, PLACES)).within(PATIENCE);
+            """.formatted(Rootless.MARKER_FILE, USER_VARIABLES)).withTimeout(TIMEOUT);
 
     private RootlessService() {}
 
     /** Returns a command that prints one line for each unmet prerequisite of running an engine as the user. */
-    public static Command hindrances(String user) {
-        return Command.reading("sh", "-c", """
+    public static Command prerequisitesCommand(String user) {
+        return Command.readOnly("sh", "-c", """
                 user=$1
                 id "$user" > /dev/null 2>&1 || { echo "there is no user $user"; exit 0; }
                 %s\
@@ -122,15 +122,15 @@ public final class RootlessService {
                 [ -c /dev/net/tun ] || echo 'there is no /dev/net/tun'
                 [ ! -e "$unit" ] || $own grep -q '^# Written by skep' "$unit" || echo "$user has an engine already, $unit"
                 [ ! -e "$settings" ] || [ "$(readlink "$settings")" = %s ] || echo "$user has settings of an engine already, $settings"
-                """.formatted(PLACES, EngineFiles.DAEMON), "sh", user);
+                """.formatted(USER_VARIABLES, EngineFiles.DAEMON_JSON), "sh", user);
     }
 
     /**
      * Returns a command that stops root's engine and sets up the user's engine without starting it. The marker file is
      * written last.
      */
-    public static Command enter(String user) {
-        return Command.changing("sh", "-c", """
+    public static Command enableCommand(String user) {
+        return Command.mutating("sh", "-c", """
                 set -e
                 user=$2
                 %1$s\
@@ -162,16 +162,16 @@ public final class RootlessService {
                 systemd-tmpfiles --create /etc/tmpfiles.d/skep-docker.conf
                 put %2$s.new "$user"
                 mv %2$s.new %2$s
-                """.formatted(PLACES, Rootless.MARK, EngineFiles.DAEMON), "sh", UNIT, user)
-                .within(PATIENCE);
+                """.formatted(USER_VARIABLES, Rootless.MARKER_FILE, EngineFiles.DAEMON_JSON), "sh", UNIT, user)
+                .withTimeout(TIMEOUT);
     }
 
     /**
      * Returns a command that creates the user's data root if it is missing. Root creates it only if root owns every
      * parent directory, because otherwise a symbolic link could redirect the operation.
      */
-    public static Command making(String dataRoot) {
-        return Command.changing("sh", "-c", MARKED + """
+    public static Command createDataRootCommand(String dataRoot) {
+        return Command.mutating("sh", "-c", MARKER_USER_VARIABLES + """
                 [ ! -e "$1" ] || exit 0
                 $own mkdir -p -m 710 "$1" 2> /dev/null && exit 0
                 above=$1

@@ -14,13 +14,13 @@ import java.time.Duration;
  */
 public record ServiceControl(Command restart, Command reopen, Command reload, Command stop, Command journal) {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /**
      * Reloads the engine with SIGHUP. Not every {@code date} supports fractions of a second, so it first sleeps for a
      * second to exclude earlier events.
      */
-    private static final Command RELOAD = Command.changing("sh", "-c", """
+    private static final Command RELOAD = Command.mutating("sh", "-c", """
             sleep 1
             since=$(date +%s)
             kill -HUP "$(cat /var/run/docker.pid)" || exit 1
@@ -31,7 +31,7 @@ public record ServiceControl(Command restart, Command reopen, Command reload, Co
             exit 1
             """);
 
-    private static final Command LOG = Command.reading("tail", "-n", "60", "/var/log/docker.log");
+    private static final Command LOG = Command.readOnly("tail", "-n", "60", "/var/log/docker.log");
 
     private static final ServiceControl SYSTEMD = new ServiceControl(
             EngineService.RESTART,
@@ -39,8 +39,8 @@ public record ServiceControl(Command restart, Command reopen, Command reload, Co
             EngineService.RELOAD,
             EngineService.STOP,
             EngineService.JOURNAL);
-    private static final ServiceControl OPENRC = scripts("rc-service", "rc-update add docker default");
-    private static final ServiceControl SYSVINIT = scripts("service", "update-rc.d docker defaults");
+    private static final ServiceControl OPENRC = forInitScript("rc-service", "rc-update add docker default");
+    private static final ServiceControl SYSVINIT = forInitScript("service", "update-rc.d docker defaults");
 
     /** Returns the commands for the host's init system. Defaults to systemd. */
     static ServiceControl of(HostFacts facts) {
@@ -56,7 +56,7 @@ public record ServiceControl(Command restart, Command reopen, Command reload, Co
      * if nothing is running, as Debian's does. Script output is meant for a terminal and is discarded. The restart
      * fails if the old process survives, because it would respond with its old settings.
      */
-    private static ServiceControl scripts(String program, String enabling) {
+    private static ServiceControl forInitScript(String program, String enableAtBoot) {
         String script = """
                 %2$s > /dev/null 2>&1
                 old=$(cat /var/run/docker.pid 2> /dev/null)
@@ -69,8 +69,8 @@ public record ServiceControl(Command restart, Command reopen, Command reload, Co
                   pidof dockerd > /dev/null || exit 1
                 done
                 exit 1
-                """.formatted(program + " docker", enabling);
-        Command restart = Command.changing("sh", "-c", script).within(PATIENCE);
-        return new ServiceControl(restart, restart, RELOAD, Command.changing(program, "docker", "stop"), LOG);
+                """.formatted(program + " docker", enableAtBoot);
+        Command restart = Command.mutating("sh", "-c", script).withTimeout(TIMEOUT);
+        return new ServiceControl(restart, restart, RELOAD, Command.mutating(program, "docker", "stop"), LOG);
     }
 }

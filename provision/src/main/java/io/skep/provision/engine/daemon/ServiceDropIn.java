@@ -20,17 +20,17 @@ import java.util.stream.Collectors;
  */
 public final class ServiceDropIn {
 
-    private static final String LIST = "no_proxy";
+    private static final String NO_PROXY = "no_proxy";
 
     /** Maps each attribute of the {@code proxy} block to its environment variable. */
-    public static final SortedMap<String, String> PROXIES = Collections.unmodifiableSortedMap(
-            new TreeMap<>(Map.of("http", "HTTP_PROXY", "https", "HTTPS_PROXY", LIST, "NO_PROXY")));
+    public static final SortedMap<String, String> PROXY_VARIABLES = Collections.unmodifiableSortedMap(
+            new TreeMap<>(Map.of("http", "HTTP_PROXY", "https", "HTTPS_PROXY", NO_PROXY, "NO_PROXY")));
 
     /** The default {@code no_proxy}: the host itself and the private networks, where the other nodes are. */
-    public static final Value NEAR =
+    public static final Value DEFAULT_NO_PROXY =
             Values.texts(List.of("localhost", "127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"));
 
-    private static final String HEAD = "# Written by skep; changes made here are lost.\n[Service]\n";
+    private static final String HEADER = "# Written by skep; changes made here are lost.\n[Service]\n";
     private static final Pattern LINE = Pattern.compile("Environment=\"([A-Za-z_][A-Za-z0-9_]*)=(.*)\"");
 
     private ServiceDropIn() {}
@@ -39,85 +39,85 @@ public final class ServiceDropIn {
      * Returns the {@code proxy} block with the default {@code no_proxy} added, if it sets a proxy but no {@code
      * no_proxy}.
      */
-    public static Entries withNear(Entries proxy) {
-        boolean proxied = !(proxy.get("http") instanceof Value.Nothing && proxy.get("https") instanceof Value.Nothing);
-        return proxied && proxy.get(LIST) instanceof Value.Nothing ? proxy.with(LIST, NEAR) : proxy;
+    public static Entries withDefaultNoProxy(Entries proxy) {
+        boolean hasProxy = !(proxy.get("http") instanceof Value.Nothing && proxy.get("https") instanceof Value.Nothing);
+        return hasProxy && proxy.get(NO_PROXY) instanceof Value.Nothing ? proxy.with(NO_PROXY, DEFAULT_NO_PROXY) : proxy;
     }
 
     /** Returns the environment variables of a fully resolved spec, including the proxy variables. */
     static SortedMap<String, String> variables(Entries spec) {
         TreeMap<String, String> variables = new TreeMap<>(Values.textMapOf(spec, "environment"));
         Entries proxy = Values.entriesOf(spec, "proxy");
-        PROXIES.forEach((name, variable) -> {
-            List<String> several = Values.textsOf(proxy, name);
+        PROXY_VARIABLES.forEach((name, variable) -> {
+            List<String> items = Values.textsOf(proxy, name);
             Values.textOf(proxy, name)
-                    .or(() -> several.isEmpty() ? Optional.empty() : Optional.of(String.join(",", several)))
+                    .or(() -> items.isEmpty() ? Optional.empty() : Optional.of(String.join(",", items)))
                     .ifPresent(text -> variables.put(variable, text));
         });
         return variables;
     }
 
     /** Returns the file's content for a fully resolved spec, or an empty string if no file is needed. */
-    static String of(Entries spec) {
+    static String render(Entries spec) {
         SortedMap<String, String> variables = variables(spec);
         if (variables.isEmpty()) {
             return "";
         }
         return variables.entrySet().stream()
-                .map(variable -> "Environment=\"" + variable.getKey() + "=" + escaped(variable.getValue()) + "\"\n")
-                .collect(Collectors.joining("", HEAD, ""));
+                .map(variable -> "Environment=\"" + variable.getKey() + "=" + escape(variable.getValue()) + "\"\n")
+                .collect(Collectors.joining("", HEADER, ""));
     }
 
     /**
      * Parses a drop-in or a {@link ServiceExports} file into spec attributes.
      *
-     * @param plain the variables to report under {@code environment} even if they have the name of a proxy variable
+     * @param environmentNames the variables to report under {@code environment} even if they have the name of a proxy variable
      */
-    public static Entries seen(String file, Set<String> plain) {
-        TreeMap<String, String> environment = new TreeMap<>(ServiceExports.read(file));
+    public static Entries parse(String file, Set<String> environmentNames) {
+        TreeMap<String, String> environment = new TreeMap<>(ServiceExports.parse(file));
         TreeMap<String, Value> proxy = new TreeMap<>();
         file.lines().forEach(line -> {
             Matcher matcher = LINE.matcher(line.strip());
             if (matcher.matches()) {
-                environment.put(matcher.group(1), unescaped(matcher.group(2)));
+                environment.put(matcher.group(1), unescape(matcher.group(2)));
             }
         });
-        PROXIES.forEach((name, variable) -> {
-            if (environment.containsKey(variable) && !plain.contains(variable)) {
+        PROXY_VARIABLES.forEach((name, variable) -> {
+            if (environment.containsKey(variable) && !environmentNames.contains(variable)) {
                 String text = environment.getOrDefault(variable, "");
-                proxy.put(name, name.equals(LIST) ? Values.texts(List.of(text.split(","))) : Values.text(text));
+                proxy.put(name, name.equals(NO_PROXY) ? Values.texts(List.of(text.split(","))) : Values.text(text));
                 environment.remove(variable);
             }
         });
-        TreeMap<String, Value> seen = new TreeMap<>();
+        TreeMap<String, Value> observed = new TreeMap<>();
         if (!environment.isEmpty()) {
-            seen.put("environment", Values.textEntries(environment));
+            observed.put("environment", Values.textEntries(environment));
         }
         if (!proxy.isEmpty()) {
-            seen.put("proxy", new Entries(proxy));
+            observed.put("proxy", new Entries(proxy));
         }
-        return new Entries(seen);
+        return new Entries(observed);
     }
 
-    private static String escaped(String text) {
+    private static String escape(String text) {
         return text.replace("\\", "\\\\")
                 .replace("\"", "\\\"")
                 .replace("\n", "\\n")
                 .replace("%", "%%");
     }
 
-    private static String unescaped(String text) {
-        StringBuilder plain = new StringBuilder();
+    private static String unescape(String text) {
+        StringBuilder result = new StringBuilder();
         for (int index = 0; index < text.length(); index++) {
-            char letter = text.charAt(index);
-            boolean pair = (letter == '\\' || letter == '%') && index + 1 < text.length();
-            if (pair) {
+            char character = text.charAt(index);
+            boolean isEscape = (character == '\\' || character == '%') && index + 1 < text.length();
+            if (isEscape) {
                 index++;
-                plain.append(letter == '\\' && text.charAt(index) == 'n' ? '\n' : text.charAt(index));
+                result.append(character == '\\' && text.charAt(index) == 'n' ? '\n' : text.charAt(index));
             } else {
-                plain.append(letter);
+                result.append(character);
             }
         }
-        return plain.toString();
+        return result.toString();
     }
 }

@@ -12,24 +12,24 @@ import java.util.stream.Collectors;
  */
 final class ServiceExports {
 
-    private static final String HEAD = "# Written by skep; changes made here are lost.\n";
+    private static final String HEADER = "# Written by skep; changes made here are lost.\n";
     private static final Pattern EXPORT =
             Pattern.compile("(?m)^export ([A-Za-z_][A-Za-z0-9_]*)='((?:[^']|'\\\\'')*)'$");
 
     private ServiceExports() {}
 
     /** Returns the file's content, or an empty string if there are no variables. */
-    static String of(SortedMap<String, String> variables) {
+    static String render(SortedMap<String, String> variables) {
         return variables.isEmpty()
                 ? ""
                 : variables.entrySet().stream()
                         .map(variable -> "export " + variable.getKey() + "='"
                                 + variable.getValue().replace("'", "'\\''") + "'\n")
-                        .collect(Collectors.joining("", HEAD, ""));
+                        .collect(Collectors.joining("", HEADER, ""));
     }
 
     /** Returns the variables that a file exports. */
-    static Map<String, String> read(String file) {
+    static Map<String, String> parse(String file) {
         TreeMap<String, String> variables = new TreeMap<>();
         EXPORT.matcher(file)
                 .results()

@@ -17,26 +17,26 @@ public final class SocketDropIn {
     private SocketDropIn() {}
 
     /** Returns the file's content for a fully resolved spec, or an empty string if no file is needed. */
-    static String of(Entries spec) {
-        return EngineSpec.listen(spec).map(SocketDropIn::of).orElse("");
+    static String render(Entries spec) {
+        return EngineSpec.listenAddress(spec).map(SocketDropIn::render).orElse("");
     }
 
     /**
      * Returns the file's content for an address. {@code FreeBind} lets the engine start at boot before the host has
      * that address.
      */
-    static String of(ListenAddress address) {
-        return "# Written by skep; changes made here are lost.\n[Socket]\n" + LISTEN + address.text()
+    static String render(ListenAddress address) {
+        return "# Written by skep; changes made here are lost.\n[Socket]\n" + LISTEN + address.hostAndPort()
                 + "\nFreeBind=true\n";
     }
 
     /** Returns the listen address in a file, if any. */
-    public static Optional<ListenAddress> seen(String file) {
+    public static Optional<ListenAddress> parse(String file) {
         return file.lines()
                 .map(String::strip)
                 .filter(line -> line.startsWith(LISTEN))
                 .map(line -> line.substring(LISTEN.length()))
                 .findFirst()
-                .flatMap(ListenAddress::of);
+                .flatMap(ListenAddress::parse);
     }
 }

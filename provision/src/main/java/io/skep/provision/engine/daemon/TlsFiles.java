@@ -13,16 +13,16 @@ import java.util.Optional;
  * Machine. The private key is written but never read.
  *
  * @param socket the drop-in of the socket unit, or empty if there is none
- * @param machine Docker Machine's service drop-in, which opens the port itself instead of using socket activation, or
+ * @param machineDropIn Docker Machine's service drop-in, which opens the port itself instead of using socket activation, or
  *     empty if there is none; skep never writes it, and removes it when it installs the first certificate
  * @param authorities the trusted CA certificates in PEM format, or empty if there are none
  * @param certificate the engine's certificate in PEM format, or empty if there is none
  * @param key the private key in PEM format, present only with a newly issued certificate
  */
-public record TlsFiles(String socket, String machine, String authorities, String certificate, Optional<String> key) {
+public record TlsFiles(String socket, String machineDropIn, String authorities, String certificate, Optional<String> key) {
 
     public static final String SOCKET = "/etc/systemd/system/docker.socket.d/skep.conf";
-    static final String MACHINE = "/etc/systemd/system/docker.service.d/10-machine.conf";
+    static final String MACHINE_DROP_IN = "/etc/systemd/system/docker.service.d/10-machine.conf";
     static final String AUTHORITIES = "/etc/docker/ca.pem";
     static final String CERTIFICATE = "/etc/docker/server.pem";
     static final String KEY = "/etc/docker/server-key.pem";
@@ -31,52 +31,52 @@ public record TlsFiles(String socket, String machine, String authorities, String
     private static final String READ_ONLY = "0444";
 
     /** The paths of all these files, for the backup. */
-    static final List<String> ALL = List.of(SOCKET, MACHINE, AUTHORITIES, CERTIFICATE, KEY);
+    static final List<String> PATHS = List.of(SOCKET, MACHINE_DROP_IN, AUTHORITIES, CERTIFICATE, KEY);
 
     /** The files of an engine without TLS. */
     static final TlsFiles NONE = new TlsFiles("", "", "", "", Optional.empty());
 
-    static TlsFiles of(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+    static TlsFiles read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         return new TlsFiles(
-                EngineFiles.text(host, SOCKET),
-                EngineFiles.text(host, MACHINE),
-                EngineFiles.text(host, AUTHORITIES),
-                EngineFiles.text(host, CERTIFICATE),
+                EngineFiles.readText(host, SOCKET),
+                EngineFiles.readText(host, MACHINE_DROP_IN),
+                EngineFiles.readText(host, AUTHORITIES),
+                EngineFiles.readText(host, CERTIFICATE),
                 Optional.empty());
     }
 
     /** Writes the files that differ from {@code before}. The caller is responsible for the backup. */
     void write(Connection host, TlsFiles before) throws RemoteException, InterruptedException {
-        put(host, AUTHORITIES, authorities, before.authorities, READ_ONLY);
+        writeIfChanged(host, AUTHORITIES, authorities, before.authorities, READ_ONLY);
         if (key.isPresent()) {
             host.upload(key.get().getBytes(StandardCharsets.UTF_8), KEY, "0400");
         } else if (certificate.isEmpty() && !before.certificate.isEmpty()) {
-            EngineFiles.checked(host.run(removal(KEY)));
+            EngineFiles.requireSuccess(host.run(removeCommand(KEY)));
         }
-        put(host, CERTIFICATE, certificate, before.certificate, READ_ONLY);
-        put(host, MACHINE, machine, before.machine, "0644");
-        put(host, SOCKET, socket, before.socket, "0644");
+        writeIfChanged(host, CERTIFICATE, certificate, before.certificate, READ_ONLY);
+        writeIfChanged(host, MACHINE_DROP_IN, machineDropIn, before.machineDropIn, "0644");
+        writeIfChanged(host, SOCKET, socket, before.socket, "0644");
     }
 
     /**
      * Returns whether the engine's socket must be reopened. That includes a change of Docker Machine's drop-in, because
      * an engine that opens its own sockets replaces systemd's socket file.
      */
-    public boolean listensElsewhere(TlsFiles before) {
-        return !socket.equals(before.socket) || !machine.equals(before.machine);
+    public boolean needsSocketReopen(TlsFiles before) {
+        return !socket.equals(before.socket) || !machineDropIn.equals(before.machineDropIn);
     }
 
-    public static Command removal(String path) {
-        return Command.changing("rm", "-f", path);
+    public static Command removeCommand(String path) {
+        return Command.mutating("rm", "-f", path);
     }
 
-    private static void put(Connection host, String path, String content, String before, String mode)
+    private static void writeIfChanged(Connection host, String path, String content, String before, String mode)
             throws RemoteException, InterruptedException {
         if (content.equals(before)) {
             return;
         }
         if (content.isEmpty()) {
-            EngineFiles.checked(host.run(removal(path)));
+            EngineFiles.requireSuccess(host.run(removeCommand(path)));
         } else {
             host.upload(content.getBytes(StandardCharsets.UTF_8), path, mode);
         }

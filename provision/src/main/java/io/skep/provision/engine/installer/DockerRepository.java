@@ -15,7 +15,7 @@ import java.util.Locale;
 public record DockerRepository(String channel, String mirror, String fingerprint) {
 
     /** The repository that is used when none is configured. */
-    public static final DockerRepository USUAL = new DockerRepository("stable", "", "");
+    public static final DockerRepository DEFAULT = new DockerRepository("stable", "", "");
 
     private static final String SERVER = "https://download.docker.com/linux/";
 
@@ -26,28 +26,28 @@ public record DockerRepository(String channel, String mirror, String fingerprint
 
     /** Reads the repository from a spec whose values are all known. */
     public static DockerRepository of(Entries spec) {
-        Entries written = Values.entriesOf(spec, EngineSource.REPOSITORY);
+        Entries configured = Values.entriesOf(spec, EngineSource.REPOSITORY);
         return new DockerRepository(
-                Values.textOf(written, EngineSource.CHANNEL).orElse(USUAL.channel),
-                Values.textOf(written, EngineSource.URL).orElse(""),
-                Values.textOf(written, EngineSource.FINGERPRINT).orElse(""));
+                Values.textOf(configured, EngineSource.CHANNEL).orElse(DEFAULT.channel),
+                Values.textOf(configured, EngineSource.URL).orElse(""),
+                Values.textOf(configured, EngineSource.FINGERPRINT).orElse(""));
     }
 
     /** Returns the repository URL, given the operating system's directory name on Docker's server. */
-    public String url(String folder) {
-        return mirror.isEmpty() ? SERVER + folder : mirror;
+    public String url(String directory) {
+        return mirror.isEmpty() ? SERVER + directory : mirror;
     }
 
     /**
      * Returns the fingerprint of the trusted signing key: the mirror's if there is a mirror, otherwise {@code
      * dockerFingerprint}.
      */
-    public String key(String dockers) {
-        return mirror.isEmpty() ? dockers : fingerprint;
+    public String signingKey(String dockerFingerprint) {
+        return mirror.isEmpty() ? dockerFingerprint : fingerprint;
     }
 
     /** Describes the package source for messages. */
-    public String shown() {
+    public String description() {
         return mirror.isEmpty() ? "Docker's own packages" : "the packages at " + mirror;
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
 public interface EngineInstaller {
 
     /** Returns whether this installer supports the host. */
-    boolean fits(HostFacts facts);
+    boolean matches(HostFacts facts);
 
     /** Describes the package source for messages, for example {@code Debian's own packages}. */
     String source();
@@ -24,35 +24,35 @@ public interface EngineInstaller {
      * Returns a read-only command that prints the names of the package servers if the host can resolve none of them. It
      * prints nothing if the packages could also come from somewhere else.
      */
-    Command lost();
+    Command checkDns();
 
     /**
      * Returns a long-running command that waits for other package operations to finish and updates the package indexes.
      *
-     * @param anew whether to update indexes that are still recent
+     * @param forceUpdate whether to update indexes that are still recent
      */
-    Command prepare(HostFacts facts, boolean anew);
+    Command prepare(HostFacts facts, boolean forceUpdate);
 
     /**
      * Returns whether running {@link #prepare} again can find more packages. If so, a failed installation is retried
      * once after a forced update. A file that is pinned by its checksum cannot change, so it is tried only once.
      */
-    default boolean renewable() {
+    default boolean isRetryable() {
         return true;
     }
 
     /** Returns a read-only command that lists the available versions. */
-    Command offer();
+    Command listVersions();
 
-    /** Parses the output of {@link #offer} into versions, newest first. */
-    List<String> versions(String printed);
+    /** Parses the output of {@link #listVersions} into versions, newest first. */
+    List<String> parseVersions(String listing);
 
     /**
      * Returns whether a version satisfies the requested one, which can be an exact version, a prefix or a range. The
      * epoch may be omitted.
      */
-    default boolean fits(String wanted, String version) {
-        return EngineVersion.packaged(wanted, version);
+    default boolean matches(String requested, String version) {
+        return EngineVersion.matchesPackage(requested, version);
     }
 
     /**
@@ -63,29 +63,29 @@ public interface EngineInstaller {
         return Set.of();
     }
 
-    /** Parses the output of {@link #offer} into the versions that a host can be rolled back to. */
-    default List<String> former(String printed) {
-        return versions(printed);
+    /** Parses the output of {@link #listVersions} into the versions that a host can be rolled back to. */
+    default List<String> rollbackVersions(String listing) {
+        return parseVersions(listing);
     }
 
     /** Returns the local file that must be uploaded to the host before {@link #prepare}, if any. */
-    default Optional<UploadedFile> brings() {
+    default Optional<UploadedFile> requiredUpload() {
         return Optional.empty();
     }
 
     /**
      * Returns a long-running command that installs the engine and holds it at that version.
      *
-     * @param version one of {@link #versions}, or empty for the package manager's default
-     * @param printed the output of {@link #offer}
+     * @param version one of {@link #parseVersions}, or empty for the package manager's default
+     * @param listing the output of {@link #listVersions}
      */
-    Command install(Optional<String> version, String printed);
+    Command install(Optional<String> version, String listing);
 
     /**
      * Returns a long-running command that only downloads what {@link #install} needs, or empty if the installer cannot
      * separate the two.
      */
-    default Optional<Command> download(Optional<String> version, String printed) {
+    default Optional<Command> download(Optional<String> version, String listing) {
         return Optional.empty();
     }
 
@@ -93,27 +93,27 @@ public interface EngineInstaller {
      * Returns a long-running command that installs the extra packages for rootless mode, or empty if there are none. It
      * must run after {@link #prepare}.
      */
-    default Optional<Command> rootless() {
+    default Optional<Command> installRootlessExtras() {
         return Optional.empty();
     }
 
     /** Returns a read-only command that succeeds if the installed engine came from this source. */
-    Command came();
+    Command checkOrigin();
 
     /**
-     * Returns a command like {@link #came}. For a source that provides a single build, it also requires that exactly
+     * Returns a command like {@link #checkOrigin}. For a source that provides a single build, it also requires that exactly
      * this build is installed.
      */
-    default Command current() {
-        return came();
+    default Command checkUpToDate() {
+        return checkOrigin();
     }
 
     /** Returns a command that releases the version hold. The packages stay installed. */
-    Command release();
+    Command releaseHold();
 
     /**
      * Returns a long-running command that removes the engine and its package source, but never its data. It must run
-     * after {@link #release}. Empty if the installer does not know which files were installed.
+     * after {@link #releaseHold}. Empty if the installer does not know which files were installed.
      */
     default Optional<Command> uninstall() {
         return Optional.empty();
@@ -123,7 +123,7 @@ public interface EngineInstaller {
      * Returns a long-running command that upgrades all system packages that are not held, or empty if the engine cannot
      * be excluded from the upgrade.
      */
-    default Optional<Command> patch(HostFacts facts) {
+    default Optional<Command> upgradeSystem(HostFacts facts) {
         return Optional.empty();
     }
 }

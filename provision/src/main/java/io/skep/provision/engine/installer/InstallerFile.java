@@ -9,13 +9,13 @@ import java.util.Optional;
  * A file that an installer needs on the host, pinned by its checksum.
  *
  * @param location a URL that the host downloads, or the path of a local file
- * @param fetched whether {@code location} is a URL
+ * @param isUrl whether {@code location} is a URL
  * @param sha256 the expected checksum, as 64 hex digits; a file with any other checksum is rejected
  */
-public record InstallerFile(String location, boolean fetched, String sha256) {
+public record InstallerFile(String location, boolean isUrl, String sha256) {
 
     /** Defines the shell function {@code refuse}, which prints an error message and exits the script. */
-    public static final String REFUSE = """
+    public static final String REFUSE_FUNCTION = """
             refuse() {
               echo "E: $1"
               exit 1
@@ -27,12 +27,12 @@ public record InstallerFile(String location, boolean fetched, String sha256) {
     }
 
     /** Returns the file to upload, or empty if the host downloads it. */
-    public Optional<UploadedFile> brought(String there, Command known) {
-        return fetched ? Optional.empty() : Optional.of(new UploadedFile(location, sha256, there, known));
+    public Optional<UploadedFile> upload(String remotePath, Command skipCheck) {
+        return isUrl ? Optional.empty() : Optional.of(new UploadedFile(location, sha256, remotePath, skipCheck));
     }
 
     /** Returns a script fragment that ensures that the file is on the host and has the expected checksum. */
-    public String arriving(String there) {
+    public String fetchAndVerifyScript(String remotePath) {
         return """
                 packed=%1$s
                 mkdir -p "${packed%%/*}"
@@ -43,11 +43,11 @@ public record InstallerFile(String location, boolean fetched, String sha256) {
                   rm -f "$packed"
                   refuse %3$s" is not the file that is asked for: its SHA-256 is $found, not %4$s"
                 fi
-                """.formatted(there, fetched ? fetching(location) : "", Command.quoted(List.of(location)), sha256);
+                """.formatted(remotePath, isUrl ? downloadScript(location) : "", Command.quoteAll(List.of(location)), sha256);
     }
 
     /** Returns a script fragment that downloads a URL to the file {@code $packed} atomically. */
-    public static String fetching(String location) {
+    public static String downloadScript(String location) {
         return """
                 echo "fetching "%1$s
                 if command -v curl > /dev/null; then
@@ -58,6 +58,6 @@ public record InstallerFile(String location, boolean fetched, String sha256) {
                   refuse 'there is neither curl nor wget to fetch with; fetch it on your machine and name it as file'
                 fi || { rm -f "$packed.part"; refuse %1$s' cannot be fetched'; }
                 mv "$packed.part" "$packed"
-                """.formatted(Command.quoted(List.of(location)));
+                """.formatted(Command.quoteAll(List.of(location)));
     }
 }

@@ -7,13 +7,13 @@ import java.time.Duration;
 /** Script fragments shared by the installers for all package managers. */
 public final class PackageScript {
 
-    private static final Duration LIMIT = Duration.ofMinutes(40);
+    private static final Duration TIMEOUT = Duration.ofMinutes(40);
 
     /**
      * Checks DNS only if the packages must come from a server, and not through a proxy or from removable media or a
      * directory.
      */
-    private static final String LOST = """
+    private static final String DNS_CHECK_SCRIPT = """
             [ -z "$http_proxy$https_proxy$HTTP_PROXY$HTTPS_PROXY" ] || exit 0
             lines=$(cat FILES 2> /dev/null | grep -v '^[[:space:]]*#')
             printf '%s\\n' "$lines" | grep -qiE '^[[:space:]]*proxy[[:space:]]*=|(file|dir|cd|dvd|iso|nfs):/|^/' && exit 0
@@ -28,11 +28,11 @@ public final class PackageScript {
 
     /** Returns a command that runs an installation script with a 40-minute timeout. */
     public static Command of(String script) {
-        return Command.changing("sh", "-c", script).within(LIMIT);
+        return Command.mutating("sh", "-c", script).withTimeout(TIMEOUT);
     }
 
     /** Returns script lines that wait for cloud-init to finish, or an empty string if the host has no cloud-init. */
-    public static String settled(HostFacts facts) {
+    public static String waitForCloudInit(HostFacts facts) {
         return facts.cloudInit() ? "echo 'waiting for cloud-init'\ncloud-init status --wait > /dev/null\n" : "";
     }
 
@@ -42,7 +42,7 @@ public final class PackageScript {
      *
      * @param files shell glob patterns, such as {@code /etc/yum.repos.d/*.repo}
      */
-    public static Command lost(String files) {
-        return Command.reading("sh", "-c", LOST.replace("FILES", files)).within(Duration.ofSeconds(40));
+    public static Command checkDns(String files) {
+        return Command.readOnly("sh", "-c", DNS_CHECK_SCRIPT.replace("FILES", files)).withTimeout(Duration.ofSeconds(40));
     }
 }

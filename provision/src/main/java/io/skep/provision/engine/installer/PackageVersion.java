@@ -17,21 +17,21 @@ public final class PackageVersion {
     public static final Comparator<String> NEWEST_FIRST = ((Comparator<String>) PackageVersion::compare).reversed();
 
     private static final Pattern PART = Pattern.compile("~|_(?=alpha|beta|pre|rc)|\\d+|[A-Za-z]+");
-    private static final int NUMBER = 3;
+    private static final int NUMERIC_RANK = 3;
 
     private PackageVersion() {}
 
-    private static int compare(String one, String other) {
-        List<String> left = parts(one);
-        List<String> right = parts(other);
+    private static int compare(String first, String second) {
+        List<String> left = parts(first);
+        List<String> right = parts(second);
         for (int index = 0; index < Math.max(left.size(), right.size()); index++) {
-            String mine = index < left.size() ? left.get(index) : "";
-            String its = index < right.size() ? right.get(index) : "";
-            int order = Integer.compare(rank(mine), rank(its));
+            String leftPart = index < left.size() ? left.get(index) : "";
+            String rightPart = index < right.size() ? right.get(index) : "";
+            int order = Integer.compare(rank(leftPart), rank(rightPart));
             if (order == 0) {
-                order = rank(mine) == NUMBER
-                        ? new BigInteger(mine).compareTo(new BigInteger(its))
-                        : mine.compareTo(its);
+                order = rank(leftPart) == NUMERIC_RANK
+                        ? new BigInteger(leftPart).compareTo(new BigInteger(rightPart))
+                        : leftPart.compareTo(rightPart);
             }
             if (order != 0) {
                 return order;
@@ -46,7 +46,7 @@ public final class PackageVersion {
         } else if (part.isEmpty()) {
             return 1;
         }
-        return Character.isDigit(part.charAt(0)) ? NUMBER : 2;
+        return Character.isDigit(part.charAt(0)) ? NUMERIC_RANK : 2;
     }
 
     private static List<String> parts(String version) {

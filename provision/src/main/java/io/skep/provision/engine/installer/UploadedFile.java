@@ -14,33 +14,33 @@ import java.time.Duration;
  *
  * @param file the local path, absolute or relative to the topology's directory
  * @param sha256 the expected checksum
- * @param there the destination path on the host
- * @param known a read-only command that succeeds if the host no longer needs the file
+ * @param remotePath the destination path on the host
+ * @param skipCheck a read-only command that succeeds if the host no longer needs the file
  */
-public record UploadedFile(String file, String sha256, String there, Command known) {
+public record UploadedFile(String file, String sha256, String remotePath, Command skipCheck) {
 
-    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Duration CHECKSUM_TIMEOUT = Duration.ofMinutes(10);
 
     /**
      * Uploads the file unless the host already has it or no longer needs it. A file with the wrong checksum is never
      * sent.
      */
-    public void bring(EngineHost host) throws RemoteException, InterruptedException {
-        if (host.connection().look(known).ok() || arrived(host, there, sha256)) {
+    public void upload(EngineHost host) throws RemoteException, InterruptedException {
+        if (host.connection().look(skipCheck).isSuccess() || isUploaded(host, remotePath, sha256)) {
             return;
         }
-        try (LocalFile local = LocalFile.open(host.world().folder(), file)) {
-            local.check();
-            String found = FileDigest.of(local.path()).sha256();
-            if (!found.equals(sha256)) {
-                throw new UserError(host.name() + ": checksum mismatch for " + file + ": its SHA-256 is " + found + ", expected " + sha256);
+        try (LocalFile local = LocalFile.open(host.context().directory(), file)) {
+            local.verify();
+            String actualSha256 = FileDigest.of(local.path()).sha256();
+            if (!actualSha256.equals(sha256)) {
+                throw new UserError(host.name() + ": checksum mismatch for " + file + ": its SHA-256 is " + actualSha256 + ", expected " + sha256);
             }
-            host.world().say("copying " + local.name());
-            host.connection().upload(local.path(), there);
-        } catch (IOException failed) {
+            host.context().progress("copying " + local.name());
+            host.connection().upload(local.path(), remotePath);
+        } catch (IOException e) {
             throw new UserError(
-                    host.name() + ": cannot read " + host.world().folder().resolve(file) + ": " + failed.getMessage(),
-                    failed);
+                    host.name() + ": cannot read " + host.context().directory().resolve(file) + ": " + e.getMessage(),
+                    e);
         }
     }
 
@@ -48,8 +48,8 @@ public record UploadedFile(String file, String sha256, String there, Command kno
      * Returns whether the host already has the complete file, left by an earlier run that was interrupted before using
      * it.
      */
-    public static boolean arrived(EngineHost host, String there, String sha256) throws RemoteException, InterruptedException {
-        Command sum = Command.reading("sha256sum", there).within(LIMIT);
-        return host.connection().look(sum).out().startsWith(sha256);
+    public static boolean isUploaded(EngineHost host, String remotePath, String sha256) throws RemoteException, InterruptedException {
+        Command checksumCommand = Command.readOnly("sha256sum", remotePath).withTimeout(CHECKSUM_TIMEOUT);
+        return host.connection().look(checksumCommand).stdout().startsWith(sha256);
     }
 }

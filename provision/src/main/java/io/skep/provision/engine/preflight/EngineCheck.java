@@ -50,7 +50,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param spec the desired state, unresolved
  * @param steps the engine's steps in the plan
- * @param member whether the host will be in the swarm
+ * @param swarmMember whether the host will be in the swarm
  * @param subject the host that the check can query
  * @param disruptive whether the plan changes or removes an existing node
  */
@@ -59,7 +59,7 @@ record EngineCheck(
         Address engine,
         Entries spec,
         List<Step> steps,
-        boolean member,
+        boolean swarmMember,
         Subject subject,
         boolean disruptive)
         implements Callable<List<EngineProblem>> {
@@ -72,7 +72,7 @@ record EngineCheck(
     /** Which host, if any, the check can query. */
     enum Subject {
         /** The host that the steps will run on. */
-        THE_HOST,
+        TARGET_HOST,
         /**
          * A host that will be replaced by one with the same settings. It offers the same packages, but its files will
          * be lost.
@@ -95,7 +95,7 @@ record EngineCheck(
         };
     }
 
-    static EngineProblem problem(String host, UserError error) {
+    static EngineProblem toProblem(String host, UserError error) {
         String message = String.valueOf(error.getMessage());
         return new EngineProblem(
                 true, host, message.startsWith(host + ": ") ? message.substring(host.length() + 2) : message, REMEDY);
@@ -106,74 +106,74 @@ record EngineCheck(
         String name = Values.textOf(context.outputs(engine.as("host")), "name").orElse(engine.label());
         List<EngineProblem> problems = new ArrayList<>();
         try {
-            Entries wanted = resolvable(spec);
-            if (subject == Subject.THE_HOST) {
-                check(EngineHost.of(context, engine), wanted, problems);
+            Entries desired = resolveKnown(spec);
+            if (subject == Subject.TARGET_HOST) {
+                check(EngineHost.of(context, engine), desired, problems);
             } else {
-                problems.addAll(unknownOptions(name, wanted));
+                problems.addAll(unknownOptions(name, desired));
             }
-            if (subject == Subject.IDENTICAL_HOST && pinned(wanted)) {
-                checkOffer(EngineHost.of(context, engine), wanted);
+            if (subject == Subject.IDENTICAL_HOST && hasVersionConstraint(desired)) {
+                checkVersionAvailable(EngineHost.of(context, engine), desired);
             }
-        } catch (UserError certain) {
-            problems.add(problem(name, certain));
-        } catch (RemoteException failed) {
+        } catch (UserError e) {
+            problems.add(toProblem(name, e));
+        } catch (RemoteException e) {
             problems.add(new EngineProblem(
                     false,
                     name,
-                    "the engine change could not be checked: " + failed.getMessage(),
+                    "the engine change could not be checked: " + e.getMessage(),
                     "Apply continues without this check"));
         }
         return problems.stream()
-                .map(each -> new EngineProblem(each.fatal(), name, context.redact(each.what()), each.remedy()))
+                .map(each -> new EngineProblem(each.fatal(), name, context.redact(each.description()), each.remedy()))
                 .toList();
     }
 
-    private void check(EngineHost host, Entries wanted, List<EngineProblem> problems)
+    private void check(EngineHost host, Entries desired, List<EngineProblem> problems)
             throws RemoteException, InterruptedException {
-        EngineStatus status = host.status();
-        EngineFiles before = host.files();
+        EngineStatus status = host.readStatus();
+        EngineFiles before = host.readFiles();
         Optional<ConfigureEngine> configure =
                 steps.stream().flatMap(step -> configuration(step).stream()).findFirst();
-        EngineFiles after = configure.isPresent() ? merged(host, before, wanted, configure.get()) : before;
-        SettingsChange change = new SettingsChange(host.name(), status, HostSetup.of(host.connection()), before, after);
-        boolean installs = has(InstallEngine.class) && InstallEngine.needed(host, status, wanted);
-        if (member) {
-            change.liveRestore().ifPresent(problems::add);
+        EngineFiles after = configure.isPresent() ? desiredFiles(host, before, desired, configure.get()) : before;
+        SettingsChange change = new SettingsChange(host.name(), status, HostSetup.read(host.connection()), before, after);
+        boolean installs = hasStep(InstallEngine.class) && InstallEngine.isRequired(host, status, desired);
+        if (swarmMember) {
+            change.liveRestoreProblem().ifPresent(problems::add);
         }
         if (!status.installed()) {
-            problems.addAll(unknownOptions(host.name(), wanted));
-            if (installs && disruptive && pinned(wanted) && problems.isEmpty()) {
-                checkOffer(host, wanted);
+            problems.addAll(unknownOptions(host.name(), desired));
+            if (installs && disruptive && hasVersionConstraint(desired) && problems.isEmpty()) {
+                checkVersionAvailable(host, desired);
             }
             return;
         }
-        boolean restarts = installs || has(PatchSystem.class) || !change.reloads();
+        boolean restarts = installs || hasStep(PatchSystem.class) || !change.isReloadable();
         if (!restarts && after.equals(before)) {
             return;
         }
         problems.addAll(change.flagConflicts());
         if (restarts && !installs) {
-            change.masked().ifPresent(problems::add);
+            change.maskedUnitProblem().ifPresent(problems::add);
         }
         if (installs) {
-            problems.addAll(validatedForUpgrade(host, before, after, wanted));
+            problems.addAll(validateForUpgrade(host, before, after, desired));
         } else {
-            DaemonValidation.rejection(host.connection(), after.daemon())
-                    .map(why -> rejected(host, why))
+            DaemonValidation.findRejection(host.connection(), after.daemon())
+                    .map(reason -> rejectionProblem(host, reason))
                     .ifPresent(problems::add);
         }
-        if (has(UpdateDockerGroup.class)) {
-            DockerGroup.checkExist(host, DockerGroup.named(wanted));
+        if (hasStep(UpdateDockerGroup.class)) {
+            DockerGroup.checkUsersExist(host, DockerGroup.usersOf(desired));
         }
-        if (!has(ChangeEngineUser.class)) {
-            ConfigureEngine.checkNothingIsLost(host.name(), status, before, after);
+        if (!hasStep(ChangeEngineUser.class)) {
+            ConfigureEngine.checkNoDataLoss(host.name(), status, before, after);
         }
         if (problems.stream().noneMatch(EngineProblem::fatal)) {
             if (installs) {
-                InstallEngine.stage(host, status, wanted);
-            } else if (status.works() && before.dropIn().equals(after.dropIn())) {
-                logging(host, before.daemon(), after.daemon()).ifPresent(problems::add);
+                InstallEngine.stage(host, status, desired);
+            } else if (status.isOperational() && before.dropIn().equals(after.dropIn())) {
+                checkLogSettings(host, before.daemon(), after.daemon()).ifPresent(problems::add);
             }
         }
     }
@@ -182,21 +182,21 @@ record EngineCheck(
      * Returns the files after the change. Certificates are left out, because issuing one needs a certificate authority
      * that the plan may still have to create.
      */
-    private static EngineFiles merged(EngineHost host, EngineFiles before, Entries wanted, ConfigureEngine step)
+    private static EngineFiles desiredFiles(EngineHost host, EngineFiles before, Entries desired, ConfigureEngine step)
             throws RemoteException, InterruptedException {
-        Optional<EngineTls> tls = EngineTls.of(wanted, host.connection());
+        Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
         if (tls.isPresent()) {
-            tls.get().check(host.name(), host.facts(), host.status().installed());
+            tls.get().check(host.name(), host.facts(), host.readStatus().installed());
         }
-        boolean ours = tls.isPresent() || step.dropped().get(EngineSpec.TLS) instanceof Entries;
-        TlsFiles found = before.tls();
+        boolean managesTls = tls.isPresent() || step.dropped().get(EngineSpec.TLS) instanceof Entries;
+        TlsFiles current = before.tls();
         return new EngineFiles(
-                DaemonSettings.merged(
-                        ours ? MachineUnit.storageKept(found.machine(), before.daemon()) : before.daemon(),
-                        wanted,
+                DaemonSettings.merge(
+                        managesTls ? MachineUnit.preserveStorage(current.machineDropIn(), before.daemon()) : before.daemon(),
+                        desired,
                         step.dropped()),
-                EnvironmentFile.of(host.connection()).text(wanted),
-                ours ? new TlsFiles(found.socket(), "", found.authorities(), found.certificate(), found.key()) : found);
+                EnvironmentFile.of(host.connection()).render(desired),
+                managesTls ? new TlsFiles(current.socket(), "", current.authorities(), current.certificate(), current.key()) : current);
     }
 
     /**
@@ -204,14 +204,14 @@ record EngineCheck(
      * new version supports, so its rejection is usually just a warning. It can confirm that a key missing from {@link
      * DaemonKeys#KNOWN} is unsupported.
      */
-    private static List<EngineProblem> validatedForUpgrade(
-            EngineHost host, EngineFiles before, EngineFiles after, Entries wanted)
+    private static List<EngineProblem> validateForUpgrade(
+            EngineHost host, EngineFiles before, EngineFiles after, Entries desired)
             throws RemoteException, InterruptedException {
-        Optional<String> rejection = DaemonValidation.rejection(host.connection(), after.daemon());
+        Optional<String> rejection = DaemonValidation.findRejection(host.connection(), after.daemon());
         if (rejection.isEmpty()) {
             return List.of();
         }
-        List<EngineProblem> unknown = unknownOptions(host.name(), wanted);
+        List<EngineProblem> unknown = unknownOptions(host.name(), desired);
         if (!unknown.isEmpty()) {
             return unknown;
         }
@@ -222,7 +222,7 @@ record EngineCheck(
                         && !DaemonKeys.KNOWN.containsAll(after.daemon().propertyNames()));
         return List.of(
                 certain
-                        ? rejected(host, rejection.get())
+                        ? rejectionProblem(host, rejection.get())
                         : new EngineProblem(
                                 false,
                                 host.name(),
@@ -230,28 +230,28 @@ record EngineCheck(
                                 "The upgrade will fail unless the new version accepts it"));
     }
 
-    private static EngineProblem rejected(EngineHost host, String why) {
+    private static EngineProblem rejectionProblem(EngineHost host, String reason) {
         return new EngineProblem(
                 true,
                 host.name(),
-                "Docker Engine rejects the daemon.json that this plan would leave: " + why,
-                "Correct the engine block or " + EngineFiles.DAEMON + " on the host, then run `skep apply`");
+                "Docker Engine rejects the daemon.json that this plan would leave: " + reason,
+                "Correct the engine block or " + EngineFiles.DAEMON_JSON + " on the host, then run `skep apply`");
     }
 
     /**
      * Reports options that are not known keys. A near miss of a known key is a typo and is fatal. Any other key is a
      * warning, because a newer version may support it.
      */
-    private static List<EngineProblem> unknownOptions(String host, Entries wanted) {
-        return Values.entriesOf(wanted, OPTIONS).entries().keySet().stream()
+    private static List<EngineProblem> unknownOptions(String host, Entries desired) {
+        return Values.entriesOf(desired, OPTIONS).entries().keySet().stream()
                 .filter(key -> !DaemonKeys.KNOWN.contains(key))
                 .map(key -> {
-                    Optional<String> meant = NameSuggester.closest(key, new TreeSet<>(DaemonKeys.KNOWN));
+                    Optional<String> suggestion = NameSuggester.closest(key, new TreeSet<>(DaemonKeys.KNOWN));
                     return new EngineProblem(
-                            meant.isPresent(),
+                            suggestion.isPresent(),
                             host,
                             "options contains \"" + key + "\", which is not a known key of daemon.json",
-                            meant.map(known -> "Change it to \"" + known + "\"")
+                            suggestion.map(known -> "Change it to \"" + known + "\"")
                                     .orElse("The engine will not start unless its version supports this key"));
                 })
                 .toList();
@@ -261,9 +261,9 @@ record EngineCheck(
      * Checks new log settings by starting a container with them, because dockerd validates them only then. Skips the
      * check if it would put a credential on the command line.
      */
-    private Optional<EngineProblem> logging(EngineHost host, ObjectNode before, ObjectNode after)
+    private Optional<EngineProblem> checkLogSettings(EngineHost host, ObjectNode before, ObjectNode after)
             throws RemoteException, InterruptedException {
-        Set<String> changed = DaemonSettings.changed(before, after);
+        Set<String> changed = DaemonSettings.changedKeys(before, after);
         if (!changed.contains(LOG_DRIVER) && !changed.contains(LOG_OPTS)) {
             return Optional.empty();
         }
@@ -281,9 +281,9 @@ record EngineCheck(
                         || !context.redact(each).equals(each))) {
             return Optional.empty();
         }
-        Optional<String> failure = ContainerCheck.failure(host, options);
+        Optional<String> failure = ContainerCheck.findFailure(host, options);
         // If no container starts with the current settings either, the new ones may not be the cause.
-        return failure.isEmpty() || ContainerCheck.failure(host, offline).isPresent()
+        return failure.isEmpty() || ContainerCheck.findFailure(host, offline).isPresent()
                 ? Optional.empty()
                 : Optional.of(new EngineProblem(
                         true,
@@ -292,36 +292,36 @@ record EngineCheck(
                         "Correct log_driver or log_opts, then run `skep apply`"));
     }
 
-    private static boolean pinned(Entries wanted) {
-        return Values.textOf(wanted, EngineSpec.VERSION).isPresent();
+    private static boolean hasVersionConstraint(Entries desired) {
+        return Values.textOf(desired, EngineSpec.VERSION).isPresent();
     }
 
-    private static void checkOffer(EngineHost host, Entries wanted) throws RemoteException, InterruptedException {
+    private static void checkVersionAvailable(EngineHost host, Entries desired) throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
-        Optional<EngineInstaller> installer = EngineSources.find(facts, wanted).filter(EngineInstaller::renewable);
-        Optional<String> version = Values.textOf(wanted, EngineSpec.VERSION);
+        Optional<EngineInstaller> installer = EngineSources.find(facts, desired).filter(EngineInstaller::isRetryable);
+        Optional<String> version = Values.textOf(desired, EngineSpec.VERSION);
         // The host's image may already include this version.
         if (installer.isPresent()
-                && !EngineVersion.fits(version.orElse(""), host.status().binary())
-                && !AvailableEngine.of(host, installer.get(), facts, version, false).whole()) {
-            AvailableEngine.of(host, installer.get(), facts, version, true).check(host.name());
+                && !EngineVersion.matches(version.orElse(""), host.readStatus().binaryVersion())
+                && !AvailableEngine.query(host, installer.get(), facts, version, false).isInstallable()) {
+            AvailableEngine.query(host, installer.get(), facts, version, true).check(host.name());
         }
     }
 
-    private boolean has(Class<? extends Step> kind) {
+    private boolean hasStep(Class<? extends Step> kind) {
         return steps.stream().anyMatch(kind::isInstance);
     }
 
     /** Returns the spec in plaintext, without the attributes and options that are known only after apply. */
-    private Entries resolvable(Entries desired) {
-        Entries known = context.known(desired);
+    private Entries resolveKnown(Entries desired) {
+        Entries known = context.resolveDeferred(desired);
         return context.resolve(withoutUnknown(
                 known.get(OPTIONS) instanceof Entries options ? known.with(OPTIONS, withoutUnknown(options)) : known));
     }
 
     private Entries withoutUnknown(Entries entries) {
         TreeMap<String, Value> kept = new TreeMap<>(entries.entries());
-        kept.values().removeIf(this::unknown);
+        kept.values().removeIf(this::isUnknown);
         return new Entries(kept);
     }
 
@@ -329,11 +329,11 @@ record EngineCheck(
      * Returns whether a value is known only after apply. A saved plan masks secrets, so the only way to find out is to
      * resolve the value.
      */
-    private boolean unknown(Value value) {
+    private boolean isUnknown(Value value) {
         try {
             context.resolve(Entries.NONE.with("value", value));
             return false;
-        } catch (UserError later) {
+        } catch (UserError e) {
             return true;
         }
     }

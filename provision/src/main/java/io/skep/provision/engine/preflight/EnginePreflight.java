@@ -49,36 +49,36 @@ public final class EnginePreflight {
                 plan.steps().stream().map(PlannedStep::step).collect(Collectors.groupingBy(Step::address));
         boolean disruptive = changes.values().stream()
                 .anyMatch(change -> change.address().kind().equals("node") && !(change instanceof Change.Create));
-        plan.wanted().forEach((engine, resource) -> {
+        plan.desired().forEach((engine, resource) -> {
             if (!engine.kind().equals(EngineType.KIND)) {
                 return;
             }
             Change host = changes.get(engine.as("host"));
             Change node = changes.get(engine.as("node"));
-            boolean member = plan.wanted().containsKey(engine.as("node"));
-            boolean joinsOrReboots = member && node != null && (host != null || !(node instanceof Change.Update));
-            List<Step> own = steps.getOrDefault(engine, List.of());
-            if (joinsOrReboots || own.stream().anyMatch(EngineCheck::mayRestart)) {
+            boolean swarmMember = plan.desired().containsKey(engine.as("node"));
+            boolean joinsOrReboots = swarmMember && node != null && (host != null || !(node instanceof Change.Update));
+            List<Step> engineSteps = steps.getOrDefault(engine, List.of());
+            if (joinsOrReboots || engineSteps.stream().anyMatch(EngineCheck::mayRestart)) {
                 checks.put(
                         engine.as("host"),
                         new EngineCheck(
-                                context, engine, resource.spec(), own, member, subject(engine, host), disruptive));
+                                context, engine, resource.spec(), engineSteps, swarmMember, subject(engine, host), disruptive));
             }
         });
     }
 
     private EngineCheck.Subject subject(Address engine, @Nullable Change host) {
-        Observed seen = context.seen(engine.as("host"));
-        if (!(seen instanceof Observed.Present) || seen.stopped() || context.seen(engine) instanceof Observed.Unreachable) {
+        Observed observed = context.observed(engine.as("host"));
+        if (!(observed instanceof Observed.Present) || observed.isStopped() || context.observed(engine) instanceof Observed.Unreachable) {
             return EngineCheck.Subject.NO_HOST;
         }
         if (host instanceof Change.Replace replace) {
             return replace.differences().isEmpty() ? EngineCheck.Subject.IDENTICAL_HOST : EngineCheck.Subject.NO_HOST;
         }
-        return EngineCheck.Subject.THE_HOST;
+        return EngineCheck.Subject.TARGET_HOST;
     }
 
-    /** Returns the hosts that {@link #problems} connects to. */
+    /** Returns the hosts that {@link #findProblems} connects to. */
     public SortedSet<Address> hosts() {
         return checks.values().stream()
                 .filter(check -> check.subject() != EngineCheck.Subject.NO_HOST)
@@ -87,7 +87,7 @@ public final class EnginePreflight {
     }
 
     /** Runs the checks and returns their problems, in the order of the hosts. */
-    public List<EngineProblem> problems() throws InterruptedException {
+    public List<EngineProblem> findProblems() throws InterruptedException {
         List<EngineProblem> problems = new ArrayList<>();
         if (context.parallelism() == 1) {
             for (EngineCheck check : checks.values()) {
@@ -95,17 +95,17 @@ public final class EnginePreflight {
             }
             return problems;
         }
-        ExecutorService threads = Executors.newFixedThreadPool(
+        ExecutorService executor = Executors.newFixedThreadPool(
                 context.parallelism(), Thread.ofVirtual().factory());
         try {
-            for (Future<List<EngineProblem>> result : threads.invokeAll(checks.values())) {
+            for (Future<List<EngineProblem>> result : executor.invokeAll(checks.values())) {
                 problems.addAll(result.get());
             }
             return problems;
-        } catch (ExecutionException failed) {
-            throw new IllegalStateException("the preflight check of an engine failed", failed.getCause());
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the preflight check of an engine failed", e.getCause());
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
     }
 
@@ -114,22 +114,22 @@ public final class EnginePreflight {
      * swarm. {@code skep doctor} reports them.
      *
      * @param name the host's name
-     * @param member whether the host will be in the swarm
+     * @param swarmMember whether the host will be in the swarm
      */
-    public static List<EngineProblem> ofCurrentSettings(String name, ReadOnlyConnection host, boolean member)
+    public static List<EngineProblem> checkCurrentSettings(String name, ReadOnlyConnection host, boolean swarmMember)
             throws RemoteException, InterruptedException {
-        EngineStatus status = EngineStatusReader.of(host);
+        EngineStatus status = EngineStatusReader.read(host);
         EngineFiles files;
         try {
-            files = EngineFiles.of(host, name);
-        } catch (UserError unreadable) {
-            return List.of(EngineCheck.problem(name, unreadable));
+            files = EngineFiles.read(host, name);
+        } catch (UserError e) {
+            return List.of(EngineCheck.toProblem(name, e));
         }
-        SettingsChange none = new SettingsChange(name, status, HostSetup.of(host), files, files);
+        SettingsChange noChange = new SettingsChange(name, status, HostSetup.read(host), files, files);
         return Stream.concat(
-                        none.liveRestore().filter(_ -> member).stream(),
+                        noChange.liveRestoreProblem().filter(_ -> swarmMember).stream(),
                         status.installed()
-                                ? Stream.concat(none.flagConflicts().stream(), none.masked().stream())
+                                ? Stream.concat(noChange.flagConflicts().stream(), noChange.maskedUnitProblem().stream())
                                 : Stream.empty())
                 .toList();
     }

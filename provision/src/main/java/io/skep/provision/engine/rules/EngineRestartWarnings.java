@@ -33,31 +33,31 @@ public final class EngineRestartWarnings implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
         SortedMap<String, List<String>> hostsByCause = new TreeMap<>();
-        for (Address engine : planned.wanted(EngineType.KIND)) {
-            if (!(planned.seen(engine) instanceof Observed.Present(Entries seen, Entries _))) {
+        for (Address engine : context.desiredAddresses(EngineType.KIND)) {
+            if (!(context.observed(engine) instanceof Observed.Present(Entries observed, Entries _))) {
                 continue;
             }
             List<Difference> differences = List.of();
-            if (planned.change(engine) instanceof Change.Create create
-                    && !(planned.change(engine.as("host")) instanceof Change.Replace)) {
-                differences = OverwrittenSettings.differences(create.after(), seen);
+            if (context.change(engine) instanceof Change.Create create
+                    && !(context.change(engine.as("host")) instanceof Change.Replace)) {
+                differences = OverwrittenSettings.differences(create.after(), observed);
                 OverwrittenSettings.warning(engine, differences).ifPresent(warnings::add);
-            } else if (planned.change(engine) instanceof Change.Update update
-                    && planned.spec(engine.as("node")).isEmpty()) {
+            } else if (context.change(engine) instanceof Change.Update update
+                    && context.spec(engine.as("node")).isEmpty()) {
                 // A restart for a certificate has its own warning.
                 differences = update.differences().stream()
-                        .filter(each -> !each.path().startsWith("tls."))
+                        .filter(difference -> !difference.path().startsWith("tls."))
                         .toList();
             }
             String cause = differences.stream()
-                    .filter(EngineSteps::restarts)
+                    .filter(EngineSteps::requiresRestart)
                     .map(EngineRestartWarnings::cause)
                     .distinct()
                     .collect(Collectors.joining(", "));
-            if (!cause.isEmpty() && Values.boolOf(seen, EngineSpec.RUNNING).orElse(false)) {
+            if (!cause.isEmpty() && Values.boolOf(observed, EngineSpec.RUNNING).orElse(false)) {
                 hostsByCause.computeIfAbsent(cause, _ -> new ArrayList<>()).add(engine.label());
             }
         }

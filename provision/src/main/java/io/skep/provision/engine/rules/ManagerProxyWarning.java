@@ -29,56 +29,56 @@ public final class ManagerProxyWarning implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
-        Optional<Address> proxied = planned.wanted("node").stream()
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        Optional<Address> proxiedEngine = context.desiredAddresses("node").stream()
                 .map(node -> node.as(EngineType.KIND))
-                .filter(engine -> Values.entriesOf(spec(planned, engine), "proxy")
+                .filter(engine -> Values.entriesOf(spec(context, engine), "proxy")
                         .get("no_proxy")
-                        .equals(ServiceDropIn.NEAR))
+                        .equals(ServiceDropIn.DEFAULT_NO_PROXY))
                 .findFirst();
-        if (proxied.isEmpty()) {
+        if (proxiedEngine.isEmpty()) {
             return List.of();
         }
-        List<String> far = planned.wanted("node").stream()
-                .filter(node -> spec(planned, node).get("role").equals(Values.text("manager")))
-                .flatMap(node -> address(planned, node).stream())
-                .filter(ManagerProxyWarning::far)
+        List<String> publicAddresses = context.desiredAddresses("node").stream()
+                .filter(node -> spec(context, node).get("role").equals(Values.text("manager")))
+                .flatMap(node -> advertiseAddress(context, node).stream())
+                .filter(ManagerProxyWarning::isPublic)
                 .distinct()
                 .sorted()
                 .toList();
-        if (far.isEmpty()) {
+        if (publicAddresses.isEmpty()) {
             return List.of();
         }
-        List<String> near = Values.textsOf(Values.entriesOf(spec(planned, proxied.get()), "proxy"), "no_proxy");
+        List<String> defaultNoProxy = Values.textsOf(Values.entriesOf(spec(context, proxiedEngine.get()), "proxy"), "no_proxy");
         return List.of(Diagnostic.warning(
                         "Managers would be reached through the proxy",
-                        planned.told(proxied.get()) + " uses a proxy, and these manager addresses are not in a private network: " + String.join(", ", far) + ".")
-                .withHint(Stream.concat(near.stream(), far.stream())
+                        context.describe(proxiedEngine.get()) + " uses a proxy, and these manager addresses are not in a private network: " + String.join(", ", publicAddresses) + ".")
+                .withHint(Stream.concat(defaultNoProxy.stream(), publicAddresses.stream())
                         .collect(Collectors.joining("\", \"", "Set this in each proxy block: no_proxy = [\"", "\"]"))));
     }
 
-    private static Entries spec(PlanContext planned, Address address) {
-        return planned.spec(address).orElse(Entries.NONE);
+    private static Entries spec(PlanContext context, Address address) {
+        return context.spec(address).orElse(Entries.NONE);
     }
 
     /**
      * Returns the address that a node will advertise, without the port. The address of an interface is not known until
      * the host exists.
      */
-    private static Optional<String> address(PlanContext planned, Address node) {
-        if (spec(planned, node).get("advertise_addr") instanceof Value.Text(String advertised)) {
+    private static Optional<String> advertiseAddress(PlanContext context, Address node) {
+        if (spec(context, node).get("advertise_addr") instanceof Value.Text(String advertised)) {
             return Optional.of(advertised.replaceFirst("^([0-9.]+):\\d+$|^\\[(.*)]:\\d+$", "$1$2"));
         }
-        return Values.entriesOf(spec(planned, node.as("host")), "settings").get("address")
-                        instanceof Value.Text(String written)
-                ? Optional.of(written)
+        return Values.entriesOf(spec(context, node.as("host")), "settings").get("address")
+                        instanceof Value.Text(String configured)
+                ? Optional.of(configured)
                 : Optional.empty();
     }
 
     /** Returns whether the text is a public IP address or range. */
-    private static boolean far(String written) {
+    private static boolean isPublic(String configured) {
         try {
-            InetAddress address = InetAddress.ofLiteral(written.replaceFirst("/\\d+$", ""));
+            InetAddress address = InetAddress.ofLiteral(configured.replaceFirst("/\\d+$", ""));
             return !address.isSiteLocalAddress() && !address.isLoopbackAddress() && !address.isAnyLocalAddress();
         } catch (IllegalArgumentException nameOrInterface) {
             return false;

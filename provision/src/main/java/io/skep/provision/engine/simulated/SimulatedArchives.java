@@ -3,7 +3,7 @@ package io.skep.provision.engine.simulated;
 import io.skep.provision.engine.installer.binaries.BinaryArchive;
 import io.skep.provision.engine.installer.debian.OfflinePackages;
 import io.skep.provision.engine.installer.script.InstallScript;
-import io.skep.provision.engine.simulated.SimulatedPackages.Answer;
+import io.skep.provision.engine.simulated.SimulatedPackages.Response;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineVersion;
 import java.util.Optional;
@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
  */
 final class SimulatedArchives {
 
-    private static final String FOLDER = "(" + BinaryArchive.ALL + "/\\p{XDigit}+)";
-    private static final Pattern USING = Pattern.compile("echo using Docker Engine (\\S+) in " + FOLDER);
-    private static final Pattern OFFER = Pattern.compile("for folder in " + FOLDER);
-    private static final Pattern COMPARED = Pattern.compile("readlink .* = " + FOLDER);
+    private static final String ARCHIVE_DIRECTORY = "(" + BinaryArchive.VERSIONS_DIRECTORY + "/\\p{XDigit}+)";
+    private static final Pattern INSTALL_COMMAND = Pattern.compile("echo using Docker Engine (\\S+) in " + ARCHIVE_DIRECTORY);
+    private static final Pattern LIST_COMMAND = Pattern.compile("for folder in " + ARCHIVE_DIRECTORY);
+    private static final Pattern UP_TO_DATE_CHECK = Pattern.compile("readlink .* = " + ARCHIVE_DIRECTORY);
 
-    private static final Pattern BROUGHT = Pattern.compile(OfflinePackages.ALL + "/\\p{XDigit}{16}");
+    private static final Pattern PACKAGE_DIRECTORY = Pattern.compile(OfflinePackages.PACKAGES_DIRECTORY + "/\\p{XDigit}{16}");
     private static final Pattern PACKAGE = Pattern.compile("docker\\.io=([^\\s']+)");
 
     private static final Pattern VERSION = Pattern.compile("VERSION=([^\\s']*)");
@@ -33,65 +33,65 @@ final class SimulatedArchives {
      * Returns the response to a command from one of these installers, or empty for any other command. The origin of an
      * engine installed from an archive is the archive's directory.
      */
-    static Optional<Answer> answer(String line, String origin) {
-        if (line.contains(BinaryArchive.ALL)) {
-            return Optional.of(archive(line, origin));
-        } else if (line.contains(OfflinePackages.ALL)) {
-            return Optional.of(packages(line, origin));
+    static Optional<Response> respond(String line, String origin) {
+        if (line.contains(BinaryArchive.VERSIONS_DIRECTORY)) {
+            return Optional.of(respondToArchive(line, origin));
+        } else if (line.contains(OfflinePackages.PACKAGES_DIRECTORY)) {
+            return Optional.of(respondToPackages(line, origin));
         } else if (line.startsWith("sha256sum ")
                 || (line.contains("apt-mark unhold") && !line.contains("apt install"))) {
-            return Optional.of(SimulatedPackages.printed(""));
+            return Optional.of(SimulatedPackages.success(""));
         } else if (line.startsWith("echo ")) {
-            return Optional.of(SimulatedPackages.printed(line.substring("echo ".length()) + "\n"));
+            return Optional.of(SimulatedPackages.success(line.substring("echo ".length()) + "\n"));
         }
-        return line.contains(InstallScript.DONE) || line.contains(InstallScript.FILES)
-                ? Optional.of(script(line, origin))
+        return line.contains(InstallScript.STATUS_FILE) || line.contains(InstallScript.SCRIPT_PATH_PREFIX)
+                ? Optional.of(respondToScript(line, origin))
                 : Optional.empty();
     }
 
-    private static Answer script(String line, String origin) {
+    private static Response respondToScript(String line, String origin) {
         Matcher version = VERSION.matcher(line);
         if (version.find()) {
             return SimulatedPackages.installed(
-                    SimulatedPackages.OFFERED.stream()
-                            .map(SimulatedPackages::upstream)
-                            .filter(each -> EngineVersion.fits(version.group(1), each))
+                    SimulatedPackages.AVAILABLE_VERSIONS.stream()
+                            .map(SimulatedPackages::upstreamVersion)
+                            .filter(available -> EngineVersion.matches(version.group(1), available))
                             .findFirst()
-                            .orElse(SimulatedPackages.upstream(SimulatedPackages.OFFERED.getFirst())),
-                    EngineSource.SCRIPT.word());
+                            .orElse(SimulatedPackages.upstreamVersion(SimulatedPackages.AVAILABLE_VERSIONS.getFirst())),
+                    EngineSource.SCRIPT.keyword());
         }
-        return SimulatedPackages.told(!line.contains(InstallScript.DONE) || origin.equals(EngineSource.SCRIPT.word()));
+        return SimulatedPackages.exitStatus(!line.contains(InstallScript.STATUS_FILE) || origin.equals(EngineSource.SCRIPT.keyword()));
     }
 
-    private static Answer packages(String line, String origin) {
-        Matcher folder = BROUGHT.matcher(line);
-        String brought = folder.find() ? folder.group() : "";
+    private static Response respondToPackages(String line, String origin) {
+        Matcher directory = PACKAGE_DIRECTORY.matcher(line);
+        String packageDirectory = directory.find() ? directory.group() : "";
         Matcher version = PACKAGE.matcher(line);
         if (version.find()) {
-            return SimulatedPackages.installed(SimulatedPackages.upstream(version.group(1)), brought);
+            return SimulatedPackages.installed(SimulatedPackages.upstreamVersion(version.group(1)), packageDirectory);
         } else if (line.contains("apt-cache madison")) {
-            return SimulatedPackages.printed(SimulatedPackages.OFFERED.stream()
-                    .map(each -> " docker.io | " + each + " | file:" + brought + " ./ Packages\n")
+            return SimulatedPackages.success(SimulatedPackages.AVAILABLE_VERSIONS.stream()
+                    .map(available -> " docker.io | " + available + " | file:" + packageDirectory + " ./ Packages\n")
                     .collect(Collectors.joining()));
         } else if (line.contains("readlink")) {
-            return SimulatedPackages.told(origin.equals(brought));
+            return SimulatedPackages.exitStatus(origin.equals(packageDirectory));
         }
-        return SimulatedPackages.told(!line.startsWith("test -L ") || origin.startsWith(OfflinePackages.ALL));
+        return SimulatedPackages.exitStatus(!line.startsWith("test -L ") || origin.startsWith(OfflinePackages.PACKAGES_DIRECTORY));
     }
 
-    private static Answer archive(String line, String origin) {
-        Matcher using = USING.matcher(line);
-        Matcher offer = OFFER.matcher(line);
-        Matcher compared = COMPARED.matcher(line);
-        if (using.find()) {
-            return SimulatedPackages.installed(using.group(1), using.group(2));
-        } else if (offer.find()) {
-            return SimulatedPackages.printed(SimulatedPackages.OFFERED.stream()
-                    .map(version -> offer.group(1) + " " + SimulatedPackages.upstream(version) + "\n")
+    private static Response respondToArchive(String line, String origin) {
+        Matcher install = INSTALL_COMMAND.matcher(line);
+        Matcher list = LIST_COMMAND.matcher(line);
+        Matcher upToDateCheck = UP_TO_DATE_CHECK.matcher(line);
+        if (install.find()) {
+            return SimulatedPackages.installed(install.group(1), install.group(2));
+        } else if (list.find()) {
+            return SimulatedPackages.success(SimulatedPackages.AVAILABLE_VERSIONS.stream()
+                    .map(version -> list.group(1) + " " + SimulatedPackages.upstreamVersion(version) + "\n")
                     .collect(Collectors.joining()));
-        } else if (compared.find()) {
-            return SimulatedPackages.told(origin.equals(compared.group(1)));
+        } else if (upToDateCheck.find()) {
+            return SimulatedPackages.exitStatus(origin.equals(upToDateCheck.group(1)));
         }
-        return SimulatedPackages.told(!line.startsWith("test -L ") || origin.startsWith(BinaryArchive.ALL));
+        return SimulatedPackages.exitStatus(!line.startsWith("test -L ") || origin.startsWith(BinaryArchive.VERSIONS_DIRECTORY));
     }
 }

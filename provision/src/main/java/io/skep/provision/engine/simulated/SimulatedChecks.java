@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class SimulatedChecks {
 
-    private static final CommandResult DONE = new CommandResult(0, "", "");
+    private static final CommandResult SUCCESS = new CommandResult(0, "", "");
     private static final Pattern SIZE_OPTION = Pattern.compile("--log-opt=max-size=([^\\s']*)");
 
     private SimulatedChecks() {}
@@ -31,45 +31,45 @@ final class SimulatedChecks {
      *
      * @param daemon supplies the settings of the running engine, or empty if it is not running
      */
-    static Optional<CommandResult> answer(Command command, Supplier<Optional<ObjectNode>> daemon) {
+    static Optional<CommandResult> respond(Command command, Supplier<Optional<ObjectNode>> daemon) {
         String line = command.line();
         if (line.equals(HostSetup.COMMAND.line()) || line.contains("apt install --download-only")) {
-            return Optional.of(DONE);
+            return Optional.of(SUCCESS);
         } else if (line.equals(DaemonValidation.COMMAND.line())) {
             String candidate = new String(command.input().orElseThrow(), StandardCharsets.UTF_8)
                     .lines()
                     .findFirst()
                     .orElseThrow();
-            return Optional.of(validated(JsonValues.object(candidate).orElseThrow()));
+            return Optional.of(validate(JsonValues.parseObject(candidate).orElseThrow()));
         } else if (line.startsWith(ContainerCheck.COMMAND.line())) {
             return Optional.of(daemon.get()
-                    .map(running -> started(line, running))
-                    .orElse(failed("Cannot connect to the Docker daemon")));
+                    .map(running -> startContainer(line, running))
+                    .orElse(failure("Cannot connect to the Docker daemon")));
         }
         return Optional.empty();
     }
 
-    static CommandResult validated(ObjectNode daemon) {
+    static CommandResult validate(ObjectNode daemon) {
         List<String> unknown = daemon.propertyNames().stream()
                 .filter(key -> !DaemonKeys.KNOWN.contains(key))
                 .toList();
         return unknown.isEmpty()
-                ? DONE
-                : failed(
+                ? SUCCESS
+                : failure(
                         "the following directives don't match any configuration option: " + String.join(", ", unknown));
     }
 
-    private static CommandResult started(String line, ObjectNode daemon) {
+    private static CommandResult startContainer(String line, ObjectNode daemon) {
         Matcher option = SIZE_OPTION.matcher(line);
         String size = option.find()
                 ? option.group(1)
                 : daemon.path("log-opts").path("max-size").asString("1");
         return size.matches("(?i)\\d+(\\.\\d+)? ?[kmgtp]?i?b?")
-                ? DONE
-                : failed("failed to initialize logging driver: invalid size: '" + size + "'");
+                ? SUCCESS
+                : failure("failed to initialize logging driver: invalid size: '" + size + "'");
     }
 
-    private static CommandResult failed(String message) {
+    private static CommandResult failure(String message) {
         return new CommandResult(1, message + "\n", "");
     }
 }

@@ -32,95 +32,95 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class SimulatedEngine {
 
-    private static final Pattern LOADING = Pattern.compile("docker load -q -i ([^;]+);");
+    private static final Pattern LOAD_COMMAND = Pattern.compile("docker load -q -i ([^;]+);");
     private static final Map<String, String> REMOVALS = EngineFiles.PATHS.stream()
-            .collect(Collectors.toMap(path -> TlsFiles.removal(path).line(), path -> path));
-    private static final CommandResult DONE = new CommandResult(0, "", "");
-    private static final CommandResult FAILED = new CommandResult(1, "", "");
+            .collect(Collectors.toMap(path -> TlsFiles.removeCommand(path).line(), path -> path));
+    private static final CommandResult SUCCESS = new CommandResult(0, "", "");
+    private static final CommandResult FAILURE = new CommandResult(1, "", "");
 
     private final SortedMap<String, String> files;
     private final HostFacts facts;
-    private final Supplier<String> swarm;
+    private final Supplier<String> swarmState;
     private final TreeMap<String, String> images = new TreeMap<>();
-    private Optional<SortedMap<String, String>> kept = Optional.empty();
-    private String binary = "";
-    private String running = "";
-    private String opened = "";
+    private Optional<SortedMap<String, String>> backup = Optional.empty();
+    private String installedVersion = "";
+    private String runningVersion = "";
+    private String activeSocketConfig = "";
     private String origin = "";
 
     /**
      * Creates a simulation in which no engine is installed yet.
      *
      * @param files the host's files, by path
-     * @param swarm supplies the engine's swarm state, such as {@code inactive} or {@code active}
+     * @param swarmState supplies the engine's swarm state, such as {@code inactive} or {@code active}
      */
-    public SimulatedEngine(SortedMap<String, String> files, HostFacts facts, Supplier<String> swarm) {
+    public SimulatedEngine(SortedMap<String, String> files, HostFacts facts, Supplier<String> swarmState) {
         this.files = files;
         this.facts = facts;
-        this.swarm = swarm;
+        this.swarmState = swarmState;
     }
 
     /** Returns whether the engine responds on its socket. */
-    public boolean runs() {
-        return !running.isEmpty();
+    public boolean isRunning() {
+        return !runningVersion.isEmpty();
     }
 
     /** Stops the daemon, as if it had crashed. */
     public void stop() {
-        running = "";
+        runningVersion = "";
     }
 
     /** Returns the running version, or an empty string if the engine is not running. */
     public String version() {
-        return running;
+        return runningVersion;
     }
 
     /** Returns the engine's swarm state. */
-    public String swarm() {
-        return swarm.get();
+    public String swarmState() {
+        return swarmState.get();
     }
 
     /** Simulates a reboot of the host, which also restarts the engine. */
-    public void rebooted() {
-        running = binary;
-        opened = files.getOrDefault(TlsFiles.SOCKET, "");
+    public void reboot() {
+        runningVersion = installedVersion;
+        activeSocketConfig = files.getOrDefault(TlsFiles.SOCKET, "");
     }
 
     /** Executes an engine command, or returns empty if the command is not recognized. */
-    public Optional<CommandResult> answer(Command command) {
-        return files(command)
-                .or(() -> SimulatedChecks.answer(command, () -> daemon().filter(_ -> runs())))
-                .or(() -> service(SimulatedRootless.asRoot(command)))
-                .or(() -> new SimulatedRootless(files, () -> running = "").answer(command))
-                .or(() -> packages(command))
-                .or(() -> new SimulatedGroup(files).answer(command))
-                .or(() -> images(command));
+    public Optional<CommandResult> respond(Command command) {
+        return handleFileCommand(command)
+                .or(() -> SimulatedChecks.respond(command, () -> daemonConfig().filter(_ -> isRunning())))
+                .or(() -> handleServiceCommand(SimulatedRootless.asRoot(command)))
+                .or(() -> new SimulatedRootless(files, () -> runningVersion = "").respond(command))
+                .or(() -> handlePackageCommand(command))
+                .or(() -> new SimulatedGroup(files).respond(command))
+                .or(() -> handleImageCommand(command));
     }
 
-    private Optional<CommandResult> files(Command command) {
+    private Optional<CommandResult> handleFileCommand(Command command) {
         String line = command.line();
-        if (line.equals(EngineFiles.KEEP.line())) {
-            kept = kept.or(() -> Optional.of(engineFiles()));
+        if (line.equals(EngineFiles.BACK_UP.line())) {
+            backup = backup.or(() -> Optional.of(engineFiles()));
         } else if (line.equals(EngineFiles.RESTORE.line())) {
-            kept.ifPresent(before -> EngineFiles.PATHS.forEach(path -> put(path, before.get(path))));
-            kept = Optional.empty();
-        } else if (line.equals(EngineFiles.FORGET.line())) {
-            kept = Optional.empty();
+            backup.ifPresent(saved -> EngineFiles.PATHS.forEach(path -> putOrRemove(path, saved.get(path))));
+            backup = Optional.empty();
+        } else if (line.equals(EngineFiles.DELETE_BACKUP.line())) {
+            backup = Optional.empty();
         } else if (REMOVALS.containsKey(line)) {
             files.remove(REMOVALS.get(line));
         } else {
             return Optional.empty();
         }
-        return Optional.of(DONE);
+        return Optional.of(SUCCESS);
     }
 
     private SortedMap<String, String> engineFiles() {
-        TreeMap<String, String> own = new TreeMap<>(files);
-        own.keySet().retainAll(EngineFiles.PATHS);
-        return own;
+        TreeMap<String, String> snapshot = new TreeMap<>(files);
+        snapshot.keySet().retainAll(EngineFiles.PATHS);
+        return snapshot;
     }
 
-    private void put(String path, @Nullable String content) {
+    private void putOrRemove(String path, @Nullable String content) {
         if (content == null) {
             files.remove(path);
         } else {
@@ -128,55 +128,55 @@ public final class SimulatedEngine {
         }
     }
 
-    private Optional<CommandResult> service(Command command) {
+    private Optional<CommandResult> handleServiceCommand(Command command) {
         String line = command.line();
         if (line.equals(EngineStatusReader.COMMAND.line())) {
-            return Optional.of(new CommandResult(0, told(), ""));
+            return Optional.of(new CommandResult(0, statusOutput(), ""));
         } else if (line.equals(EngineService.VALIDATE.line())) {
-            return Optional.of(daemon().map(SimulatedChecks::validated).orElse(FAILED));
+            return Optional.of(daemonConfig().map(SimulatedChecks::validate).orElse(FAILURE));
         } else if (line.equals(EngineService.RESTART.line())) {
-            running = daemon().isPresent() ? binary : "";
-            return Optional.of(runs() ? DONE : FAILED);
+            runningVersion = daemonConfig().isPresent() ? installedVersion : "";
+            return Optional.of(isRunning() ? SUCCESS : FAILURE);
         } else if (line.equals(EngineService.RELOAD.line())) {
-            return Optional.of(runs() ? DONE : FAILED);
+            return Optional.of(isRunning() ? SUCCESS : FAILURE);
         } else if (line.equals(EngineService.REOPEN.line())) {
-            opened = files.getOrDefault(TlsFiles.SOCKET, "");
-            running = daemon().isPresent() ? binary : "";
-            return Optional.of(runs() ? DONE : FAILED);
-        } else if (SocketDropIn.seen(opened)
+            activeSocketConfig = files.getOrDefault(TlsFiles.SOCKET, "");
+            runningVersion = daemonConfig().isPresent() ? installedVersion : "";
+            return Optional.of(isRunning() ? SUCCESS : FAILURE);
+        } else if (SocketDropIn.parse(activeSocketConfig)
                 .filter(address ->
-                        line.equals(HostNetwork.reading(address.port()).line()))
+                        line.equals(HostNetwork.readCommand(address.port()).line()))
                 .isPresent()) {
-            return Optional.of(new CommandResult(0, runs() ? "listens\nhanded\n" : "handed\n", ""));
-        } else if (line.contains(HostNetwork.MARK)) {
+            return Optional.of(new CommandResult(0, isRunning() ? "listens\nhanded\n" : "handed\n", ""));
+        } else if (line.contains(HostNetwork.COMMAND_MARKER)) {
             return Optional.of(new CommandResult(0, "handed\n", ""));
-        } else if (line.equals(SystemPatches.OUTDATED.line())) {
-            return Optional.of(FAILED);
+        } else if (line.equals(SystemPatches.REBOOT_REQUIRED.line())) {
+            return Optional.of(FAILURE);
         } else if (line.equals(SystemPatches.REBOOT.line())) {
-            rebooted();
-            return Optional.of(DONE);
+            reboot();
+            return Optional.of(SUCCESS);
         } else if (line.equals(EngineService.STOP.line())) {
-            running = "";
-            return Optional.of(DONE);
+            runningVersion = "";
+            return Optional.of(SUCCESS);
         }
-        return line.equals(EngineService.JOURNAL.line()) ? Optional.of(DONE) : Optional.empty();
+        return line.equals(EngineService.JOURNAL.line()) ? Optional.of(SUCCESS) : Optional.empty();
     }
 
-    private Optional<ObjectNode> daemon() {
-        String text = files.getOrDefault(EngineFiles.DAEMON, "");
-        return text.isBlank() ? Optional.of(JsonValues.empty()) : JsonValues.object(text);
+    private Optional<ObjectNode> daemonConfig() {
+        String text = files.getOrDefault(EngineFiles.DAEMON_JSON, "");
+        return text.isBlank() ? Optional.of(JsonValues.empty()) : JsonValues.parseObject(text);
     }
 
-    private String told() {
-        if (binary.isEmpty()) {
+    private String statusOutput() {
+        if (installedVersion.isEmpty()) {
             return "";
         }
-        StringBuilder told = new StringBuilder("installed Docker version " + binary + ", build simulated\n");
-        kept.ifPresent(before -> told.append("pending\n"));
-        if (runs()) {
-            ObjectNode daemon = daemon().orElseGet(JsonValues::empty);
+        StringBuilder output = new StringBuilder("installed Docker version " + installedVersion + ", build simulated\n");
+        backup.ifPresent(saved -> output.append("pending\n"));
+        if (isRunning()) {
+            ObjectNode daemon = daemonConfig().orElseGet(JsonValues::empty);
             ObjectNode version = JsonValues.empty()
-                    .put("Version", running)
+                    .put("Version", runningVersion)
                     .put("ApiVersion", "1.41")
                     .put("Arch", "amd64");
             ArrayNode components = version.putArray("Components");
@@ -186,79 +186,79 @@ public final class SimulatedEngine {
                     .put("driver", daemon.path("storage-driver").asString("overlay2"))
                     .put("root", daemon.path("data-root").asString("/var/lib/docker"))
                     .put("containers", 0)
-                    .put("swarm", swarm.get());
+                    .put("swarm", swarmState.get());
             info.putArray("status");
-            told.append("version ")
+            output.append("version ")
                     .append(version)
                     .append("\ninfo ")
                     .append(info)
                     .append('\n');
         }
-        return told.toString();
+        return output.toString();
     }
 
     /** Executes a package command. As with Debian's packages, an upgrade does not restart a running engine. */
-    private Optional<CommandResult> packages(Command command) {
-        return SimulatedPackages.on(facts).answer(command, origin).map(answer -> {
-            answer.installs().ifPresent(installed -> {
-                opened = binary.isEmpty() ? files.getOrDefault(TlsFiles.SOCKET, "") : opened;
-                binary = installed.version();
+    private Optional<CommandResult> handlePackageCommand(Command command) {
+        return SimulatedPackages.forHost(facts).respond(command, origin).map(response -> {
+            response.installedEngine().ifPresent(installed -> {
+                activeSocketConfig = installedVersion.isEmpty() ? files.getOrDefault(TlsFiles.SOCKET, "") : activeSocketConfig;
+                installedVersion = installed.version();
                 origin = installed.origin();
-                running = runs() ? running : daemon().isPresent() ? binary : "";
+                runningVersion = isRunning() ? runningVersion : daemonConfig().isPresent() ? installedVersion : "";
             });
-            return answer.output();
+            return response.output();
         });
     }
 
-    private Optional<CommandResult> images(Command command) {
+    private Optional<CommandResult> handleImageCommand(Command command) {
         if (command.line().equals(PresentImages.COMMAND.line())) {
-            String printed = images.entrySet().stream()
+            String output = images.entrySet().stream()
                     .map(image -> image.getValue() + " " + image.getKey() + "\n")
                     .collect(Collectors.joining());
-            return Optional.of(runs() ? new CommandResult(0, printed, "") : FAILED);
+            return Optional.of(isRunning() ? new CommandResult(0, output, "") : FAILURE);
         }
-        Matcher loading = LOADING.matcher(command.line());
-        return loading.find() ? Optional.of(loaded(loading.group(1))) : Optional.empty();
+        Matcher loadCommand = LOAD_COMMAND.matcher(command.line());
+        return loadCommand.find() ? Optional.of(loadArchive(loadCommand.group(1))) : Optional.empty();
     }
 
     /** Loads a simulated archive, which is stored as one line for each image: its ID and its tag. */
-    private CommandResult loaded(String path) {
+    private CommandResult loadArchive(String path) {
         String archive = files.remove(path);
-        if (archive == null || !runs()) {
+        if (archive == null || !isRunning()) {
             return new CommandResult(1, "open " + path + ": no such file or directory\n", "");
         }
-        archive.lines().map(line -> line.split(" ", 2)).forEach(words -> images.put(words[1], words[0]));
-        return DONE;
+        archive.lines().map(line -> line.split(" ", 2)).forEach(fields -> images.put(fields[1], fields[0]));
+        return SUCCESS;
     }
 
     /** Serializes the engine's state to a JSON object. */
-    public ObjectNode document() {
+    public ObjectNode toJson() {
         ObjectNode document = JsonValues.empty()
-                .put("binary", binary)
-                .put("running", running)
-                .put("opened", opened)
+                .put("binary", installedVersion)
+                .put("running", runningVersion)
+                .put("opened", activeSocketConfig)
                 .put("origin", origin);
         images.forEach(document.putObject("images")::put);
-        kept.ifPresent(before -> before.forEach(document.putObject("kept")::put));
+        backup.ifPresent(saved -> saved.forEach(document.putObject("kept")::put));
         return document;
     }
 
-    /** Restores the state that {@link #document} serialized. */
-    public void read(ObjectNode document) {
-        binary = document.path("binary").asString("");
-        running = document.path("running").asString("");
-        opened = document.path("opened").asString("");
-        origin = document.path("origin").asString(binary.isEmpty() ? "" : EngineSource.DISTRIBUTION.word());
-        images.putAll(texts(document, "images"));
-        kept = document.has("kept") ? Optional.of(texts(document, "kept")) : Optional.empty();
+    /** Restores the state that {@link #toJson} serialized. */
+    public void restore(ObjectNode document) {
+        installedVersion = document.path("binary").asString("");
+        runningVersion = document.path("running").asString("");
+        activeSocketConfig = document.path("opened").asString("");
+        origin = document.path("origin").asString(installedVersion.isEmpty() ? "" : EngineSource.DISTRIBUTION.keyword());
+        images.putAll(readStringMap(document, "images"));
+        backup = document.has("kept") ? Optional.of(readStringMap(document, "kept")) : Optional.empty();
     }
 
     /** Reads the string map stored under a key of a JSON object. */
-    public static SortedMap<String, String> texts(ObjectNode document, String key) {
-        TreeMap<String, String> texts = new TreeMap<>();
+    public static SortedMap<String, String> readStringMap(ObjectNode document, String key) {
+        TreeMap<String, String> result = new TreeMap<>();
         document.path(key)
                 .properties()
-                .forEach(each -> texts.put(each.getKey(), each.getValue().asString("")));
-        return texts;
+                .forEach(property -> result.put(property.getKey(), property.getValue().asString("")));
+        return result;
     }
 }

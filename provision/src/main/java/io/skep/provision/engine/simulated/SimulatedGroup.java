@@ -16,26 +16,26 @@ import java.util.regex.Pattern;
  */
 record SimulatedGroup(SortedMap<String, String> files) {
 
-    private static final String FILE = "/etc/group";
-    private static final String BEGINNING = "docker:x:999:";
-    private static final Pattern CHANGE = Pattern.compile("gpasswd -([ad]) (\\S+) docker");
-    private static final String USER = "getent passwd ";
+    private static final String GROUP_FILE = "/etc/group";
+    private static final String GROUP_PREFIX = "docker:x:999:";
+    private static final Pattern MEMBERSHIP_COMMAND = Pattern.compile("gpasswd -([ad]) (\\S+) docker");
+    private static final String USER_LOOKUP_PREFIX = "getent passwd ";
 
     /** Executes a {@link DockerGroup} command, or returns empty for any other command. */
-    Optional<CommandResult> answer(Command command) {
+    Optional<CommandResult> respond(Command command) {
         String line = command.line();
-        String group = files.getOrDefault(FILE, BEGINNING);
-        if (line.equals(DockerGroup.READING.line())) {
-            return printed(group + "\n");
-        } else if (line.startsWith(USER)) {
-            return printed(line.substring(USER.length()) + ":x:1000:1000::/home:/bin/sh\n");
+        String group = files.getOrDefault(GROUP_FILE, GROUP_PREFIX);
+        if (line.equals(DockerGroup.READ_MEMBERS.line())) {
+            return success(group + "\n");
+        } else if (line.startsWith(USER_LOOKUP_PREFIX)) {
+            return success(line.substring(USER_LOOKUP_PREFIX.length()) + ":x:1000:1000::/home:/bin/sh\n");
         }
-        Matcher change = CHANGE.matcher(line);
+        Matcher change = MEMBERSHIP_COMMAND.matcher(line);
         if (!change.matches()) {
             return Optional.empty();
         }
         TreeSet<String> members = new TreeSet<>();
-        for (String member : group.substring(BEGINNING.length()).split(",", -1)) {
+        for (String member : group.substring(GROUP_PREFIX.length()).split(",", -1)) {
             if (!member.isEmpty() && !member.equals(change.group(2))) {
                 members.add(member);
             }
@@ -43,11 +43,11 @@ record SimulatedGroup(SortedMap<String, String> files) {
         if (change.group(1).equals("a")) {
             members.add(change.group(2));
         }
-        files.put(FILE, BEGINNING + String.join(",", members));
-        return printed("");
+        files.put(GROUP_FILE, GROUP_PREFIX + String.join(",", members));
+        return success("");
     }
 
-    private static Optional<CommandResult> printed(String text) {
+    private static Optional<CommandResult> success(String text) {
         return Optional.of(new CommandResult(0, text, ""));
     }
 }

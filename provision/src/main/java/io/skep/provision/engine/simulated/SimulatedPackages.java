@@ -22,101 +22,101 @@ import java.util.stream.Collectors;
  *
  * @param commands the handler for each command line
  */
-record SimulatedPackages(Map<String, Act> commands) {
+record SimulatedPackages(Map<String, CommandHandler> commands) {
 
     /** The available versions, newest first. */
-    static final List<String> OFFERED =
+    static final List<String> AVAILABLE_VERSIONS =
             List.of("29.0.2+dfsg1-1", "28.5.2+dfsg1-1", "27.5.1+dfsg1-1", "26.1.5+dfsg1-9", "20.10.24+dfsg1-1+b3");
 
-    private static final Map<HostFacts, SimulatedPackages> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<HostFacts, SimulatedPackages> CACHE = new ConcurrentHashMap<>();
 
     /** An installed engine and the source that it came from. */
     record Installed(String version, String origin) {}
 
     /** The result of a command, and the engine that it installs, if any. */
-    record Answer(CommandResult output, Optional<Installed> installs) {}
+    record Response(CommandResult output, Optional<Installed> installedEngine) {}
 
     /** Handles a command, given the name of the source that the installed engine came from. */
-    private interface Act {
-        Answer on(String origin);
+    private interface CommandHandler {
+        Response handle(String origin);
     }
 
-    static SimulatedPackages on(HostFacts facts) {
-        return KNOWN.computeIfAbsent(facts, SimulatedPackages::made);
+    static SimulatedPackages forHost(HostFacts facts) {
+        return CACHE.computeIfAbsent(facts, SimulatedPackages::create);
     }
 
     /** Returns the response to an installer command, or empty for any other command. */
-    Optional<Answer> answer(Command command, String origin) {
+    Optional<Response> respond(Command command, String origin) {
         String line = command.line();
-        if (line.contains("apt update") && line.contains(AptRepository.LIST)) {
-            return Optional.of(printed(""));
+        if (line.contains("apt update") && line.contains(AptRepository.SOURCES_FILE)) {
+            return Optional.of(success(""));
         }
         return Optional.ofNullable(commands.get(line))
-                .map(act -> act.on(origin))
-                .or(() -> SimulatedArchives.answer(line, origin));
+                .map(handler -> handler.handle(origin))
+                .or(() -> SimulatedArchives.respond(line, origin));
     }
 
-    private static SimulatedPackages made(HostFacts facts) {
-        Map<String, Act> commands = new HashMap<>();
+    private static SimulatedPackages create(HostFacts facts) {
+        Map<String, CommandHandler> commands = new HashMap<>();
         for (EngineSource source : EngineSource.values()) {
-            Entries spec = Entries.NONE.with(EngineSource.ATTRIBUTE, Values.text(source.word()));
-            EngineSources.find(facts, spec).ifPresent(installer -> add(commands, installer, source, facts));
+            Entries spec = Entries.NONE.with(EngineSource.ATTRIBUTE, Values.text(source.keyword()));
+            EngineSources.find(facts, spec).ifPresent(installer -> registerCommands(commands, installer, source, facts));
         }
         return new SimulatedPackages(commands);
     }
 
-    private static void add(
-            Map<String, Act> commands, EngineInstaller installer, EngineSource source, HostFacts facts) {
-        String offer = source == EngineSource.DOCKER ? offer("docker-ce", "5:") : offer("docker.io", "");
-        commands.put(installer.offer().line(), _ -> printed(offer));
-        commands.put(installer.came().line(), origin -> told(origin.equals(source.word())));
-        for (Command quiet : List.of(
-                installer.release(),
-                installer.lost(),
+    private static void registerCommands(
+            Map<String, CommandHandler> commands, EngineInstaller installer, EngineSource source, HostFacts facts) {
+        String listing = source == EngineSource.DOCKER ? versionListing("docker-ce", "5:") : versionListing("docker.io", "");
+        commands.put(installer.listVersions().line(), _ -> success(listing));
+        commands.put(installer.checkOrigin().line(), origin -> exitStatus(origin.equals(source.keyword())));
+        for (Command noOp : List.of(
+                installer.releaseHold(),
+                installer.checkDns(),
                 installer.prepare(facts, false),
                 installer.prepare(facts, true))) {
-            commands.put(quiet.line(), _ -> printed(""));
+            commands.put(noOp.line(), _ -> success(""));
         }
-        installer.rootless().ifPresent(extras -> commands.put(extras.line(), _ -> printed("")));
-        installer.patch(facts).ifPresent(patch -> commands.put(patch.line(), _ -> printed("")));
+        installer.installRootlessExtras().ifPresent(extras -> commands.put(extras.line(), _ -> success("")));
+        installer.upgradeSystem(facts).ifPresent(patch -> commands.put(patch.line(), _ -> success("")));
         installer
                 .uninstall()
                 .ifPresent(removal -> commands.put(
-                        removal.line(), _ -> new Answer(new CommandResult(0, "", ""), Optional.of(new Installed("", "")))));
-        List<String> versions = installer.versions(offer);
+                        removal.line(), _ -> new Response(new CommandResult(0, "", ""), Optional.of(new Installed("", "")))));
+        List<String> versions = installer.parseVersions(listing);
         versions.forEach(version ->
-                commands.put(installer.install(Optional.of(version), offer).line(), _ -> installed(version, source)));
-        commands.put(installer.install(Optional.empty(), offer).line(), _ -> installed(versions.getFirst(), source));
+                commands.put(installer.install(Optional.of(version), listing).line(), _ -> installed(version, source)));
+        commands.put(installer.install(Optional.empty(), listing).line(), _ -> installed(versions.getFirst(), source));
     }
 
-    private static Answer installed(String version, EngineSource source) {
-        return installed(upstream(version), source.word());
+    private static Response installed(String version, EngineSource source) {
+        return installed(upstreamVersion(version), source.keyword());
     }
 
     /** Returns the response to a successful installation. */
-    static Answer installed(String version, String origin) {
-        return new Answer(
+    static Response installed(String version, String origin) {
+        return new Response(
                 new CommandResult(0, "Setting up the engine (" + version + ") ...\n", ""),
                 Optional.of(new Installed(version, origin)));
     }
 
-    /** Extracts the engine version from a package version in {@link #OFFERED}. */
-    static String upstream(String version) {
+    /** Extracts the engine version from a package version in {@link #AVAILABLE_VERSIONS}. */
+    static String upstreamVersion(String version) {
         return version.replaceFirst("^\\d+:", "").replaceFirst("-[^-]*$", "");
     }
 
     /** Returns a successful response with the given output. */
-    static Answer printed(String text) {
-        return new Answer(new CommandResult(0, text, ""), Optional.empty());
+    static Response success(String text) {
+        return new Response(new CommandResult(0, text, ""), Optional.empty());
     }
 
     /** Returns a response without output that succeeds if the condition is true. */
-    static Answer told(boolean truth) {
-        return new Answer(new CommandResult(truth ? 0 : 1, "", ""), Optional.empty());
+    static Response exitStatus(boolean condition) {
+        return new Response(new CommandResult(condition ? 0 : 1, "", ""), Optional.empty());
     }
 
-    private static String offer(String name, String epoch) {
-        return OFFERED.stream()
+    private static String versionListing(String name, String epoch) {
+        return AVAILABLE_VERSIONS.stream()
                 .map(version -> " " + name + " | " + epoch + version + " | http://simulated main/amd64 Packages\n")
                 .collect(Collectors.joining());
     }

@@ -19,7 +19,7 @@ import java.util.SortedMap;
  */
 record SimulatedRootless(SortedMap<String, String> files, Runnable stop) {
 
-    private static final Optional<CommandResult> DONE = Optional.of(new CommandResult(0, "", ""));
+    private static final Optional<CommandResult> SUCCESS = Optional.of(new CommandResult(0, "", ""));
 
     /** Maps a rootless service command to its equivalent for a root engine. Returns any other command unchanged. */
     static Command asRoot(Command command) {
@@ -33,29 +33,29 @@ record SimulatedRootless(SortedMap<String, String> files, Runnable stop) {
     }
 
     /** Executes one of the remaining {@link RootlessService} commands, or returns empty for any other command. */
-    Optional<CommandResult> answer(Command command) {
+    Optional<CommandResult> respond(Command command) {
         String line = command.line();
         // Reject unrelated commands early, because building the commands to compare with is slow.
-        if (!line.contains("runuser") && !line.contains(Rootless.MARK) && !line.startsWith("stat ")) {
+        if (!line.contains("runuser") && !line.contains(Rootless.MARKER_FILE) && !line.startsWith("stat ")) {
             return Optional.empty();
         }
-        if (command.equals(RootlessService.LEAVE)) {
-            if (files.remove(Rootless.MARK) != null) {
+        if (command.equals(RootlessService.DISABLE)) {
+            if (files.remove(Rootless.MARKER_FILE) != null) {
                 stop.run();
             }
-            return DONE;
+            return SUCCESS;
         }
-        String last = line.substring(line.lastIndexOf(' ') + 1);
-        if (command.equals(RootlessService.enter(last))) {
-            files.put(Rootless.MARK, last + "\n");
+        String lastArgument = line.substring(line.lastIndexOf(' ') + 1);
+        if (command.equals(RootlessService.enableCommand(lastArgument))) {
+            files.put(Rootless.MARKER_FILE, lastArgument + "\n");
             stop.run();
-            return DONE;
+            return SUCCESS;
         }
-        List<Command> quiet = List.of(
-                RootlessService.MISSING,
-                RootlessService.hindrances(last),
-                RootlessService.making(last),
-                ChangeEngineUser.owning(last));
-        return quiet.contains(command) ? DONE : Optional.empty();
+        List<Command> noOps = List.of(
+                RootlessService.FIND_MISSING_PROGRAMS,
+                RootlessService.prerequisitesCommand(lastArgument),
+                RootlessService.createDataRootCommand(lastArgument),
+                ChangeEngineUser.ownerCommand(lastArgument));
+        return noOps.contains(command) ? SUCCESS : Optional.empty();
     }
 }

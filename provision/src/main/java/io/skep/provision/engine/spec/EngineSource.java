@@ -56,19 +56,19 @@ public enum EngineSource {
             "The output of skep bundle, relative to the topology's directory. All its images are loaded."));
 
     /** Returns the name of this source in a topology. */
-    public String word() {
+    public String keyword() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    public static List<String> words() {
-        return Arrays.stream(values()).map(EngineSource::word).toList();
+    public static List<String> keywords() {
+        return Arrays.stream(values()).map(EngineSource::keyword).toList();
     }
 
     /** Returns the source that a spec sets. If it sets none, an existing engine is accepted wherever it came from. */
     public static Optional<EngineSource> of(Entries spec) {
         return Values.textOf(spec, ATTRIBUTE)
-                .flatMap(word -> Arrays.stream(values())
-                        .filter(each -> each.word().equals(word))
+                .flatMap(keyword -> Arrays.stream(values())
+                        .filter(source -> source.keyword().equals(keyword))
                         .findFirst());
     }
 }

@@ -46,10 +46,10 @@ public final class EngineSpec {
     public static final Value TRUE = Values.bool(true);
 
     /** The attributes that identify the engine's binaries. A change to any of them installs different ones. */
-    public static final Set<String> PROGRAMS =
-            Set.of(VERSION, EngineSource.ATTRIBUTE, EngineSource.ARCHIVE.word(), EngineSource.BUNDLE.word());
+    public static final Set<String> INSTALL_ATTRIBUTES =
+            Set.of(VERSION, EngineSource.ATTRIBUTE, EngineSource.ARCHIVE.keyword(), EngineSource.BUNDLE.keyword());
 
-    private static final Set<String> NO_SETTINGS = Set.of(
+    private static final Set<String> NON_SETTING_ATTRIBUTES = Set.of(
             VERSION,
             PRELOAD,
             USERS,
@@ -62,9 +62,9 @@ public final class EngineSpec {
             REBOOT,
             EngineSource.ATTRIBUTE,
             EngineSource.REPOSITORY,
-            EngineSource.ARCHIVE.word(),
-            EngineSource.BUNDLE.word(),
-            EngineSource.SCRIPT.word());
+            EngineSource.ARCHIVE.keyword(),
+            EngineSource.BUNDLE.keyword(),
+            EngineSource.SCRIPT.keyword());
 
     private EngineSpec() {}
 
@@ -75,46 +75,46 @@ public final class EngineSpec {
 
 
     /** Returns the TLS listen address of a fully resolved spec, if it has one. */
-    public static Optional<ListenAddress> listen(Entries spec) {
-        return Values.textOf(Values.entriesOf(spec, TLS), LISTEN).flatMap(ListenAddress::of);
+    public static Optional<ListenAddress> listenAddress(Entries spec) {
+        return Values.textOf(Values.entriesOf(spec, TLS), LISTEN).flatMap(ListenAddress::parse);
     }
 
 
     /** Returns the settings of {@code before} that {@code after} no longer has, which must be removed from the host. */
-    public static Entries dropped(Entries before, Entries after) {
+    public static Entries removedSettings(Entries before, Entries after) {
         TreeMap<String, Value> dropped = new TreeMap<>();
         before.entries().forEach((name, value) -> {
-            if (NO_SETTINGS.contains(name)) {
+            if (NON_SETTING_ATTRIBUTES.contains(name)) {
                 return;
             }
-            Value rest = value instanceof Entries inner
+            Value remaining = value instanceof Entries inner
                     ? without(inner, Values.entriesOf(after, name))
                     : after.get(name) instanceof Nothing ? value : Value.NOTHING;
-            if (!(rest instanceof Nothing) && !rest.equals(Entries.NONE)) {
-                dropped.put(name, rest);
+            if (!(remaining instanceof Nothing) && !remaining.equals(Entries.NONE)) {
+                dropped.put(name, remaining);
             }
         });
         return new Entries(dropped);
     }
 
     /** Returns the union of two specs, with maps merged by key. Values in {@code overrides} take precedence. */
-    public static Entries united(Entries under, Entries over) {
-        TreeMap<String, Value> united = new TreeMap<>(under.entries());
-        over.entries().forEach((name, value) -> united.put(name, merged(under.get(name), value)));
-        return new Entries(united);
+    public static Entries union(Entries defaults, Entries overrides) {
+        TreeMap<String, Value> result = new TreeMap<>(defaults.entries());
+        overrides.entries().forEach((name, value) -> result.put(name, merge(defaults.get(name), value)));
+        return new Entries(result);
     }
 
     private static Entries without(Entries all, Entries kept) {
-        TreeMap<String, Value> rest = new TreeMap<>(all.entries());
-        rest.keySet().removeAll(kept.entries().keySet());
-        return new Entries(rest);
+        TreeMap<String, Value> remaining = new TreeMap<>(all.entries());
+        remaining.keySet().removeAll(kept.entries().keySet());
+        return new Entries(remaining);
     }
 
-    public static Value merged(Value profile, Value own) {
-        if (own instanceof Nothing) {
+    public static Value merge(Value profile, Value override) {
+        if (override instanceof Nothing) {
             return profile;
         }
-        return own instanceof Entries over && profile instanceof Entries under ? under.overlaidWith(over) : own;
+        return override instanceof Entries overrides && profile instanceof Entries defaults ? defaults.overlaidWith(overrides) : override;
     }
 
 }

@@ -16,8 +16,8 @@ public final class EngineVersion {
     private EngineVersion() {}
 
     /** Returns whether the text is a syntactically valid constraint. */
-    public static boolean understood(String wanted) {
-        return RANGE.matcher(wanted).matches() || wanted.matches("[0-9A-Za-z][0-9A-Za-z.+:~_-]*");
+    public static boolean isValidConstraint(String constraint) {
+        return RANGE.matcher(constraint).matches() || constraint.matches("[0-9A-Za-z][0-9A-Za-z.+:~_-]*");
     }
 
     /**
@@ -25,55 +25,55 @@ public final class EngineVersion {
      * {@code 20.1} does not. A package version such as {@code 5:28.5.2-1~debian.12~bookworm} matches the engine in that
      * package.
      */
-    public static boolean fits(String wanted, String version) {
-        return packaged(wanted, version) || begins(upstream(wanted), version);
+    public static boolean matches(String constraint, String version) {
+        return matchesPackage(constraint, version) || hasVersionPrefix(withoutEpoch(constraint), version);
     }
 
     /** Returns whether a package version, with or without an epoch, satisfies a constraint. */
-    public static boolean packaged(String wanted, String version) {
-        String upstream = upstream(version);
-        Matcher range = RANGE.matcher(wanted);
+    public static boolean matchesPackage(String constraint, String version) {
+        String upstream = withoutEpoch(version);
+        Matcher range = RANGE.matcher(constraint);
         return range.matches()
-                ? within(numbers(range.group(1)), numbers(upstream))
-                : version.equals(wanted) || upstream.equals(wanted) || begins(upstream, wanted);
+                ? isInRange(parseNumbers(range.group(1)), parseNumbers(upstream))
+                : version.equals(constraint) || upstream.equals(constraint) || hasVersionPrefix(upstream, constraint);
     }
 
     /**
      * Returns whether a version, or every version that a constraint allows, is older than a major version. Returns
      * false if the text does not start with a number.
      */
-    public static boolean before(int major, String version) {
-        int[] numbers = numbers(beginning(version));
+    public static boolean isBefore(int major, String version) {
+        int[] numbers = parseNumbers(commonPrefix(version));
         return numbers.length > 0 && numbers[0] < major;
     }
 
     /**
      * Returns the prefix shared by all versions that a constraint allows, such as {@code 28.5} for {@code ~> 28.5.1}.
      */
-    static String beginning(String wanted) {
-        Matcher range = RANGE.matcher(wanted);
-        return range.matches() ? range.group(1).replaceFirst("\\.\\d+$", "") : upstream(wanted);
+    static String commonPrefix(String constraint) {
+        Matcher range = RANGE.matcher(constraint);
+        return range.matches() ? range.group(1).replaceFirst("\\.\\d+$", "") : withoutEpoch(constraint);
     }
 
-    private static String upstream(String version) {
+    private static String withoutEpoch(String version) {
         return version.substring(version.indexOf(':') + 1);
     }
 
-    private static boolean begins(String longer, String shorter) {
-        return !shorter.isEmpty()
-                && longer.startsWith(shorter)
-                && longer.length() > shorter.length()
-                && ".+-~".indexOf(longer.charAt(shorter.length())) >= 0;
+    private static boolean hasVersionPrefix(String version, String prefix) {
+        return !prefix.isEmpty()
+                && version.startsWith(prefix)
+                && version.length() > prefix.length()
+                && ".+-~".indexOf(version.charAt(prefix.length())) >= 0;
     }
 
-    private static boolean within(int[] least, int[] version) {
-        int fixed = least.length - 1;
-        return Arrays.compare(version, least) >= 0
+    private static boolean isInRange(int[] minimum, int[] version) {
+        int fixed = minimum.length - 1;
+        return Arrays.compare(version, minimum) >= 0
                 && version.length >= fixed
-                && Arrays.equals(version, 0, fixed, least, 0, fixed);
+                && Arrays.equals(version, 0, fixed, minimum, 0, fixed);
     }
 
-    private static int[] numbers(String version) {
+    private static int[] parseNumbers(String version) {
         Matcher numbers = NUMBERS.matcher(version);
         return numbers.lookingAt()
                 ? Arrays.stream(numbers.group().split("\\.", -1))

@@ -19,40 +19,40 @@ import java.util.Optional;
  * @param version the prefix of the affected versions, such as {@code 28.2}
  * @param date when the problem was reported, such as {@code 2025-06-11}
  * @param source the URL of the report
- * @param trouble what breaks, and which version to use instead
+ * @param description what breaks, and which version to use instead
  */
-public record KnownBadVersions(String version, String date, String source, String trouble) {
+public record KnownBadVersions(String version, String date, String source, String description) {
 
     /** Loads the list lazily, because it is needed only if a topology sets a version. */
-    private static final class Known {
+    private static final class Holder {
         private static final List<KnownBadVersions> ALL = read();
     }
 
     /** Returns all entries. */
     static List<KnownBadVersions> all() {
-        return Known.ALL;
+        return Holder.ALL;
     }
 
     /** Returns a warning if the version in an engine block is known to be bad. */
-    public static Optional<Diagnostic> warning(Address block, Entries body, SourceRange place) {
+    public static Optional<Diagnostic> warning(Address block, Entries body, SourceRange range) {
         return Values.textOf(body, EngineSpec.VERSION)
-                .flatMap(KnownBadVersions::of)
+                .flatMap(KnownBadVersions::find)
                 .map(bad -> Diagnostic.warning(
                         "Engine version has a known issue",
-                        block + ": Docker Engine " + bad.version + " has had a known issue since " + bad.date + ": " + bad.trouble + " (" + bad.source + ").",
-                        place));
+                        block + ": Docker Engine " + bad.version + " has had a known issue since " + bad.date + ": " + bad.description + " (" + bad.source + ").",
+                        range));
     }
 
     /**
      * Returns the entry that covers a version constraint. A broader constraint such as {@code 28} has no entry, because
      * it also allows good versions.
      */
-    static Optional<KnownBadVersions> of(String asked) {
-        String upstream = EngineVersion.beginning(asked);
+    static Optional<KnownBadVersions> find(String constraint) {
+        String prefix = EngineVersion.commonPrefix(constraint);
         return all().stream()
-                .filter(bad -> upstream.equals(bad.version)
-                        || (upstream.startsWith(bad.version)
-                                && ".+-~".indexOf(upstream.charAt(bad.version.length())) >= 0))
+                .filter(bad -> prefix.equals(bad.version)
+                        || (prefix.startsWith(bad.version)
+                                && ".+-~".indexOf(prefix.charAt(bad.version.length())) >= 0))
                 .findFirst();
     }
 
@@ -65,10 +65,10 @@ public record KnownBadVersions(String version, String date, String source, Strin
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
                     .map(line -> line.split(" \\| ", 4))
-                    .map(words -> new KnownBadVersions(words[0], words[1], words[2], words[3]))
+                    .map(fields -> new KnownBadVersions(fields[0], fields[1], fields[2], fields[3]))
                     .toList();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot read known-bad.txt", unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read known-bad.txt", e);
         }
     }
 }

@@ -14,42 +14,42 @@ import java.util.regex.Pattern;
  */
 public record ListenAddress(String address, int port) {
 
-    static final int USUAL_PORT = 2376;
+    static final int DEFAULT_PORT = 2376;
 
-    private static final Pattern FORM =
+    private static final Pattern PATTERN =
             Pattern.compile("(?:\\[(?<six>[^\\]]+)]|(?<plain>[^\\[\\]]+?))(?::(?<port>\\d{1,5}))?");
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     /**
      * Parses {@code 10.0.0.5}, {@code 10.0.0.5:2376}, {@code ::1} or {@code [::1]:2376}. Returns empty for anything
      * else.
      */
-    public static Optional<ListenAddress> of(String text) {
+    public static Optional<ListenAddress> parse(String text) {
         if (SubjectAltNames.isAddress(text)) {
-            return Optional.of(new ListenAddress(plain(text), USUAL_PORT));
+            return Optional.of(new ListenAddress(normalize(text), DEFAULT_PORT));
         }
-        Matcher matcher = FORM.matcher(text);
+        Matcher matcher = PATTERN.matcher(text);
         if (!matcher.matches()) {
             return Optional.empty();
         }
         String address = matcher.group("six") == null ? matcher.group("plain") : matcher.group("six");
-        int port = matcher.group("port") == null ? USUAL_PORT : Integer.parseInt(matcher.group("port"));
-        return SubjectAltNames.isAddress(address) && port > 0 && port <= LAST_PORT
-                ? Optional.of(new ListenAddress(plain(address), port))
+        int port = matcher.group("port") == null ? DEFAULT_PORT : Integer.parseInt(matcher.group("port"));
+        return SubjectAltNames.isAddress(address) && port > 0 && port <= MAX_PORT
+                ? Optional.of(new ListenAddress(normalize(address), port))
                 : Optional.empty();
     }
 
     /** Returns whether this is the wildcard address, which stands for all addresses of the host. */
-    public boolean everywhere() {
+    public boolean isWildcard() {
         return InetAddress.ofLiteral(address).isAnyLocalAddress();
     }
 
     /** Returns the address and port in the notation of systemd and Docker. */
-    public String text() {
+    public String hostAndPort() {
         return (address.contains(":") ? "[" + address + "]" : address) + ":" + port;
     }
 
-    private static String plain(String address) {
+    private static String normalize(String address) {
         return InetAddress.ofLiteral(address).getHostAddress();
     }
 }

@@ -14,81 +14,81 @@ import java.util.stream.Stream;
 /**
  * The engine versions that an installer offers for a host.
  *
- * @param wanted the version constraint, or empty if any version is acceptable
- * @param prepared the result of {@link EngineInstaller#prepare}
- * @param printed the output of {@link EngineInstaller#offer}, run afterwards
+ * @param constraint the version constraint, or empty if any version is acceptable
+ * @param prepareResult the result of {@link EngineInstaller#prepare}
+ * @param listing the output of {@link EngineInstaller#listVersions}, run afterwards
  */
-public record AvailableEngine(EngineInstaller installer, Optional<String> wanted, CommandResult prepared, String printed) {
+public record AvailableEngine(EngineInstaller installer, Optional<String> constraint, CommandResult prepareResult, String listing) {
 
     /**
      * Prepares the host and lists the available versions.
      *
-     * @param anew whether to force an update of the package index, see {@link EngineInstaller#prepare}
+     * @param forceUpdate whether to force an update of the package index, see {@link EngineInstaller#prepare}
      */
-    public static AvailableEngine of(
-            EngineHost host, EngineInstaller installer, HostFacts facts, Optional<String> wanted, boolean anew)
+    public static AvailableEngine query(
+            EngineHost host, EngineInstaller installer, HostFacts facts, Optional<String> constraint, boolean forceUpdate)
             throws RemoteException, InterruptedException {
-        CommandResult prepared = InstallEngine.detached(host, anew ? "lists-anew" : "lists", installer.prepare(facts, anew));
+        CommandResult prepareResult = InstallEngine.runDetached(host, forceUpdate ? "lists-anew" : "lists", installer.prepare(facts, forceUpdate));
         return new AvailableEngine(
                 installer,
-                wanted,
-                prepared,
-                host.connection().look(installer.offer()).out());
+                constraint,
+                prepareResult,
+                host.connection().look(installer.listVersions()).stdout());
     }
 
     /** Returns whether the preparation succeeded and a suitable version is available. */
-    public boolean whole() {
-        return prepared.ok() && !versions().isEmpty() && (wanted.isEmpty() || exact().isPresent());
+    public boolean isInstallable() {
+        return prepareResult.isSuccess() && !versions().isEmpty() && (constraint.isEmpty() || matchingVersion().isPresent());
     }
 
     /** Returns the version that would be installed, or empty if none is available. */
-    Optional<String> next() {
-        return exact().or(() -> versions().stream().findFirst());
+    Optional<String> versionToInstall() {
+        return matchingVersion().or(() -> versions().stream().findFirst());
     }
 
-    Command installation() {
-        return installer.install(exact(), printed);
+    Command installCommand() {
+        return installer.install(matchingVersion(), listing);
     }
 
     /**
      * Downloads the packages if the installer supports that, and returns the error if the download fails. Other errors
      * are left to the installation, which releases package holds first.
      */
-    Optional<String> downloadFailure(EngineHost host, String id) throws RemoteException, InterruptedException {
-        Optional<Command> download = installer.download(exact(), printed);
+    Optional<String> tryDownload(EngineHost host, String id) throws RemoteException, InterruptedException {
+        Optional<Command> download = installer.download(matchingVersion(), listing);
         if (download.isEmpty()) {
             return Optional.empty();
         }
-        CommandResult output = InstallEngine.detached(host, id, download.get());
-        boolean failed = !output.ok()
+        CommandResult output = InstallEngine.runDetached(host, id, download.get());
+        boolean failed = !output.isSuccess()
                 && Stream.of("Failed to fetch", "enough free space", "No space left")
-                        .anyMatch(output.out()::contains);
-        return failed ? Optional.of(InstallEngine.complaints(output.out())) : Optional.empty();
+                        .anyMatch(output.stdout()::contains);
+        return failed ? Optional.of(InstallEngine.summarizeErrors(output.stdout())) : Optional.empty();
     }
 
     /** Fails if no suitable version can be installed. The error lists the available versions. */
     public void check(String host) {
-        if (!prepared.ok() && !installer.renewable()) {
+        if (!prepareResult.isSuccess() && !installer.isRetryable()) {
             throw new UserError(
-                    host + ": Docker Engine could not be installed: " + InstallEngine.complaints(prepared.out()));
+                    host + ": Docker Engine could not be installed: " + InstallEngine.summarizeErrors(prepareResult.stdout()));
         }
-        String trouble = prepared.ok()
+        String indexError = prepareResult.isSuccess()
                 ? ""
-                : ". Updating the package index failed: " + InstallEngine.complaints(prepared.out());
+                : ". Updating the package index failed: " + InstallEngine.summarizeErrors(prepareResult.stdout());
         if (versions().isEmpty()) {
-            throw new UserError(host + ": Docker Engine is not available from " + installer.source() + trouble);
+            throw new UserError(host + ": Docker Engine is not available from " + installer.source() + indexError);
         }
-        if (wanted.isPresent() && exact().isEmpty()) {
-            throw new UserError(host + ": Docker Engine " + wanted.get() + " is not available from " + installer.source() + ". Available versions: " + String.join(", ", versions()) + trouble);
+        if (constraint.isPresent() && matchingVersion().isEmpty()) {
+            throw new UserError(host + ": Docker Engine " + constraint.get() + " is not available from " + installer.source() + ". Available versions: " + String.join(", ", versions()) + indexError);
         }
     }
 
     private List<String> versions() {
-        return installer.versions(printed);
+        return installer.parseVersions(listing);
     }
 
-    private Optional<String> exact() {
-        return wanted.flatMap(asked ->
-                versions().stream().filter(each -> installer.fits(asked, each)).findFirst());
+    private Optional<String> matchingVersion() {
+        return constraint.flatMap(required ->
+                versions().stream().filter(version -> installer.matches(required, version)).findFirst());
     }
 }

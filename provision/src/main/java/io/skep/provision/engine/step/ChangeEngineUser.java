@@ -39,102 +39,102 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        String user = Rootless.user(spec).orElse(Rootless.asked(spec) ? "an unprivileged user" : ROOT);
+        String user = Rootless.user(spec).orElse(Rootless.isRequested(spec) ? "an unprivileged user" : ROOT);
         return "Set up Docker Engine on " + address.label() + " to run as " + user;
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineHost host = EngineHost.of(world, address);
-        Entries wanted = world.resolve(spec);
-        Optional<String> user = Rootless.user(wanted);
-        boolean other = !user.equals(Rootless.user(host.connection()));
-        EngineStatus status = host.status();
-        if (other) {
-            refuse(host, user, hindrances(host, status, wanted));
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineHost host = EngineHost.of(context, address);
+        Entries desired = context.resolve(spec);
+        Optional<String> user = Rootless.user(desired);
+        boolean userChanges = !user.equals(Rootless.user(host.connection()));
+        EngineStatus status = host.readStatus();
+        if (userChanges) {
+            failIfBlocked(host, user, findObstacles(host, status, desired));
         }
         if (user.isPresent()) {
-            installPrograms(host, status, wanted);
+            installRootlessTools(host, status, desired);
         }
-        if (other && user.isPresent() && status.installed()) {
-            refuse(host, user, told(host, RootlessService.MISSING));
+        if (userChanges && user.isPresent() && status.installed()) {
+            failIfBlocked(host, user, readLines(host, RootlessService.FIND_MISSING_PROGRAMS));
         }
-        if (other) {
-            Rootless.leave(host);
+        if (userChanges) {
+            Rootless.disable(host);
             if (user.isPresent()) {
-                EngineFiles.checked(host.connection().run(RootlessService.enter(user.get())));
+                EngineFiles.requireSuccess(host.connection().run(RootlessService.enableCommand(user.get())));
             }
         }
         return Entries.NONE;
     }
 
-    private static List<String> hindrances(EngineHost host, EngineStatus status, Entries wanted)
+    private static List<String> findObstacles(EngineHost host, EngineStatus status, Entries desired)
             throws RemoteException, InterruptedException {
-        List<String> against = new ArrayList<>();
-        Optional<String> user = Rootless.user(wanted);
-        if (user.isPresent() && !host.facts().systemd()) {
-            against.add("the host does not use systemd");
+        List<String> obstacles = new ArrayList<>();
+        Optional<String> user = Rootless.user(desired);
+        if (user.isPresent() && !host.facts().usesSystemd()) {
+            obstacles.add("the host does not use systemd");
         } else if (user.isPresent()) {
-            against.addAll(told(host, RootlessService.hindrances(user.get())));
+            obstacles.addAll(readLines(host, RootlessService.prerequisitesCommand(user.get())));
         }
-        status.answers().ifPresent(running -> {
-            if (!running.swarm().equals("inactive")) {
-                against.add("it would lose its swarm membership");
+        status.daemon().ifPresent(running -> {
+            if (!running.swarmState().equals("inactive")) {
+                obstacles.add("it would lose its swarm membership");
             } else if (running.containers() > 0) {
-                against.add("it has containers that would no longer be available");
+                obstacles.add("it has containers that would no longer be available");
             }
         });
-        Optional<String> root = Values.textOf(wanted, "data_root");
+        Optional<String> root = Values.textOf(desired, "data_root");
         String owner = root.isEmpty()
                 ? ""
-                : host.connection().look(owning(root.get())).out().strip();
+                : host.connection().look(ownerCommand(root.get())).stdout().strip();
         if (!owner.isEmpty() && !owner.equals(user.orElse(ROOT))) {
-            against.add("its data_root " + root.orElse("") + " belongs to " + owner);
+            obstacles.add("its data_root " + root.orElse("") + " belongs to " + owner);
         }
-        return against;
+        return obstacles;
     }
 
-    private static List<String> told(EngineHost host, Command reading) throws RemoteException, InterruptedException {
-        return EngineFiles.checked(host.connection().look(reading))
-                .out()
+    private static List<String> readLines(EngineHost host, Command command) throws RemoteException, InterruptedException {
+        return EngineFiles.requireSuccess(host.connection().look(command))
+                .stdout()
                 .lines()
                 .toList();
     }
 
-    private static void refuse(EngineHost host, Optional<String> user, List<String> against) {
-        if (!against.isEmpty()) {
-            throw new UserError(host.name() + ": Docker Engine cannot run as " + user.orElse(ROOT) + ": " + String.join("; ", against) + ". The engine was not changed. Fix the cause and run `skep apply` again");
+    private static void failIfBlocked(EngineHost host, Optional<String> user, List<String> obstacles) {
+        if (!obstacles.isEmpty()) {
+            throw new UserError(host.name() + ": Docker Engine cannot run as " + user.orElse(ROOT) + ": " + String.join("; ", obstacles) + ". The engine was not changed. Fix the cause and run `skep apply` again");
         }
     }
 
     /** Returns a command that prints the owner of a directory, or nothing if it does not exist. */
-    public static Command owning(String folder) {
-        return Command.reading("stat", "-L", "-c", "%U", "--", folder);
+    public static Command ownerCommand(String directory) {
+        return Command.readOnly("stat", "-L", "-c", "%U", "--", directory);
     }
 
     /**
      * Installs the rootless tools from the engine's configured or detected source. If that source has no package for
      * them, the host must provide them.
      */
-    private static void installPrograms(EngineHost host, EngineStatus status, Entries wanted)
+    private static void installRootlessTools(EngineHost host, EngineStatus status, Entries desired)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
-        Entries sourced = wanted;
-        if (status.installed() && EngineSource.of(wanted).isEmpty()) {
+        Entries specWithSource = desired;
+        if (status.installed() && EngineSource.of(desired).isEmpty()) {
             EngineSource origin =
-                    EngineSources.origin(host.connection(), facts, wanted).orElse(EngineSource.NONE);
-            sourced = wanted.with(EngineSource.ATTRIBUTE, Values.text(origin.word()));
+                    EngineSources.detectOrigin(host.connection(), facts, desired).orElse(EngineSource.NONE);
+            specWithSource = desired.with(EngineSource.ATTRIBUTE, Values.text(origin.keyword()));
         }
-        Optional<EngineInstaller> installer = EngineSources.find(facts, sourced);
-        Optional<Command> installation = installer.flatMap(EngineInstaller::rootless);
+        Optional<EngineInstaller> installer = EngineSources.find(facts, specWithSource);
+        Optional<Command> installation = installer.flatMap(EngineInstaller::installRootlessExtras);
         if (installer.isEmpty() || installation.isEmpty()) {
             return;
         }
-        CommandResult lists = InstallEngine.detached(host, "lists", installer.get().prepare(facts, true));
-        CommandResult done = InstallEngine.detached(host, "rootless", installation.get());
-        if (!done.ok()) {
+        CommandResult indexUpdate = InstallEngine.runDetached(host, "lists", installer.get().prepare(facts, true));
+        CommandResult result = InstallEngine.runDetached(host, "rootless", installation.get());
+        if (!result.isSuccess()) {
             throw new RemoteException(
-                    host.name() + ": the packages for rootless mode could not be installed: " + InstallEngine.complaints((lists.ok() ? "" : lists.out()) + done.out()),
+                    host.name() + ": the packages for rootless mode could not be installed: " + InstallEngine.summarizeErrors((indexUpdate.isSuccess() ? "" : indexUpdate.stdout()) + result.stdout()),
                     false);
         }
     }

@@ -22,8 +22,8 @@ import java.util.Optional;
  */
 public record CheckContainerStart(Address address) implements Step {
 
-    private static final Duration LIMIT = Duration.ofMinutes(15);
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     @Override
     public Address target() {
@@ -36,13 +36,13 @@ public record CheckContainerStart(Address address) implements Step {
     }
 
     @Override
-    public boolean interruptible() {
+    public boolean isInterruptible() {
         return true;
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        verify(EngineHost.of(world, address.as(EngineType.KIND)), "the host was rebooted");
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        verify(EngineHost.of(context, address.as(EngineType.KIND)), "the host was rebooted");
         return Entries.NONE;
     }
 
@@ -53,18 +53,18 @@ public record CheckContainerStart(Address address) implements Step {
      */
     static void verify(EngineHost host, String event) throws RemoteException, InterruptedException {
         awaitEngine(host, event);
-        Optional<String> failure = ContainerCheck.failure(host, List.of());
+        Optional<String> failure = ContainerCheck.findFailure(host, List.of());
         if (failure.isPresent()) {
             throw new UserError(host.name() + ": Docker Engine cannot start containers after " + event + ": " + failure.get() + ". Fix the host, then run `skep apply`");
         }
     }
 
     private static void awaitEngine(EngineHost host, String event) throws RemoteException, InterruptedException {
-        Backoff backoff = host.world().backoff(LIMIT, PAUSE);
-        for (Optional<String> why = away(host); why.isPresent(); why = away(host)) {
+        Backoff backoff = host.context().backoff(TIMEOUT, POLL_INTERVAL);
+        for (Optional<String> reason = unavailableReason(host); reason.isPresent(); reason = unavailableReason(host)) {
             if (!backoff.awaitNext()) {
                 throw new RemoteException(
-                        host.name() + " is still unavailable " + LIMIT.toMinutes() + " minutes after " + event + ": " + why.get() + ". Check its console, then run `skep apply`",
+                        host.name() + " is still unavailable " + TIMEOUT.toMinutes() + " minutes after " + event + ": " + reason.get() + ". Check its console, then run `skep apply`",
                         false);
             }
         }
@@ -74,14 +74,14 @@ public record CheckContainerStart(Address address) implements Step {
      * Returns why the host is unavailable, or empty if its engine is running. Any error counts, because a host that is
      * shutting down or booting can fail in many ways.
      */
-    private static Optional<String> away(EngineHost host) throws InterruptedException {
+    private static Optional<String> unavailableReason(EngineHost host) throws InterruptedException {
         try {
-            if (host.connection().download(SystemPatches.REBOOTING).isPresent()) {
+            if (host.connection().download(SystemPatches.REBOOT_MARKER).isPresent()) {
                 return Optional.of("it did not shut down");
             }
-            return host.status().works() ? Optional.empty() : Optional.of("its engine is not running");
-        } catch (RemoteException | UserError refused) {
-            return Optional.of(String.valueOf(refused.getMessage()));
+            return host.readStatus().isOperational() ? Optional.empty() : Optional.of("its engine is not running");
+        } catch (RemoteException | UserError e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
@@ -18,10 +19,10 @@ import java.util.List;
  * works again, this step succeeds and leaves the reason in its outputs. The node's steps then reactivate the node and
  * fail with that reason, so it does not stay drained.
  */
-public record ConfigureDrainedEngine(Address address, Entries spec, Entries dropped, boolean renews) implements Step {
+public record ConfigureDrainedEngine(Address address, Entries spec, Entries dropped, @JsonProperty("renews") boolean renewCertificate) implements Step {
 
     public ConfigureEngine configuration() {
-        return new ConfigureEngine(address, spec, dropped, renews);
+        return new ConfigureEngine(address, spec, dropped, renewCertificate);
     }
 
     @Override
@@ -35,18 +36,18 @@ public record ConfigureDrainedEngine(Address address, Entries spec, Entries drop
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         try {
-            return configuration().run(world);
-        } catch (UserError failed) {
-            EngineHost host = EngineHost.of(world, address);
-            EngineStatus status = host.status();
-            if (!status.works()
-                    || status.pending()
-                    || ContainerCheck.failure(host, List.of()).isPresent()) {
-                throw failed;
+            return configuration().run(context);
+        } catch (UserError e) {
+            EngineHost host = EngineHost.of(context, address);
+            EngineStatus status = host.readStatus();
+            if (!status.isOperational()
+                    || status.changePending()
+                    || ContainerCheck.findFailure(host, List.of()).isPresent()) {
+                throw e;
             }
-            return host.outputs().with(EngineOutputs.HELD_BACK, Values.text(String.valueOf(failed.getMessage())));
+            return host.outputs().with(EngineOutputs.ROLLBACK_REASON, Values.text(String.valueOf(e.getMessage())));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
@@ -22,9 +23,9 @@ import java.util.Optional;
  * restored.
  *
  * @param dropped the settings of the previous spec that this spec no longer has
- * @param renews whether to issue a new key and certificate even if the current ones are valid
+ * @param renewCertificate whether to issue a new key and certificate even if the current ones are valid
  */
-public record ConfigureEngine(Address address, Entries spec, Entries dropped, boolean renews) implements Step {
+public record ConfigureEngine(Address address, Entries spec, Entries dropped, @JsonProperty("renews") boolean renewCertificate) implements Step {
 
     /** Creates a step that keeps the key and certificate as long as they are valid. */
     public ConfigureEngine(Address address, Entries spec, Entries dropped) {
@@ -42,121 +43,121 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, bo
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineHost host = EngineHost.of(world, address);
-        Entries wanted = world.resolve(spec);
-        EngineStatus status = host.status();
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineHost host = EngineHost.of(context, address);
+        Entries desired = context.resolve(spec);
+        EngineStatus status = host.readStatus();
         if (!status.installed()) {
             throw new UserError(host.name() + ": Docker Engine is no longer installed. Run `skep plan` and `skep apply` again");
         }
-        EngineFiles before = host.files();
-        Optional<EngineTls> tls = EngineTls.of(wanted, host.connection());
+        EngineFiles before = host.readFiles();
+        Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
         HostFacts facts = host.facts();
-        tls.ifPresent(asked -> asked.check(host.name(), facts, status.installed()));
+        tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, status.installed()));
         // After an interrupted change the key on the host may not match the certificate, so both are renewed.
-        EngineFiles after = host.wanted(before, wanted, dropped, renews || status.pending());
-        boolean unchanged = after.equals(before) && !status.pending();
-        if (unchanged && status.works() && host.wrong(status, wanted).isEmpty()) {
-            return host.outputs(wanted);
+        EngineFiles after = host.desiredFiles(before, desired, dropped, renewCertificate || status.changePending());
+        boolean unchanged = after.equals(before) && !status.changePending();
+        if (unchanged && status.isOperational() && host.checkRunning(status, desired).isEmpty()) {
+            return host.outputs(desired);
         }
-        checkNothingIsLost(host.name(), status, before, after);
-        SettingsChange change = new SettingsChange(host.name(), status, HostSetup.of(host.connection()), before, after);
-        refuseCertainFailure(change);
+        checkNoDataLoss(host.name(), status, before, after);
+        SettingsChange change = new SettingsChange(host.name(), status, HostSetup.read(host.connection()), before, after);
+        checkPreconditions(change);
         if (unchanged) {
-            Optional<String> wrong = host.restarted(wanted, tls.isPresent());
-            if (wrong.isPresent()) {
-                throw new UserError(host.name() + ": Docker Engine is not running as configured: " + wrong.get());
+            Optional<String> problem = host.restartAndVerify(desired, tls.isPresent());
+            if (problem.isPresent()) {
+                throw new UserError(host.name() + ": Docker Engine is not running as configured: " + problem.get());
             }
-            return host.outputs(wanted);
+            return host.outputs(desired);
         }
-        apply(host, change, wanted);
-        return host.outputs(wanted);
+        apply(host, change, desired);
+        return host.outputs(desired);
     }
 
     /**
      * Fails if the change is certain to fail. The preflight check finds the same problems, but it can be skipped, and
      * it cannot check hosts that the plan creates.
      */
-    private static void refuseCertainFailure(SettingsChange change) {
+    private static void checkPreconditions(SettingsChange change) {
         Optional<EngineProblem> problem = change.flagConflicts().stream()
                 .findFirst()
-                .or(() -> change.liveRestore().filter(_ -> PreviousEngine.member(change.status())))
-                .or(() -> change.masked().filter(_ -> !change.reloads()));
+                .or(() -> change.liveRestoreProblem().filter(_ -> PreviousEngine.inSwarm(change.status())))
+                .or(() -> change.maskedUnitProblem().filter(_ -> !change.isReloadable()));
         if (problem.isPresent()) {
-            throw problem.get().error();
+            throw problem.get().toError();
         }
     }
 
-    private static void apply(EngineHost host, SettingsChange change, Entries wanted)
+    private static void apply(EngineHost host, SettingsChange change, Entries desired)
             throws RemoteException, InterruptedException {
         EngineStatus status = change.status();
         EngineFiles before = change.before();
         EngineFiles after = change.after();
         host.write(after, before);
-        CommandResult valid = host.connection().run(EngineService.VALIDATE);
-        if (!valid.ok()) {
-            throw refused(host, status, valid.out());
+        CommandResult validation = host.connection().run(EngineService.VALIDATE);
+        if (!validation.isSuccess()) {
+            throw rollBackRejected(host, status, validation.stdout());
         }
-        if (!change.reloads() || !reloaded(host, status)) {
-            host.world().say("restarting the engine");
-            boolean sockets = status.pending() || after.tls().listensElsewhere(before.tls());
-            Optional<String> wrong = host.restarted(wanted, sockets);
-            if (wrong.isPresent()) {
-                throw host.undone(wrong.get(), true, sockets);
+        if (!change.isReloadable() || !tryReload(host, status)) {
+            host.context().progress("restarting the engine");
+            boolean reopenSockets = status.changePending() || after.tls().needsSocketReopen(before.tls());
+            Optional<String> problem = host.restartAndVerify(desired, reopenSockets);
+            if (problem.isPresent()) {
+                throw host.rollBack(problem.get(), true, reopenSockets);
             }
         }
-        EngineFiles.checked(host.connection().run(EngineFiles.FORGET));
+        EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
     }
 
     /**
      * Reloads the engine and returns false if it must be restarted instead. The plan showed no restart, so a failed
      * reload falls back to one only if the engine has no containers and is not in a swarm.
      */
-    private static boolean reloaded(EngineHost host, EngineStatus status) throws RemoteException, InterruptedException {
-        if (host.connection().run(host.service().reload()).ok()) {
+    private static boolean tryReload(EngineHost host, EngineStatus status) throws RemoteException, InterruptedException {
+        if (host.connection().run(host.service().reload()).isSuccess()) {
             return true;
         }
-        if (status.answers().filter(running -> running.containers() > 0).isEmpty() && !PreviousEngine.member(status)) {
+        if (status.daemon().filter(running -> running.containers() > 0).isEmpty() && !PreviousEngine.inSwarm(status)) {
             return false;
         }
-        String why = host.journal();
-        EngineFiles.checked(host.connection().run(EngineFiles.RESTORE));
+        String reason = host.readFailureLog();
+        EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
         throw new UserError(
-                host.name() + ": Docker Engine did not reload its settings: " + why + ". The previous file was restored, and the engine was not restarted." + " Fix the cause or restart the engine, then run `skep apply`");
+                host.name() + ": Docker Engine did not reload its settings: " + reason + ". The previous file was restored, and the engine was not restarted." + " Fix the cause or restart the engine, then run `skep apply`");
     }
 
     /**
      * Rolls back a file that failed validation and returns the error to throw. Nothing was restarted yet, so a healthy
      * engine only needs its previous files restored.
      */
-    private static UserError refused(EngineHost host, EngineStatus status, String why)
+    private static UserError rollBackRejected(EngineHost host, EngineStatus status, String reason)
             throws RemoteException, InterruptedException {
-        if (status.pending() || !status.works()) {
-            return host.undone(why.strip(), true, status.pending());
+        if (status.changePending() || !status.isOperational()) {
+            return host.rollBack(reason.strip(), true, status.changePending());
         }
-        EngineFiles.checked(host.connection().run(EngineFiles.RESTORE));
+        EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
         return new UserError(
-                host.name() + ": Docker Engine rejected the new settings: " + why.strip() + ". The previous settings were restored, and the engine was not restarted." + " Correct the engine's settings and run `skep apply` again");
+                host.name() + ": Docker Engine rejected the new settings: " + reason.strip() + ". The previous settings were restored, and the engine was not restarted." + " Correct the engine's settings and run `skep apply` again");
     }
 
     /**
      * Fails if the change would lose containers or the swarm membership, which happens when an engine starts with a
      * different data root or storage driver.
      */
-    public static void checkNothingIsLost(String host, EngineStatus status, EngineFiles before, EngineFiles after) {
-        status.answers().ifPresent(running -> {
-            boolean moves = differs(after, "data-root", running.root())
-                    || differs(after, "storage-driver", running.driver())
+    public static void checkNoDataLoss(String host, EngineStatus status, EngineFiles before, EngineFiles after) {
+        status.daemon().ifPresent(running -> {
+            boolean storageChanges = differs(after, "data-root", running.dataRoot())
+                    || differs(after, "storage-driver", running.storageDriver())
                     || (before.daemon().has("data-root") && !after.daemon().has("data-root"));
-            boolean member = !running.swarm().equals("inactive");
-            if (moves && (member || running.containers() > 0)) {
-                throw new UserError(host + ": the engine stores " + (member ? "its swarm membership" : "containers") + " in " + running.root() + " (" + running.driver() + "). Changing data_root or storage_driver would lose that data. " + (member ? "Remove the host from the swarm first" : "Remove its containers first"));
+            boolean swarmMember = !running.swarmState().equals("inactive");
+            if (storageChanges && (swarmMember || running.containers() > 0)) {
+                throw new UserError(host + ": the engine stores " + (swarmMember ? "its swarm membership" : "containers") + " in " + running.dataRoot() + " (" + running.storageDriver() + "). Changing data_root or storage_driver would lose that data. " + (swarmMember ? "Remove the host from the swarm first" : "Remove its containers first"));
             }
         });
     }
 
-    private static boolean differs(EngineFiles files, String key, String used) {
-        String written = files.daemon().path(key).asString("");
-        return !written.isEmpty() && !written.equals(used);
+    private static boolean differs(EngineFiles files, String key, String inUse) {
+        String configured = files.daemon().path(key).asString("");
+        return !configured.isEmpty() && !configured.equals(inUse);
     }
 }

@@ -8,10 +8,10 @@ import io.skep.plans.failure.UserError;
  * @param fatal whether the failure is certain; otherwise this is a warning
  * @param host the host's name
  */
-public record EngineProblem(boolean fatal, String host, String what, String remedy) {
+public record EngineProblem(boolean fatal, String host, String description, String remedy) {
 
     /** Returns the problem as the error of a step that has not changed anything yet. */
-    UserError error() {
-        return new UserError(host + ": " + what + ". The engine was not changed. " + remedy);
+    UserError toError() {
+        return new UserError(host + ": " + description + ". The engine was not changed. " + remedy);
     }
 }

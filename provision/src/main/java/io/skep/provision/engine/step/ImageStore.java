@@ -19,29 +19,29 @@ import java.util.Optional;
  */
 record ImageStore(EngineHost host, EngineStatus status, Entries spec) {
 
-    private static final int SINCE = 29;
+    private static final int FIRST_CONTAINERD_VERSION = 29;
     private static final String FEATURES = "features";
-    private static final String FEATURE = "containerd-snapshotter";
+    private static final String SNAPSHOTTER_FEATURE = "containerd-snapshotter";
 
     /**
      * Fails if the next version would start without the existing images and containers, unless a store was chosen
      * explicitly.
      */
-    void checkKept(Optional<String> next) throws RemoteException, InterruptedException {
-        Optional<EngineStatus.Running> full = status.answers()
-                .filter(running -> running.snapshots() && running.containers() + running.images() > 0)
-                .filter(running -> !EngineVersion.before(SINCE, running.version()));
-        Optional<String> older = next.filter(version -> EngineVersion.before(SINCE, version));
-        if (full.isEmpty() || older.isEmpty() || chosen()) {
+    void checkDataPreserved(Optional<String> nextVersion) throws RemoteException, InterruptedException {
+        Optional<EngineStatus.Running> engineWithData = status.daemon()
+                .filter(running -> running.usesContainerdStore() && running.containers() + running.images() > 0)
+                .filter(running -> !EngineVersion.isBefore(FIRST_CONTAINERD_VERSION, running.version()));
+        Optional<String> olderVersion = nextVersion.filter(version -> EngineVersion.isBefore(FIRST_CONTAINERD_VERSION, version));
+        if (engineWithData.isEmpty() || olderVersion.isEmpty() || isStoreConfigured()) {
             return;
         }
-        EngineStatus.Running running = full.get();
-        throw new UserError(host.name() + ": Docker Engine " + running.version() + " keeps " + running.containers() + " containers and " + running.images() + " images in containerd's image store, and " + older.get() + " would start without them. Set options = { features = { containerd-snapshotter = true } }" + " to keep using that store, or set the feature to false to use the classic store");
+        EngineStatus.Running running = engineWithData.get();
+        throw new UserError(host.name() + ": Docker Engine " + running.version() + " keeps " + running.containers() + " containers and " + running.images() + " images in containerd's image store, and " + olderVersion.get() + " would start without them. Set options = { features = { containerd-snapshotter = true } }" + " to keep using that store, or set the feature to false to use the classic store");
     }
 
-    private boolean chosen() throws RemoteException, InterruptedException {
-        Entries asked = Values.entriesOf(Values.entriesOf(spec, "options"), FEATURES);
-        return Values.boolOf(asked, FEATURE).isPresent()
-                || host.files().daemon().path(FEATURES).path(FEATURE).asBoolean(false);
+    private boolean isStoreConfigured() throws RemoteException, InterruptedException {
+        Entries features = Values.entriesOf(Values.entriesOf(spec, "options"), FEATURES);
+        return Values.boolOf(features, SNAPSHOTTER_FEATURE).isPresent()
+                || host.readFiles().daemon().path(FEATURES).path(SNAPSHOTTER_FEATURE).asBoolean(false);
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
@@ -32,12 +33,12 @@ import java.util.Optional;
  * written first, so that the engine never starts without them. The step verifies the running version, not the package
  * version. If the spec requests it, a failed version change is rolled back.
  *
- * @param followedBy the address of the swarm node whose steps follow, such as {@code node.x}, or empty if there is
+ * @param nodeAddress the address of the swarm node whose steps follow, such as {@code node.x}, or empty if there is
  *     none; after a rollback those steps reactivate the node and report the failure, so this step succeeds
- * @param former the version to roll back to, even if the new packages are already installed, or empty if no engine ran
+ * @param previousVersion the version to roll back to, even if the new packages are already installed, or empty if no engine ran
  *     before
  */
-public record InstallEngine(Address address, Entries spec, String followedBy, String former) implements Step {
+public record InstallEngine(Address address, Entries spec, @JsonProperty("followedBy") String nodeAddress, @JsonProperty("former") String previousVersion) implements Step {
 
     /** Creates a step with no swarm node after it and no version to roll back to. */
     public InstallEngine(Address address, Entries spec) {
@@ -58,97 +59,97 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineHost host = EngineHost.of(world, address);
-        Entries wanted = world.resolve(spec);
-        Optional<String> version = Values.textOf(wanted, EngineSpec.VERSION);
-        EngineStatus before = host.status();
-        boolean there = !needed(host, before, wanted);
-        if (!there) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineHost host = EngineHost.of(context, address);
+        Entries desired = context.resolve(spec);
+        Optional<String> version = Values.textOf(desired, EngineSpec.VERSION);
+        EngineStatus before = host.readStatus();
+        boolean alreadyInstalled = !isRequired(host, before, desired);
+        if (!alreadyInstalled) {
             HostFacts facts = host.facts();
-            EngineInstaller installer = EngineSources.fitting(host.name(), facts, wanted);
-            checkOrigin(host, installer, before, wanted);
+            EngineInstaller installer = EngineSources.require(host.name(), facts, desired);
+            checkOrigin(host, installer, before, desired);
             if (!before.installed()) {
-                if (!Rootless.asked(wanted)) {
+                if (!Rootless.isRequested(desired)) {
                     // An interrupted run may have prepared the host for a rootless engine.
-                    Rootless.leave(host);
+                    Rootless.disable(host);
                 }
-                Optional<EngineTls> tls = EngineTls.of(wanted, host.connection());
-                tls.ifPresent(asked -> asked.check(host.name(), facts, false));
-                EngineFiles found = host.files();
-                Entries first =
-                        LogLimit.overriddenBy(HostSetup.of(host.connection()).flags(found))
-                                ? wanted
-                                : LogLimit.first(wanted, found.daemon());
-                host.write(host.wanted(found, first, Entries.NONE, before.pending()), found);
+                Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
+                tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, false));
+                EngineFiles currentFiles = host.readFiles();
+                Entries initialSpec =
+                        LogLimit.isOverriddenBy(HostSetup.read(host.connection()).flags(currentFiles))
+                                ? desired
+                                : LogLimit.withDefault(desired, currentFiles.daemon());
+                host.write(host.desiredFiles(currentFiles, initialSpec, Entries.NONE, before.changePending()), currentFiles);
             }
             try {
-                install(new ImageStore(host, before, wanted), installer, facts, version);
-            } catch (UserError failed) {
-                takeBack(host, before, failed);
-                throw failed;
-            } catch (RemoteException failed) {
-                if (!failed.retryable()) {
-                    takeBack(host, before, failed);
+                install(new ImageStore(host, before, desired), installer, facts, version);
+            } catch (UserError e) {
+                removeInitialSettings(host, before, e);
+                throw e;
+            } catch (RemoteException e) {
+                if (!e.retryable()) {
+                    removeInitialSettings(host, before, e);
                 }
-                throw failed;
+                throw e;
             }
-            HostFacts.changed(host.connection());
+            HostFacts.invalidate(host.connection());
         }
-        boolean back = !former.isEmpty() && EngineSpec.rollsBack(wanted);
+        boolean canRollBack = !previousVersion.isEmpty() && EngineSpec.rollsBack(desired);
         // An existing engine that was not running may need the settings from the next step before it can start.
-        if (!before.installed() || back || (before.works() && (!there || before.outdated()))) {
+        if (!before.installed() || canRollBack || (before.isOperational() && (!alreadyInstalled || before.needsRestart()))) {
             // An engine installed by an earlier run may have dropped out of its swarm. Its node shows that it is a
             // member.
-            boolean member = PreviousEngine.member(before) || (there && !followedBy.isEmpty());
-            PreviousEngine earlier = new PreviousEngine(host, former, member);
+            boolean swarmMember = PreviousEngine.inSwarm(before) || (alreadyInstalled && !nodeAddress.isEmpty());
+            PreviousEngine previousEngine = new PreviousEngine(host, previousVersion, swarmMember);
             try {
-                settle(host, wanted, version, !before.installed());
-                earlier.checkMembership();
-            } catch (UserError broken) {
-                if (!back) {
-                    throw broken;
+                verifyRunning(host, desired, version, !before.installed());
+                previousEngine.checkMembership();
+            } catch (UserError e) {
+                if (!canRollBack) {
+                    throw e;
                 }
-                return earlier.back(wanted, broken, !followedBy.isEmpty());
+                return previousEngine.rollBack(desired, e, !nodeAddress.isEmpty());
             }
         }
-        return EngineOutputs.settled(host.outputs(wanted), world.outputs(address));
+        return EngineOutputs.clearRollbackReason(host.outputs(desired), context.outputs(address));
     }
 
     /** Returns whether packages must be installed to reach the desired engine. */
-    public static boolean needed(EngineHost host, EngineStatus status, Entries wanted)
+    public static boolean isRequired(EngineHost host, EngineStatus status, Entries desired)
             throws RemoteException, InterruptedException {
         return !status.installed()
-                || status.unfinished()
-                || Values.textOf(wanted, EngineSpec.VERSION)
-                        .filter(asked -> !EngineVersion.fits(asked, status.binary()))
+                || status.installIncomplete()
+                || Values.textOf(desired, EngineSpec.VERSION)
+                        .filter(constraint -> !EngineVersion.matches(constraint, status.binaryVersion()))
                         .isPresent()
-                || moves(host, wanted);
+                || needsReplacement(host, desired);
     }
 
     /** Performs the part of an upgrade that does not affect the running engine, and fails if the upgrade would fail. */
-    public static void stage(EngineHost host, EngineStatus status, Entries wanted)
+    public static void stage(EngineHost host, EngineStatus status, Entries desired)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
-        EngineInstaller installer = EngineSources.fitting(host.name(), facts, wanted);
-        checkOrigin(host, installer, status, wanted);
-        Optional<UploadedFile> file = installer.brings();
+        EngineInstaller installer = EngineSources.require(host.name(), facts, desired);
+        checkOrigin(host, installer, status, desired);
+        Optional<UploadedFile> file = installer.requiredUpload();
         if (file.isPresent()) {
-            file.get().bring(host);
+            file.get().upload(host);
         }
-        Optional<String> version = Values.textOf(wanted, EngineSpec.VERSION);
-        ImageStore store = new ImageStore(host, status, wanted);
-        if (installer.renewable()) {
-            AvailableEngine known = AvailableEngine.of(host, installer, facts, version, false);
-            if (known.whole() && known.downloadFailure(host, "download").isEmpty()) {
-                store.checkKept(known.next());
+        Optional<String> version = Values.textOf(desired, EngineSpec.VERSION);
+        ImageStore store = new ImageStore(host, status, desired);
+        if (installer.isRetryable()) {
+            AvailableEngine cached = AvailableEngine.query(host, installer, facts, version, false);
+            if (cached.isInstallable() && cached.tryDownload(host, "download").isEmpty()) {
+                store.checkDataPreserved(cached.versionToInstall());
                 return;
             }
         }
-        AvailableEngine fresh = AvailableEngine.of(host, installer, facts, version, true);
-        fresh.check(host.name());
-        store.checkKept(fresh.next());
-        Optional<String> failure = fresh.downloadFailure(host, "download-again");
+        AvailableEngine updated = AvailableEngine.query(host, installer, facts, version, true);
+        updated.check(host.name());
+        store.checkDataPreserved(updated.versionToInstall());
+        Optional<String> failure = updated.tryDownload(host, "download-again");
         if (failure.isPresent()) {
             throw new UserError(host.name() + ": the Docker Engine packages cannot be downloaded: " + failure.get());
         }
@@ -158,120 +159,120 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
      * Removes the settings that were written for a first installation that failed. An error during this cleanup is
      * added to the original failure as suppressed.
      */
-    private static void takeBack(EngineHost host, EngineStatus before, Exception failure) throws InterruptedException {
+    private static void removeInitialSettings(EngineHost host, EngineStatus before, Exception failure) throws InterruptedException {
         try {
-            if (!before.installed() && !host.status().installed()) {
-                EngineFiles.checked(host.connection().run(EngineFiles.RESTORE));
+            if (!before.installed() && !host.readStatus().installed()) {
+                EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
             }
-        } catch (RemoteException left) {
-            failure.addSuppressed(left);
+        } catch (RemoteException e) {
+            failure.addSuppressed(e);
         }
     }
 
     /** Returns whether the spec names a source and the installed engine is not the one that this source provides. */
-    private static boolean moves(EngineHost host, Entries wanted) throws RemoteException, InterruptedException {
+    private static boolean needsReplacement(EngineHost host, Entries desired) throws RemoteException, InterruptedException {
         Optional<EngineInstaller> installer =
-                EngineSource.of(wanted).isEmpty() ? Optional.empty() : EngineSources.find(host.facts(), wanted);
+                EngineSource.of(desired).isEmpty() ? Optional.empty() : EngineSources.find(host.facts(), desired);
         return installer.isPresent()
-                && !host.connection().look(installer.get().current()).ok();
+                && !host.connection().look(installer.get().checkUpToDate()).isSuccess();
     }
 
     /**
      * Fails if the existing engine came from a different source, unless the spec names a source whose packages can
      * replace it.
      */
-    private static void checkOrigin(EngineHost host, EngineInstaller installer, EngineStatus before, Entries wanted)
+    private static void checkOrigin(EngineHost host, EngineInstaller installer, EngineStatus before, Entries desired)
             throws RemoteException, InterruptedException {
-        if (!before.installed() || host.connection().look(installer.came()).ok()) {
+        if (!before.installed() || host.connection().look(installer.checkOrigin()).isSuccess()) {
             return;
         }
-        Optional<EngineSource> origin = EngineSources.origin(host.connection(), host.facts(), wanted);
-        if (EngineSource.of(wanted).isPresent()
+        Optional<EngineSource> origin = EngineSources.detectOrigin(host.connection(), host.facts(), desired);
+        if (EngineSource.of(desired).isPresent()
                 && origin.filter(installer.replaces()::contains).isPresent()) {
-            host.world().say("replacing the engine packages that came from another source");
+            host.context().progress("replacing the engine packages that came from another source");
             return;
         }
-        String there = host.name() + ": the existing Docker Engine " + before.binary() + " was not installed from " + installer.source() + ", so skep cannot ";
-        if (EngineSource.of(wanted).isPresent()) {
-            throw new UserError(there + "replace it. Set source = \"none\" to keep it, or remove it manually");
+        String messagePrefix = host.name() + ": the existing Docker Engine " + before.binaryVersion() + " was not installed from " + installer.source() + ", so skep cannot ";
+        if (EngineSource.of(desired).isPresent()) {
+            throw new UserError(messagePrefix + "replace it. Set source = \"none\" to keep it, or remove it manually");
         }
-        throw new UserError(there + "change it to " + Values.textOf(wanted, EngineSpec.VERSION).orElse("another version") + ". Set " + origin.map(source -> "source = \"" + source.word() + "\"").orElse("version = \"" + before.binary() + "\"") + ", or change the engine manually");
+        throw new UserError(messagePrefix + "change it to " + Values.textOf(desired, EngineSpec.VERSION).orElse("another version") + ". Set " + origin.map(source -> "source = \"" + source.keyword() + "\"").orElse("version = \"" + before.binaryVersion() + "\"") + ", or change the engine manually");
     }
 
     private static void install(ImageStore store, EngineInstaller installer, HostFacts facts, Optional<String> version)
             throws RemoteException, InterruptedException {
         EngineHost host = store.host();
-        Optional<UploadedFile> file = installer.brings();
+        Optional<UploadedFile> file = installer.requiredUpload();
         if (file.isPresent()) {
-            file.get().bring(host);
+            file.get().upload(host);
         }
-        if (installer.renewable()) {
-            AvailableEngine known = AvailableEngine.of(host, installer, facts, version, false);
-            if (known.whole()) {
-                store.checkKept(known.next());
-                if (detached(host, "install", known.installation()).ok()) {
+        if (installer.isRetryable()) {
+            AvailableEngine cached = AvailableEngine.query(host, installer, facts, version, false);
+            if (cached.isInstallable()) {
+                store.checkDataPreserved(cached.versionToInstall());
+                if (runDetached(host, "install", cached.installCommand()).isSuccess()) {
                     return;
                 }
             }
         }
         // The package index can be less than a day old and still be out of date.
-        AvailableEngine fresh = AvailableEngine.of(host, installer, facts, version, true);
-        fresh.check(host.name());
-        store.checkKept(fresh.next());
-        CommandResult installed = detached(host, "install-anew", fresh.installation());
-        if (!installed.ok()) {
+        AvailableEngine updated = AvailableEngine.query(host, installer, facts, version, true);
+        updated.check(host.name());
+        store.checkDataPreserved(updated.versionToInstall());
+        CommandResult installed = runDetached(host, "install-anew", updated.installCommand());
+        if (!installed.isSuccess()) {
             throw new RemoteException(
-                    host.name() + ": Docker Engine could not be installed: " + complaints(installed.out()), false);
+                    host.name() + ": Docker Engine could not be installed: " + summarizeErrors(installed.stdout()), false);
         }
     }
 
     /** Restarts the engine if necessary, and verifies that the installed version is running. */
-    private static void settle(EngineHost host, Entries wanted, Optional<String> version, boolean fresh)
+    private static void verifyRunning(EngineHost host, Entries desired, Optional<String> version, boolean firstInstall)
             throws RemoteException, InterruptedException {
-        EngineStatus status = host.status();
-        Entries asked = fresh ? wanted : Entries.NONE;
-        Optional<String> wrong =
-                status.works() && !status.outdated() ? host.unhealthy(status, asked) : host.restarted(asked);
-        if (wrong.isPresent() && EngineSpec.listen(asked).isPresent()) {
+        EngineStatus status = host.readStatus();
+        Entries expected = firstInstall ? desired : Entries.NONE;
+        Optional<String> problem =
+                status.isOperational() && !status.needsRestart() ? host.checkHealth(status, expected) : host.restartAndVerify(expected);
+        if (problem.isPresent() && EngineSpec.listenAddress(expected).isPresent()) {
             // The packages may have opened the socket before systemd read the TLS listen address.
-            wrong = host.restarted(asked, true);
+            problem = host.restartAndVerify(expected, true);
         }
-        if (wrong.isPresent()) {
-            throw fresh
-                    ? host.undone(wrong.get(), false, false)
-                    : new UserError(host.name() + ": Docker Engine is not running correctly: " + wrong.get());
+        if (problem.isPresent()) {
+            throw firstInstall
+                    ? host.rollBack(problem.get(), false, false)
+                    : new UserError(host.name() + ": Docker Engine is not running correctly: " + problem.get());
         }
         String running =
-                host.status().answers().map(EngineStatus.Running::version).orElse("");
-        if (version.filter(wished -> !EngineVersion.fits(wished, running)).isPresent()) {
+                host.readStatus().daemon().map(EngineStatus.Running::version).orElse("");
+        if (version.filter(constraint -> !EngineVersion.matches(constraint, running)).isPresent()) {
             throw new UserError(host.name() + ": Docker Engine " + version.get() + " was installed, but " + running + " is still running");
         }
-        if (fresh) {
-            EngineFiles.checked(host.connection().run(EngineFiles.FORGET));
+        if (firstInstall) {
+            EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
         }
     }
 
-    static CommandResult detached(EngineHost host, String part, Command command) throws RemoteException, InterruptedException {
-        String id = host.world().stepId() + "-" + part;
+    static CommandResult runDetached(EngineHost host, String idSuffix, Command command) throws RemoteException, InterruptedException {
+        String id = host.context().stepId() + "-" + idSuffix;
         return host.connection().runDetached(id, command, line -> {
             if (line.matches("(Unpacking|Setting up|Installing|installing|Get:|Err:|E:|[Ww]aiting|finishing|note).*")) {
-                host.world().say(line);
+                host.context().progress(line);
             }
         });
     }
 
-    static String complaints(String printed) {
-        List<String> all = printed.lines().distinct().toList();
+    static String summarizeErrors(String output) {
+        List<String> lines = output.lines().distinct().toList();
         // apt's final errors give the cause. Its earlier lines only name what failed.
-        for (String beginning : List.of("E:", "dpkg: error", "Err:")) {
-            List<String> complaints = all.stream()
-                    .filter(line -> line.startsWith(beginning))
+        for (String prefix : List.of("E:", "dpkg: error", "Err:")) {
+            List<String> errors = lines.stream()
+                    .filter(line -> line.startsWith(prefix))
                     .limit(3)
                     .toList();
-            if (!complaints.isEmpty()) {
-                return String.join("; ", complaints);
+            if (!errors.isEmpty()) {
+                return String.join("; ", errors);
             }
         }
-        return String.join("; ", all.subList(Math.max(0, all.size() - 3), all.size()));
+        return String.join("; ", lines.subList(Math.max(0, lines.size() - 3), lines.size()));
     }
 }

@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
  */
 public record PreloadImages(Address address, Entries spec) implements Step {
 
-    private static final String FOLDER = "/var/lib/skep/archives";
-    private static final Duration LIMIT = Duration.ofMinutes(30);
+    private static final String REMOTE_DIRECTORY = "/var/lib/skep/archives";
+    private static final Duration LOAD_TIMEOUT = Duration.ofMinutes(30);
 
     @Override
     public Address target() {
@@ -45,16 +45,16 @@ public record PreloadImages(Address address, Entries spec) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineHost host = EngineHost.of(world, address);
-        for (String archive : Values.textsOf(world.resolve(spec), EngineSpec.PRELOAD)) {
-            try (LocalFile file = LocalFile.open(world.folder(), archive)) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineHost host = EngineHost.of(context, address);
+        for (String archive : Values.textsOf(context.resolve(spec), EngineSpec.PRELOAD)) {
+            try (LocalFile file = LocalFile.open(context.directory(), archive)) {
                 load(host, file);
-            } catch (IOException failed) {
+            } catch (IOException e) {
                 throw new UserError(
-                        host.name() + ": cannot preload " + world.folder().resolve(archive) + ": "
-                                + failed.getMessage(),
-                        failed);
+                        host.name() + ": cannot preload " + context.directory().resolve(archive) + ": "
+                                + e.getMessage(),
+                        e);
             }
         }
         return Entries.NONE;
@@ -63,38 +63,38 @@ public record PreloadImages(Address address, Entries spec) implements Step {
     private static void load(EngineHost host, LocalFile file)
             throws IOException, RemoteException, InterruptedException {
         ImageArchive archive = file.images();
-        if (PresentImages.of(host.connection(), host.status()).all(archive)) {
+        if (PresentImages.read(host.connection(), host.readStatus()).containsAll(archive)) {
             return;
         }
-        file.check();
-        String there = FOLDER + "/" + label(archive) + ".tar";
-        Optional<String> sum = file.inside().map(inside -> inside.part().sha256());
-        if (sum.isEmpty() || !UploadedFile.arrived(host, there, sum.get())) {
-            host.world().say("copying " + file.name() + ", " + BundlePart.megabytes(Files.size(file.path())));
-            host.connection().upload(file.path(), there);
+        file.verify();
+        String remotePath = REMOTE_DIRECTORY + "/" + contentId(archive) + ".tar";
+        Optional<String> checksum = file.bundleEntry().map(inside -> inside.part().sha256());
+        if (checksum.isEmpty() || !UploadedFile.isUploaded(host, remotePath, checksum.get())) {
+            host.context().progress("copying " + file.name() + ", " + BundlePart.formatMegabytes(Files.size(file.path())));
+            host.connection().upload(file.path(), remotePath);
         }
-        host.world().say("loading " + file.name());
-        CommandResult loaded =
-                host.connection().runDetached(host.world().stepId() + "-" + label(archive), loading(there), _ -> {});
-        if (!loaded.ok()) {
-            throw new RemoteException(host.name() + ": cannot load " + file.shown() + ": " + last(loaded.out()), false);
+        host.context().progress("loading " + file.name());
+        CommandResult result =
+                host.connection().runDetached(host.context().stepId() + "-" + contentId(archive), loadCommand(remotePath), _ -> {});
+        if (!result.isSuccess()) {
+            throw new RemoteException(host.name() + ": cannot load " + file.displayName() + ": " + lastLine(result.stdout()), false);
         }
-        if (!PresentImages.of(host.connection(), host.status()).all(archive)) {
+        if (!PresentImages.read(host.connection(), host.readStatus()).containsAll(archive)) {
             throw new RemoteException(
-                    host.name() + ": the engine loaded " + file.shown() + ", but some of its images are still missing",
+                    host.name() + ": the engine loaded " + file.displayName() + ", but some of its images are still missing",
                     false);
         }
     }
 
     /** Returns a command that loads an archive and then deletes it, even if loading fails. */
-    public static Command loading(String path) {
-        return Command.changing(
+    public static Command loadCommand(String path) {
+        return Command.mutating(
                         "sh", "-c", "docker load -q -i " + path + "; status=$?; rm -f " + path + "; exit $status")
-                .within(LIMIT);
+                .withTimeout(LOAD_TIMEOUT);
     }
 
     /** Returns a shell-safe ID for an archive's contents. The same images with the same tags have the same ID. */
-    private static String label(ImageArchive archive) {
+    private static String contentId(ImageArchive archive) {
         // Do not change the hashed text: a later version must find the file and the detached command of an interrupted
         // run.
         String images = archive.images().stream()
@@ -103,8 +103,8 @@ public record PreloadImages(Address address, Entries spec) implements Step {
         return Sha256.hex(images.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
     }
 
-    private static String last(String printed) {
-        List<String> lines = printed.lines().filter(line -> !line.isBlank()).toList();
+    private static String lastLine(String output) {
+        List<String> lines = output.lines().filter(line -> !line.isBlank()).toList();
         return lines.isEmpty() ? "no reason was given" : lines.getLast().strip();
     }
 }

@@ -22,38 +22,38 @@ import java.util.Set;
  * The engine that a host ran before another version was installed. Used to verify the change and to roll it back.
  *
  * @param version the previous version; empty if no engine was working
- * @param member whether the engine was in a swarm
+ * @param inSwarm whether the engine was in a swarm
  */
-record PreviousEngine(EngineHost host, String version, boolean member) {
+record PreviousEngine(EngineHost host, String version, boolean inSwarm) {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final Set<String> MEMBER = Set.of("active", "locked");
+    private static final Duration REJOIN_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Set<String> MEMBER_STATES = Set.of("active", "locked");
 
     /** Returns whether an engine reports that it is in a swarm. */
-    static boolean member(EngineStatus status) {
-        return status.answers()
-                .filter(running -> MEMBER.contains(running.swarm()))
+    static boolean inSwarm(EngineStatus status) {
+        return status.daemon()
+                .filter(running -> MEMBER_STATES.contains(running.swarmState()))
                 .isPresent();
     }
 
     /** Fails if the previous engine was in a swarm and the current one does not rejoin it in time. */
     void checkMembership() throws RemoteException, InterruptedException {
-        if (!member) {
+        if (!inSwarm) {
             return;
         }
-        Backoff backoff = host.world().backoff(LIMIT, PAUSE);
-        String state = membership();
-        while (!MEMBER.contains(state)) {
+        Backoff backoff = host.context().backoff(REJOIN_TIMEOUT, POLL_INTERVAL);
+        String state = swarmState();
+        while (!MEMBER_STATES.contains(state)) {
             if (!backoff.awaitNext()) {
-                throw new UserError(host.name() + ": the new Docker Engine did not rejoin its swarm; its swarm state is " + state + ". " + host.journal());
+                throw new UserError(host.name() + ": the new Docker Engine did not rejoin its swarm; its swarm state is " + state + ". " + host.readFailureLog());
             }
-            state = membership();
+            state = swarmState();
         }
     }
 
-    private String membership() throws RemoteException, InterruptedException {
-        return host.status().answers().map(EngineStatus.Running::swarm).orElse("silent");
+    private String swarmState() throws RemoteException, InterruptedException {
+        return host.readStatus().daemon().map(EngineStatus.Running::swarmState).orElse("silent");
     }
 
     /**
@@ -61,42 +61,42 @@ record PreviousEngine(EngineHost host, String version, boolean member) {
      *
      * @param spec the engine's spec; if the previous version came from a source other than the configured one, that
      *     source is tried too
-     * @param broken the failure of the new version
-     * @param told whether a later step reports the failure; if so, a successful rollback returns the reason in the
+     * @param failure the failure of the new version
+     * @param reportedLater whether a later step reports the failure; if so, a successful rollback returns the reason in the
      *     outputs instead of throwing
      */
-    Entries back(Entries spec, UserError broken, boolean told) throws RemoteException, InterruptedException {
-        host.world().say("rolling back to Docker Engine " + version);
-        String wrong = broken.getMessage() + ". The rollback to " + version + " failed: ";
-        CommandResult installed = InstallEngine.detached(host, "install-former", installation(spec, wrong));
-        if (!installed.ok()) {
-            throw new UserError(wrong + InstallEngine.complaints(installed.out()));
+    Entries rollBack(Entries spec, UserError failure, boolean reportedLater) throws RemoteException, InterruptedException {
+        host.context().progress("rolling back to Docker Engine " + version);
+        String errorPrefix = failure.getMessage() + ". The rollback to " + version + " failed: ";
+        CommandResult result = InstallEngine.runDetached(host, "install-former", installCommand(spec, errorPrefix));
+        if (!result.isSuccess()) {
+            throw new UserError(errorPrefix + InstallEngine.summarizeErrors(result.stdout()));
         }
-        Optional<String> dead = host.restarted(Entries.NONE);
-        if (dead.isPresent()) {
-            throw new UserError(wrong + dead.get());
+        Optional<String> restartFailure = host.restartAndVerify(Entries.NONE);
+        if (restartFailure.isPresent()) {
+            throw new UserError(errorPrefix + restartFailure.get());
         }
-        String why = broken.getMessage() + ". skep rolled back to Docker Engine " + version + ", which is running";
-        if (!told) {
+        String reason = failure.getMessage() + ". skep rolled back to Docker Engine " + version + ", which is running";
+        if (!reportedLater) {
             throw new UserError(
-                    why + ". Fix the cause or set the previous version in the topology, then run `skep apply`");
+                    reason + ". Fix the cause or set the previous version in the topology, then run `skep apply`");
         }
-        return host.outputs().with(EngineOutputs.HELD_BACK, Values.text(why));
+        return host.outputs().with(EngineOutputs.ROLLBACK_REASON, Values.text(reason));
     }
 
-    private Command installation(Entries spec, String wrong) throws RemoteException, InterruptedException {
-        Entries before = spec.with(EngineSpec.VERSION, Values.text(version));
-        List<EngineInstaller> installers = EngineSources.all(host.facts(), before);
+    private Command installCommand(Entries spec, String errorPrefix) throws RemoteException, InterruptedException {
+        Entries previousSpec = spec.with(EngineSpec.VERSION, Values.text(version));
+        List<EngineInstaller> installers = EngineSources.candidates(host.facts(), previousSpec);
         for (EngineInstaller installer : installers) {
-            String offer = host.connection().look(installer.offer()).out();
-            Optional<String> exact = installer.former(offer).stream()
-                    .filter(offered -> installer.fits(version, offered))
+            String availableVersions = host.connection().look(installer.listVersions()).stdout();
+            Optional<String> exactVersion = installer.rollbackVersions(availableVersions).stream()
+                    .filter(offered -> installer.matches(version, offered))
                     .findFirst();
-            if (exact.isPresent()) {
-                return installer.install(exact, offer);
+            if (exactVersion.isPresent()) {
+                return installer.install(exactVersion, availableVersions);
             }
         }
         throw new UserError(
-                wrong + "that version is no longer available from " + installers.getFirst().source());
+                errorPrefix + "that version is no longer available from " + installers.getFirst().source());
     }
 }

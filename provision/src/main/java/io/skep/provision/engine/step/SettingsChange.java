@@ -19,30 +19,30 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
     private static final String LIVE_RESTORE = "live-restore";
 
     /** Returns whether the running engine can apply the change with a reload instead of a restart. */
-    public boolean reloads() {
-        Set<String> keys = DaemonSettings.changed(before.daemon(), after.daemon());
-        keys.removeIf(this::alreadyInEffect);
-        return status.works()
-                && !status.pending()
+    public boolean isReloadable() {
+        Set<String> keys = DaemonSettings.changedKeys(before.daemon(), after.daemon());
+        keys.removeIf(this::isAlreadyInEffect);
+        return status.isOperational()
+                && !status.changePending()
                 && before.dropIn().equals(after.dropIn())
                 && before.tls().equals(after.tls())
-                && DaemonSettings.reloadable(keys);
+                && DaemonSettings.isReloadable(keys);
     }
 
     /**
      * Returns whether the key's new value is already in effect. A plan shows no difference for such a key, so it must
      * not cause a restart.
      */
-    private boolean alreadyInEffect(String key) {
+    private boolean isAlreadyInEffect(String key) {
         JsonNode value = after.daemon().path(key);
         return switch (key) {
             case "data-root" ->
-                status.answers()
-                        .filter(running -> running.root().equals(value.asString("")))
+                status.daemon()
+                        .filter(running -> running.dataRoot().equals(value.asString("")))
                         .isPresent();
             case "storage-driver" ->
-                status.answers()
-                        .filter(running -> running.driver().equals(value.asString("")))
+                status.daemon()
+                        .filter(running -> running.storageDriver().equals(value.asString("")))
                         .isPresent();
             default -> !before.daemon().has(key) && value.isContainer() && value.isEmpty();
         };
@@ -59,20 +59,20 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
                         true,
                         host,
                         "dockerd is started with the flag " + flag.name() + " (" + flag.file()
-                                + "), which conflicts with \"" + flag.key() + "\" in " + EngineFiles.DAEMON,
+                                + "), which conflicts with \"" + flag.key() + "\" in " + EngineFiles.DAEMON_JSON,
                         "Remove the flag and restart the engine, or remove the setting, then run `skep apply`"))
                 .distinct()
                 .toList();
     }
 
     /** Returns a problem if {@code live-restore} is enabled, which is incompatible with swarm mode. */
-    public Optional<EngineProblem> liveRestore() {
-        String what = ", and an engine with live-restore cannot start in or join a swarm";
+    public Optional<EngineProblem> liveRestoreProblem() {
+        String consequence = ", and an engine with live-restore cannot start in or join a swarm";
         if (after.daemon().path(LIVE_RESTORE).asBoolean(false)) {
             return Optional.of(new EngineProblem(
                     true,
                     host,
-                    EngineFiles.DAEMON + " enables live-restore" + what,
+                    EngineFiles.DAEMON_JSON + " enables live-restore" + consequence,
                     "Set options = { live-restore = false } in the engine block, then run `skep apply`"));
         }
         return setup.flags(after).stream()
@@ -83,7 +83,7 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
                 .map(flag -> new EngineProblem(
                         true,
                         host,
-                        "dockerd is started with the flag --live-restore (" + flag.file() + ")" + what,
+                        "dockerd is started with the flag --live-restore (" + flag.file() + ")" + consequence,
                         "Remove the flag and restart the engine, then run `skep apply`"));
     }
 
@@ -91,8 +91,8 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
      * Returns a problem if a masked unit prevents a start or restart. A masked socket matters only if dockerd uses
      * socket activation.
      */
-    public Optional<EngineProblem> masked() {
-        List<String> units = setup.masked();
+    public Optional<EngineProblem> maskedUnitProblem() {
+        List<String> units = setup.maskedUnits();
         boolean blocks = units.contains("docker.service")
                 || (!units.isEmpty()
                         && setup.flags(after).stream()

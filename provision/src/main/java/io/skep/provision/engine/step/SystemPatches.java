@@ -11,13 +11,13 @@ import java.util.Optional;
 /** Provides the commands that upgrade a system's packages. Held packages, such as the engine's, are not upgraded. */
 public final class SystemPatches {
     /** The file that holds the {@code patch_level} last applied to the host. */
-    static final String LEVEL = "/var/lib/skep/patch-level";
+    static final String LEVEL_FILE = "/var/lib/skep/patch-level";
 
     /** A marker file on a memory file system, which disappears when the host reboots. */
-    static final String REBOOTING = "/run/skep-rebooting";
+    static final String REBOOT_MARKER = "/run/skep-rebooting";
 
     /** Succeeds if a package requests a reboot or a kernel was installed after the last boot. */
-    public static final Command OUTDATED = Command.reading("sh", "-c", """
+    public static final Command REBOOT_REQUIRED = Command.readOnly("sh", "-c", """
             if [ -e /run/reboot-required ] || [ -e /run/reboot-needed ]; then exit 0; fi
             started=$(sed -n 's/^btime //p' /proc/stat)
             for kernel in /boot/vmlinu*; do
@@ -27,11 +27,11 @@ public final class SystemPatches {
             """);
 
     /** Returns immediately and reboots the host a moment later. */
-    public static final Command REBOOT = Command.changing("sh", "-c", """
+    public static final Command REBOOT = Command.mutating("sh", "-c", """
             touch %s || exit 1
             if [ -d /run/systemd/system ]; then exec systemd-run --quiet --on-active=1 --timer-property=AccuracySec=1 systemctl start reboot.target --job-mode=replace-irreversibly --no-block; fi
             setsid sh -c 'sleep 1; reboot' < /dev/null > /dev/null 2>&1 &
-            """.formatted(REBOOTING));
+            """.formatted(REBOOT_MARKER));
 
     private SystemPatches() {}
 
@@ -39,12 +39,12 @@ public final class SystemPatches {
      * Returns the long-running command that upgrades the packages, or empty if the system has no package manager that
      * supports holds.
      */
-    static Optional<Command> upgrade(HostFacts facts) {
-        return Installers.find(facts).flatMap(installer -> installer.patch(facts));
+    static Optional<Command> upgradeCommand(HostFacts facts) {
+        return Installers.find(facts).flatMap(installer -> installer.upgradeSystem(facts));
     }
 
     /** Returns the patch level last applied to a host, or an empty string if skep never patched it. */
-    public static String level(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        return EngineFiles.text(host, LEVEL);
+    public static String readLevel(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+        return EngineFiles.readText(host, LEVEL_FILE);
     }
 }

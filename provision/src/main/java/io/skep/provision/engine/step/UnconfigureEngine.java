@@ -25,7 +25,7 @@ import java.util.TreeMap;
  */
 public record UnconfigureEngine(Address address, Entries spec) implements Step {
 
-    private static final Set<String> STORAGE = Set.of("data_root", "storage_driver", "storage_opts");
+    private static final Set<String> STORAGE_ATTRIBUTES = Set.of("data_root", "storage_driver", "storage_opts");
 
     @Override
     public Address target() {
@@ -38,30 +38,30 @@ public record UnconfigureEngine(Address address, Entries spec) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineHost host = EngineHost.of(world, address);
-        EngineStatus status = host.status();
-        EngineFiles before = host.files();
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineHost host = EngineHost.of(context, address);
+        EngineStatus status = host.readStatus();
+        EngineFiles before = host.readFiles();
         TreeMap<String, Value> dropped = new TreeMap<>(spec.entries());
-        dropped.keySet().removeAll(STORAGE);
+        dropped.keySet().removeAll(STORAGE_ATTRIBUTES);
         // Keep the features, because one of them selects the image store.
         dropped.put("options", Values.entriesOf(spec, "options").with("features", Value.NOTHING));
-        EngineFiles after = host.wanted(before, Entries.NONE, new Entries(dropped), false);
+        EngineFiles after = host.desiredFiles(before, Entries.NONE, new Entries(dropped), false);
         if (!after.equals(before)) {
             after.write(host.connection(), before);
         }
-        EngineFiles.checked(host.connection().run(EngineFiles.FORGET));
-        DockerGroup.dismiss(host, DockerGroup.named(spec));
+        EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
+        DockerGroup.removeMembers(host, DockerGroup.usersOf(spec));
         if (status.installed()) {
             HostFacts facts = host.facts();
             Optional<EngineInstaller> installer = EngineSources.find(facts, spec);
             if (installer.isPresent()) {
-                EngineFiles.checked(host.connection().run(installer.get().release()));
+                EngineFiles.requireSuccess(host.connection().run(installer.get().releaseHold()));
             }
             if (!after.equals(before)) {
-                host.restarted(Entries.NONE, after.tls().listensElsewhere(before.tls()))
-                        .ifPresent(wrong ->
-                                world.say("warning: the engine is not running correctly without skep's settings: " + wrong));
+                host.restartAndVerify(Entries.NONE, after.tls().needsSocketReopen(before.tls()))
+                        .ifPresent(problem ->
+                                context.progress("warning: the engine is not running correctly without skep's settings: " + problem));
             }
         }
         return Entries.NONE;

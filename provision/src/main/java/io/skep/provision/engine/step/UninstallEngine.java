@@ -31,28 +31,28 @@ public record UninstallEngine(Address address, Entries spec) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineHost host = EngineHost.of(world, address);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineHost host = EngineHost.of(context, address);
         Optional<EngineInstaller> installer = EngineSources.find(host.facts(), spec);
-        Optional<Command> removal = installer.flatMap(EngineInstaller::uninstall);
+        Optional<Command> uninstallCommand = installer.flatMap(EngineInstaller::uninstall);
         if (installer.isEmpty()
-                || removal.isEmpty()
-                || (host.status().installed()
-                        && !host.connection().look(installer.get().came()).ok())) {
-            world.say("warning: the engine on " + host.name() + " was not uninstalled, because it did not come from the packages or archive that its block names");
+                || uninstallCommand.isEmpty()
+                || (host.readStatus().installed()
+                        && !host.connection().look(installer.get().checkOrigin()).isSuccess())) {
+            context.progress("warning: the engine on " + host.name() + " was not uninstalled, because it did not come from the packages or archive that its block names");
             return Entries.NONE;
         }
         host.connection().run(host.service().stop());
         Optional<String> user = Rootless.user(host.connection());
-        Rootless.leave(host);
-        CommandResult done = InstallEngine.detached(host, "uninstall", removal.get());
-        HostFacts.changed(host.connection());
-        if (!done.ok()) {
+        Rootless.disable(host);
+        CommandResult result = InstallEngine.runDetached(host, "uninstall", uninstallCommand.get());
+        HostFacts.invalidate(host.connection());
+        if (!result.isSuccess()) {
             throw new RemoteException(
-                    host.name() + ": Docker Engine could not be uninstalled: " + InstallEngine.complaints(done.out()),
+                    host.name() + ": Docker Engine could not be uninstalled: " + InstallEngine.summarizeErrors(result.stdout()),
                     false);
         }
-        world.say("note: images and volumes remain in " + Values.textOf(spec, "data_root").or(() -> user.map(name -> "~" + name + "/.local/share/docker")).orElse("/var/lib/docker"));
+        context.progress("note: images and volumes remain in " + Values.textOf(spec, "data_root").or(() -> user.map(name -> "~" + name + "/.local/share/docker")).orElse("/var/lib/docker"));
         return Entries.NONE;
     }
 }

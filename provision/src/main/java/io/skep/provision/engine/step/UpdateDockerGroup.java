@@ -28,13 +28,13 @@ public record UpdateDockerGroup(Address address, Entries spec, Entries before) i
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineHost host = EngineHost.of(world, address);
-        SortedSet<String> asked = DockerGroup.named(world.resolve(spec));
-        SortedSet<String> leaving = DockerGroup.named(before);
-        leaving.removeAll(asked);
-        DockerGroup.admit(host, asked);
-        DockerGroup.dismiss(host, leaving);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineHost host = EngineHost.of(context, address);
+        SortedSet<String> desiredUsers = DockerGroup.usersOf(context.resolve(spec));
+        SortedSet<String> removedUsers = DockerGroup.usersOf(before);
+        removedUsers.removeAll(desiredUsers);
+        DockerGroup.addMembers(host, desiredUsers);
+        DockerGroup.removeMembers(host, removedUsers);
         return Entries.NONE;
     }
 }

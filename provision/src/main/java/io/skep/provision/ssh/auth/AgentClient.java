@@ -38,7 +38,7 @@ record AgentClient(Path socket) {
 
         /** Returns the key type, such as {@code ssh-ed25519}, which is the first string of the wire format. */
         String type() {
-            return new String(string(ByteBuffer.wrap(blob)), StandardCharsets.US_ASCII);
+            return new String(readString(ByteBuffer.wrap(blob)), StandardCharsets.US_ASCII);
         }
     }
 
@@ -46,16 +46,16 @@ record AgentClient(Path socket) {
     private static final byte IDENTITIES_ANSWER = 12;
     private static final byte SIGN_REQUEST = 13;
     private static final byte SIGN_RESPONSE = 14;
-    private static final int LARGEST_ANSWER = 1 << 20;
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     /** Returns the agent's keys in the agent's order. */
     List<Identity> identities() throws IOException {
-        ByteBuffer answer = ask(IDENTITIES_ANSWER, ByteBuffer.wrap(new byte[] {REQUEST_IDENTITIES}));
-        int count = answer.getInt();
+        ByteBuffer response = send(IDENTITIES_ANSWER, ByteBuffer.wrap(new byte[] {REQUEST_IDENTITIES}));
+        int count = response.getInt();
         List<Identity> identities = new ArrayList<>();
         for (int index = 0; index < count; index++) {
-            byte[] blob = string(answer);
-            identities.add(new Identity(blob, new String(string(answer), StandardCharsets.UTF_8)));
+            byte[] blob = readString(response);
+            identities.add(new Identity(blob, new String(readString(response), StandardCharsets.UTF_8)));
         }
         return identities;
     }
@@ -68,10 +68,10 @@ record AgentClient(Path socket) {
         ByteBuffer request = ByteBuffer.allocate(1 + 4 + identity.blob().length + 4 + data.length + 4);
         request.put(SIGN_REQUEST).putInt(identity.blob().length).put(identity.blob());
         request.putInt(data.length).put(data).putInt(flags).flip();
-        return string(ask(SIGN_RESPONSE, request));
+        return readString(send(SIGN_RESPONSE, request));
     }
 
-    private ByteBuffer ask(byte wanted, ByteBuffer request) throws IOException {
+    private ByteBuffer send(byte expectedType, ByteBuffer request) throws IOException {
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(socket));
             ByteBuffer framed = ByteBuffer.allocate(4 + request.remaining());
@@ -81,18 +81,18 @@ record AgentClient(Path socket) {
             }
             DataInputStream in = new DataInputStream(Channels.newInputStream(channel));
             int length = in.readInt();
-            if (length < 1 || length > LARGEST_ANSWER) {
+            if (length < 1 || length > MAX_RESPONSE_BYTES) {
                 throw new IOException("the SSH agent at " + socket + " sent a response with an invalid length of " + length + " bytes");
             }
-            ByteBuffer answer = ByteBuffer.wrap(in.readNBytes(length));
-            if (answer.remaining() != length || answer.get() != wanted) {
+            ByteBuffer response = ByteBuffer.wrap(in.readNBytes(length));
+            if (response.remaining() != length || response.get() != expectedType) {
                 throw new IOException("the SSH agent at " + socket + " refused the request");
             }
-            return answer;
+            return response;
         }
     }
 
-    private static byte[] string(ByteBuffer buffer) {
+    private static byte[] readString(ByteBuffer buffer) {
         byte[] bytes = new byte[buffer.getInt()];
         buffer.get(bytes);
         return bytes;

@@ -8,15 +8,15 @@ record AgentKey(AgentClient agent, AgentClient.Identity identity) {
 
     private static final int SIGN_WITH_SHA256 = 2;
 
-    AuthMethod login() {
+    AuthMethod authMethod() {
         return new PublicKeyLogin(algorithm(), identity.blob(), this::sign);
     }
 
     private byte[] sign(byte[] data) throws IOException {
         try {
-            return agent.sign(identity, data, rsa() ? SIGN_WITH_SHA256 : 0);
-        } catch (IOException refused) {
-            throw new IOException("the SSH agent failed to sign with " + identity.comment(), refused);
+            return agent.sign(identity, data, isRsa() ? SIGN_WITH_SHA256 : 0);
+        } catch (IOException e) {
+            throw new IOException("the SSH agent failed to sign with " + identity.comment(), e);
         }
     }
 
@@ -28,7 +28,7 @@ record AgentKey(AgentClient agent, AgentClient.Identity identity) {
         return identity.type().replaceFirst("^ssh-rsa", "rsa-sha2-256");
     }
 
-    private boolean rsa() {
+    private boolean isRsa() {
         return identity.type().startsWith("ssh-rsa");
     }
 }

@@ -23,20 +23,20 @@ import net.schmizz.sshj.userauth.method.AuthNone;
 public final class Authentication {
 
     /** fail2ban bans an address after five refused connections by default. */
-    private static final int MOST_CONNECTIONS = 4;
+    private static final int MAX_CONNECTIONS = 4;
 
-    private static final String KEYS = "publickey";
+    private static final String PUBLIC_KEY_METHOD = "publickey";
 
     private final String user;
     private final List<Offer> remaining;
     private final Set<String> problems;
     private final Set<String> offered = new LinkedHashSet<>();
-    private final Set<String> skipped = new LinkedHashSet<>();
-    private List<String> allowed = List.of();
+    private final Set<String> skippedMethods = new LinkedHashSet<>();
+    private List<String> allowedMethods = List.of();
     private String banner = "";
-    private Optional<String> disconnected = Optional.empty();
-    private boolean tooMany;
-    private boolean partial;
+    private Optional<String> disconnectReason = Optional.empty();
+    private boolean maxAuthTriesExceeded;
+    private boolean partialSuccess;
     private boolean keyOffered;
     private boolean passwordOffered;
     private int connections;
@@ -48,32 +48,32 @@ public final class Authentication {
     }
 
     /** Offers credentials until the server accepts one, disconnects, or allows none of the rest. Returns whether the user is logged in. */
-    public boolean on(SSHClient client) throws IOException {
+    public boolean authenticate(SSHClient client) throws IOException {
         connections++;
-        disconnected = Optional.empty();
-        tooMany = false;
+        disconnectReason = Optional.empty();
+        maxAuthTriesExceeded = false;
         // Like ssh, start with the "none" method: the response lists the methods that the server allows.
-        if (accepts(client, new AuthNone())) {
+        if (tryMethod(client, new AuthNone())) {
             return true;
         }
-        for (int tried = 0; disconnected.isEmpty(); tried++) {
+        for (int tried = 0; disconnectReason.isEmpty(); tried++) {
             Optional<Offer> next = remaining.stream()
-                    .filter(offer -> allowed.contains(offer.method().get().getName()))
+                    .filter(offer -> allowedMethods.contains(offer.method().get().getName()))
                     .findFirst();
             if (next.isEmpty()) {
-                remaining.forEach(offer -> skipped.add(offer.method().get().getName()));
+                remaining.forEach(offer -> skippedMethods.add(offer.method().get().getName()));
                 return false;
             }
             AuthMethod method = next.get().method().get();
-            boolean key = method.getName().equals(KEYS);
-            keyOffered |= key;
-            passwordOffered |= !key;
+            boolean isKey = method.getName().equals(PUBLIC_KEY_METHOD);
+            keyOffered |= isKey;
+            passwordOffered |= !isKey;
             offered.add(next.get().description());
-            if (accepts(client, method)) {
+            if (tryMethod(client, method)) {
                 return true;
             }
             // Some servers disconnect without examining the last key, so that one is offered again.
-            if (!tooMany || !key || tried == 0) {
+            if (!maxAuthTriesExceeded || !isKey || tried == 0) {
                 remaining.remove(next.get());
             }
         }
@@ -81,30 +81,30 @@ public final class Authentication {
     }
 
     /** Returns whether another connection should offer the remaining credentials. A password is never sent twice. */
-    public boolean continues() {
-        return tooMany && !passwordOffered && !remaining.isEmpty() && connections < MOST_CONNECTIONS;
+    public boolean shouldContinue() {
+        return maxAuthTriesExceeded && !passwordOffered && !remaining.isEmpty() && connections < MAX_CONNECTIONS;
     }
 
-    /** Returns the error to throw after {@link #on} has returned false. */
-    public LoginRejectedException refusal(String place) {
-        List<String> parts = new ArrayList<>();
-        parts.add(cause());
-        parts.addAll(problems);
+    /** Returns the error to throw after {@link #authenticate} has returned false. */
+    public LoginRejectedException toException(String target) {
+        List<String> details = new ArrayList<>();
+        details.add(describeFailure());
+        details.addAll(problems);
         if (!banner.isBlank()) {
-            parts.add("server banner: " + banner.strip());
+            details.add("server banner: " + banner.strip());
         }
-        return new LoginRejectedException("cannot log in to " + place + ": " + String.join("; ", parts), connections);
+        return new LoginRejectedException("cannot log in to " + target + ": " + String.join("; ", details), connections);
     }
 
-    private boolean accepts(SSHClient client, AuthMethod method) throws IOException {
+    private boolean tryMethod(SSHClient client, AuthMethod method) throws IOException {
         try {
             client.auth(user, method);
             return true;
-        } catch (UserAuthException refused) {
-            allowed = List.copyOf(client.getUserAuth().getAllowedMethods());
-            partial = client.getUserAuth().hadPartialSuccess();
+        } catch (UserAuthException e) {
+            allowedMethods = List.copyOf(client.getUserAuth().getAllowedMethods());
+            partialSuccess = client.getUserAuth().hadPartialSuccess();
             banner = client.getUserAuth().getBanner();
-            examine(refused);
+            recordFailure(e);
             return false;
         }
     }
@@ -113,23 +113,23 @@ public final class Authentication {
      * Records why a method failed. SSHJ reports a disconnect, a timeout and a failed signature as causes of a
      * rejection.
      */
-    private void examine(UserAuthException refused) throws IOException {
-        for (Throwable cause = refused.getCause(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof TransportException lost) {
-                String reason = String.valueOf(lost.getMessage());
-                boolean deliberate = lost.getDisconnectReason() != DisconnectReason.UNKNOWN
-                        && lost.getDisconnectReason() != DisconnectReason.CONNECTION_LOST;
+    private void recordFailure(UserAuthException failure) throws IOException {
+        for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
+            if (cause instanceof TransportException transportFailure) {
+                String reason = String.valueOf(transportFailure.getMessage());
+                boolean deliberate = transportFailure.getDisconnectReason() != DisconnectReason.UNKNOWN
+                        && transportFailure.getDisconnectReason() != DisconnectReason.CONNECTION_LOST;
                 // sshd silently drops an account that PAM denies, so a disconnect after any credential counts as a
                 // rejection.
                 if (!deliberate && offered.isEmpty() && banner.isBlank()) {
-                    throw lost;
+                    throw transportFailure;
                 }
-                tooMany = reason.contains("Too many");
-                disconnected = Optional.of(reason);
+                maxAuthTriesExceeded = reason.contains("Too many");
+                disconnectReason = Optional.of(reason);
                 return;
             }
             if (cause instanceof TimeoutException) {
-                disconnected = Optional.of("timed out");
+                disconnectReason = Optional.of("timed out");
                 return;
             }
             if (cause instanceof IOException && !(cause instanceof SSHException)) {
@@ -139,23 +139,23 @@ public final class Authentication {
         }
     }
 
-    private String cause() {
-        String methods = String.join(", ", allowed);
+    private String describeFailure() {
+        String methods = String.join(", ", allowedMethods);
         String tried = String.join(" or ", offered);
-        if (tooMany && !passwordOffered && !remaining.isEmpty()) {
+        if (maxAuthTriesExceeded && !passwordOffered && !remaining.isEmpty()) {
             return "the server disconnected after too many rejected keys (MaxAuthTries), before all keys were tried for " + user + "; check user in the driver block, and set key to the correct key or its .pub file";
         }
-        if (disconnected.isPresent() && !tooMany) {
-            return "the server aborted the login of " + user + " (" + disconnected.get() + "); the account may be expired or denied by PAM; check the sshd log on the host";
+        if (disconnectReason.isPresent() && !maxAuthTriesExceeded) {
+            return "the server aborted the login of " + user + " (" + disconnectReason.get() + "); the account may be expired or denied by PAM; check the sshd log on the host";
         }
-        if (partial && !allowed.contains(KEYS) && !passwordOffered) {
+        if (partialSuccess && !allowedMethods.contains(PUBLIC_KEY_METHOD) && !passwordOffered) {
             return "the server accepts the key of " + user + " but also requires " + methods
                     + " (AuthenticationMethods); set password = var.NAME in the driver block. One-time codes are not supported";
         }
         String noPasswords =
                 "the server does not accept passwords (PasswordAuthentication no); it allows only: " + methods;
         if (offered.isEmpty()) {
-            return skipped.contains(KEYS)
+            return skippedMethods.contains(PUBLIC_KEY_METHOD)
                     ? "the server does not accept keys (PubkeyAuthentication no); it allows only: " + methods
                             + "; set password = var.NAME in the driver block"
                     : noPasswords + "; set key in the driver block";
@@ -168,6 +168,6 @@ public final class Authentication {
         return refused + "check user and key in the driver block, or add the public key to ~" + user
                 + "/.ssh/authorized_keys on the host"
                 + (user.equals("root") ? ", which must also allow root to log in (PermitRootLogin)" : "")
-                + (!passwordOffered && skipped.contains("password") ? "; " + noPasswords : "");
+                + (!passwordOffered && skippedMethods.contains("password") ? "; " + noPasswords : "");
     }
 }

@@ -22,7 +22,7 @@ import net.schmizz.sshj.userauth.method.AuthMethod;
  */
 final class CertifiedKey {
 
-    private static final String CERTIFICATE = "-cert-v01@openssh.com";
+    private static final String CERTIFICATE_SUFFIX = "-cert-v01@openssh.com";
     private static final List<Factory.Named<KeyAlgorithm>> SIGNATURES = List.of(
             KeyAlgorithms.EdDSA25519(),
             KeyAlgorithms.ECDSASHANistp256(),
@@ -46,26 +46,26 @@ final class CertifiedKey {
      * @throws IOException if the file does not contain a certificate of a supported type
      */
     static CertifiedKey read(Path certificate, PrivateKey key) throws IOException {
-        String[] words = Files.readString(certificate).strip().split("\\s+", 3);
-        if (words.length < 2 || !words[0].endsWith(CERTIFICATE)) {
+        String[] fields = Files.readString(certificate).strip().split("\\s+", 3);
+        if (fields.length < 2 || !fields[0].endsWith(CERTIFICATE_SUFFIX)) {
             throw new IOException("it does not contain an OpenSSH certificate");
         }
         byte[] blob;
         try {
-            blob = Base64.getDecoder().decode(words[1]);
-        } catch (IllegalArgumentException broken) {
-            throw new IOException("its second field is not valid base64", broken);
+            blob = Base64.getDecoder().decode(fields[1]);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("its second field is not valid base64", e);
         }
         // The RSA key type is named after its legacy SHA-1 signature, so it maps to the SHA-512 variant.
-        String algorithm = type(blob).replaceFirst("^ssh-rsa", "rsa-sha2-512").replace(CERTIFICATE, "");
-        if (SIGNATURES.stream().noneMatch(each -> each.getName().equals(algorithm))) {
-            throw new IOException("certificate type " + words[0] + " is not supported");
+        String algorithm = readType(blob).replaceFirst("^ssh-rsa", "rsa-sha2-512").replace(CERTIFICATE_SUFFIX, "");
+        if (SIGNATURES.stream().noneMatch(factory -> factory.getName().equals(algorithm))) {
+            throw new IOException("certificate type " + fields[0] + " is not supported");
         }
         return new CertifiedKey(algorithm, blob, key);
     }
 
-    AuthMethod login() {
-        return new PublicKeyLogin(algorithm + CERTIFICATE, blob, this::sign);
+    AuthMethod authMethod() {
+        return new PublicKeyLogin(algorithm + CERTIFICATE_SUFFIX, blob, this::sign);
     }
 
     private byte[] sign(byte[] data) throws IOException {
@@ -78,12 +78,12 @@ final class CertifiedKey {
                     .putString(algorithm)
                     .putBytes(signature.encode(signature.sign()))
                     .getCompactData();
-        } catch (SSHRuntimeException other) {
-            throw new IOException("the key does not match the certificate", other);
+        } catch (SSHRuntimeException e) {
+            throw new IOException("the key does not match the certificate", e);
         }
     }
 
-    private static String type(byte[] blob) throws IOException {
+    private static String readType(byte[] blob) throws IOException {
         ByteBuffer buffer = ByteBuffer.wrap(blob);
         int length = blob.length < 4 ? -1 : buffer.getInt();
         if (length < 0 || length > buffer.remaining()) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class EllipticCurveNames extends Provider {
     private static final long serialVersionUID = 1L;
 
-    private static final class Once {
+    private static final class Registration {
         private static final boolean DONE = register();
     }
 
@@ -25,8 +25,8 @@ final class EllipticCurveNames extends Provider {
     }
 
     /** Registers the provider. Call this before using any SSHJ class. Idempotent. */
-    static void prepare() {
-        if (!Once.DONE) {
+    static void ensureRegistered() {
+        if (!Registration.DONE) {
             throw new IllegalStateException("the ECDSA provider for SSHJ was not registered");
         }
     }
@@ -44,11 +44,11 @@ final class EllipticCurveNames extends Provider {
 
         @Override
         public Object newInstance(@Nullable Object parameter) throws NoSuchAlgorithmException {
-            Provider elliptic = Security.getProvider("SunEC");
-            if (elliptic == null) {
+            Provider sunEc = Security.getProvider("SunEC");
+            if (sunEc == null) {
                 throw new NoSuchAlgorithmException("this Java runtime does not support elliptic curves (provider SunEC is missing)");
             }
-            return elliptic.getService(getType(), "EC").newInstance(parameter);
+            return sunEc.getService(getType(), "EC").newInstance(parameter);
         }
     }
 }

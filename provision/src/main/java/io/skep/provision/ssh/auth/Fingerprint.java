@@ -14,17 +14,17 @@ final class Fingerprint {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(blob);
             return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(digest);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java runtime does not support SHA-256", missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java runtime does not support SHA-256", e);
         }
     }
 
     /** Returns whether two fingerprints are equal, ignoring the {@code SHA256:} prefix and base64 padding. */
-    static boolean same(String one, String other) {
-        return bare(one).equals(bare(other));
+    static boolean matches(String first, String second) {
+        return normalize(first).equals(normalize(second));
     }
 
-    private static String bare(String fingerprint) {
+    private static String normalize(String fingerprint) {
         String text = fingerprint.strip();
         String digest = text.startsWith("SHA256:") ? text.substring("SHA256:".length()) : text;
         return digest.replace("=", "");

@@ -10,29 +10,29 @@ import net.schmizz.sshj.common.Buffer;
  */
 record HostCertificate(Certificate<?> certificate) {
 
-    private static final long FOR_HOSTS = 2;
+    private static final long HOST_CERTIFICATE_TYPE = 2;
 
     /** Returns the fingerprint of the CA that signed the certificate. */
-    String authority() {
+    String caFingerprint() {
         return Fingerprint.of(certificate.getSignatureKey());
     }
 
     /** Returns why the certificate is unacceptable, or empty if it is acceptable. */
-    Optional<String> fault() {
-        if (certificate.getType() != FOR_HOSTS) {
+    Optional<String> findProblem() {
+        if (certificate.getType() != HOST_CERTIFICATE_TYPE) {
             return Optional.of("it is a user certificate");
         } else if (certificate.getValidPrincipals().isEmpty()) {
             return Optional.of("it lists no host names");
         } else if (!certificate.getCritOptions().isEmpty()) {
             return Optional.of("it has unsupported critical options: " + String.join(", ", certificate.getCritOptions().keySet()));
         }
-        return signedWithSha1() ? Optional.of("it is signed with SHA-1") : Optional.empty();
+        return isSignedWithSha1() ? Optional.of("it is signed with SHA-1") : Optional.empty();
     }
 
-    private boolean signedWithSha1() {
+    private boolean isSignedWithSha1() {
         try {
             return !SafeAlgorithms.isStrong(new Buffer.PlainBuffer(certificate.getSignature()).readString());
-        } catch (Buffer.BufferException unreadable) {
+        } catch (Buffer.BufferException e) {
             return true;
         }
     }

@@ -5,7 +5,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.KnownHostsFile;
-import io.skep.plans.remote.KnownHostsFile.Mark;
+import io.skep.plans.remote.KnownHostsFile.Marker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,15 +29,15 @@ import net.schmizz.sshj.transport.verification.HostKeyVerifier;
 public final class HostKeyCheck implements HostKeyVerifier {
 
     /** A known key and the location that it came from. */
-    private record Known(String fingerprint, Optional<String> type, String place, KnownHostsFile.Mark mark) {}
+    private record KnownKey(String fingerprint, Optional<String> type, String location, KnownHostsFile.Marker mark) {}
 
     /**
      * The last entry takes effect only if legacy algorithms are allowed, because disabled algorithms are filtered out
      * later.
      */
-    private static final List<String> RSA = List.of("rsa-sha2-512", "rsa-sha2-256", "ssh-rsa");
+    private static final List<String> RSA_ALGORITHMS = List.of("rsa-sha2-512", "rsa-sha2-256", "ssh-rsa");
 
-    private static final List<String> CERTIFIED = List.of(
+    private static final List<String> CERTIFICATE_ALGORITHMS = List.of(
             "ssh-ed25519-cert-v01@openssh.com",
             "ecdsa-sha2-nistp521-cert-v01@openssh.com",
             "ecdsa-sha2-nistp384-cert-v01@openssh.com",
@@ -45,32 +45,32 @@ public final class HostKeyCheck implements HostKeyVerifier {
 
     private final String host;
     private final Endpoint endpoint;
-    private final List<Known> known;
+    private final List<KnownKey> knownKeys;
     private final Set<String> algorithms = new LinkedHashSet<>();
-    private volatile Optional<String> refusal = Optional.empty();
+    private volatile Optional<String> rejectionMessage = Optional.empty();
 
     /**
      * Creates a verifier for one host. If {@code allowedAlgorithms} is not empty, it restricts the host key algorithms.
      */
-    public HostKeyCheck(String host, Endpoint endpoint, List<String> only) {
+    public HostKeyCheck(String host, Endpoint endpoint, List<String> allowedAlgorithms) {
         this.host = host;
         this.endpoint = endpoint;
-        this.known = known(endpoint);
-        algorithms.addAll(only);
-        if (only.isEmpty()) {
-            known.stream()
-                    .filter(key -> key.mark == Mark.HOST)
+        this.knownKeys = loadKnownKeys(endpoint);
+        algorithms.addAll(allowedAlgorithms);
+        if (allowedAlgorithms.isEmpty()) {
+            knownKeys.stream()
+                    .filter(key -> key.mark == Marker.HOST)
                     .flatMap(key -> key.type.stream())
                     .forEach(this::addAlgorithm);
-            if (known.stream().anyMatch(key -> key.mark == Mark.AUTHORITY)) {
-                algorithms.addAll(CERTIFIED);
+            if (knownKeys.stream().anyMatch(key -> key.mark == Marker.AUTHORITY)) {
+                algorithms.addAll(CERTIFICATE_ALGORITHMS);
             }
         }
     }
 
     /** Returns a user-facing message that explains why the host's key was rejected, or empty if it was not. */
-    public Optional<String> refusal() {
-        return refusal;
+    public Optional<String> rejectionMessage() {
+        return rejectionMessage;
     }
 
     @Override
@@ -81,54 +81,54 @@ public final class HostKeyCheck implements HostKeyVerifier {
     @Override
     public boolean verify(String hostname, int port, PublicKey key) {
         Optional<HostCertificate> certificate =
-                key instanceof Certificate<?> shown ? Optional.of(new HostCertificate(shown)) : Optional.empty();
-        PublicKey own = key instanceof Certificate<?> shown ? shown.getKey() : key;
+                key instanceof Certificate<?> presented ? Optional.of(new HostCertificate(presented)) : Optional.empty();
+        PublicKey hostKey = key instanceof Certificate<?> presented ? presented.getKey() : key;
         String offered =
-                Fingerprint.of(new Buffer.PlainBuffer().putPublicKey(own).getCompactData());
-        String authority = certificate.map(HostCertificate::authority).orElse("");
-        boolean revoked = is(Mark.REVOKED, offered) || is(Mark.REVOKED, authority);
-        boolean certified = is(Mark.AUTHORITY, authority)
-                && certificate.flatMap(HostCertificate::fault).isEmpty();
-        if ((certified || is(Mark.HOST, offered)) && !revoked) {
+                Fingerprint.of(new Buffer.PlainBuffer().putPublicKey(hostKey).getCompactData());
+        String authority = certificate.map(HostCertificate::caFingerprint).orElse("");
+        boolean revoked = isListed(Marker.REVOKED, offered) || isListed(Marker.REVOKED, authority);
+        boolean certified = isListed(Marker.AUTHORITY, authority)
+                && certificate.flatMap(HostCertificate::findProblem).isEmpty();
+        if ((certified || isListed(Marker.HOST, offered)) && !revoked) {
             return true;
         }
-        String type = KeyType.fromKey(own).toString();
-        refusal = certificate.isPresent() && !revoked && known.stream().anyMatch(each -> each.mark == Mark.AUTHORITY)
-                ? Optional.of(words(certificate.get()))
-                : Optional.of(words(type, offered, revoked));
+        String type = KeyType.fromKey(hostKey).toString();
+        rejectionMessage = certificate.isPresent() && !revoked && knownKeys.stream().anyMatch(entry -> entry.mark == Marker.AUTHORITY)
+                ? Optional.of(describeRejection(certificate.get()))
+                : Optional.of(describeRejection(type, offered, revoked));
         return false;
     }
 
-    private boolean is(Mark mark, String fingerprint) {
-        return known.stream().anyMatch(each -> each.mark == mark && Fingerprint.same(each.fingerprint, fingerprint));
+    private boolean isListed(Marker mark, String fingerprint) {
+        return knownKeys.stream().anyMatch(entry -> entry.mark == mark && Fingerprint.matches(entry.fingerprint, fingerprint));
     }
 
-    private String words(HostCertificate certificate) {
-        return "the host certificate of " + host + " (" + endpoint.address() + ":" + endpoint.port() + ") was rejected: " + certificate.fault().orElseGet(() -> "it is signed by " + certificate.authority() + ", which is not a CA listed in " + places());
+    private String describeRejection(HostCertificate certificate) {
+        return "the host certificate of " + host + " (" + endpoint.address() + ":" + endpoint.port() + ") was rejected: " + certificate.findProblem().orElseGet(() -> "it is signed by " + certificate.caFingerprint() + ", which is not a CA listed in " + locations());
     }
 
-    private String words(String type, String offered, boolean revoked) {
-        String where = host + " (" + endpoint.address() + ":" + endpoint.port() + ")";
-        String print = offered + " (" + type + ")";
+    private String describeRejection(String type, String offered, boolean revoked) {
+        String target = host + " (" + endpoint.address() + ":" + endpoint.port() + ")";
+        String offeredKey = offered + " (" + type + ")";
         if (revoked) {
-            return "the host key of " + where + " is marked as revoked in " + places() + ": " + print;
+            return "the host key of " + target + " is marked as revoked in " + locations() + ": " + offeredKey;
         }
-        if (known.isEmpty()) {
-            return "the host key of " + where + " is not known: " + source() + " has no entry for it. The host offered " + print + ". Compare this with the output of `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the host." + " If they match, " + remedy(offered);
+        if (knownKeys.isEmpty()) {
+            return "the host key of " + target + " is not known: " + trustSource() + " has no entry for it. The host offered " + offeredKey + ". Compare this with the output of `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the host." + " If they match, " + remedy(offered);
         }
-        return "the host key of " + where + " has changed: expected " + expected() + " from " + places() + ", but the host offered " + print + ". Either the host was reinstalled or the connection is being intercepted. Nothing was sent to it." + " If the change is expected, " + remedy(offered);
+        return "the host key of " + target + " has changed: expected " + expectedFingerprints() + " from " + locations() + ", but the host offered " + offeredKey + ". Either the host was reinstalled or the connection is being intercepted. Nothing was sent to it." + " If the change is expected, " + remedy(offered);
     }
 
-    private String expected() {
+    private String expectedFingerprints() {
         return String.join(
-                " or ", known.stream().map(Known::fingerprint).distinct().toList());
+                " or ", knownKeys.stream().map(KnownKey::fingerprint).distinct().toList());
     }
 
-    private String places() {
-        return String.join(", ", known.stream().map(Known::place).distinct().toList());
+    private String locations() {
+        return String.join(", ", knownKeys.stream().map(KnownKey::location).distinct().toList());
     }
 
-    private String source() {
+    private String trustSource() {
         return switch (endpoint.trust()) {
             case HostTrust.KnownHosts(Path file) -> file.toString();
             case HostTrust.PublicKey _ -> "the stored host key";
@@ -146,8 +146,8 @@ public final class HostKeyCheck implements HostKeyVerifier {
             case HostTrust.KnownHosts(Path file)
             when endpoint.via().isPresent() -> "add the host key of " + name + " to " + file;
             case HostTrust.KnownHosts(Path file) -> {
-                String quoted = Command.quoted(List.of(file.toString()));
-                yield "run: " + (known.isEmpty() ? "" : "ssh-keygen -f " + quoted + " -R '" + name + "'; ")
+                String quoted = Command.quoteAll(List.of(file.toString()));
+                yield "run: " + (knownKeys.isEmpty() ? "" : "ssh-keygen -f " + quoted + " -R '" + name + "'; ")
                         + "ssh-keyscan -p " + endpoint.port() + " " + endpoint.address() + " >> " + quoted;
             }
             case HostTrust.PublicKey _ ->
@@ -157,44 +157,44 @@ public final class HostKeyCheck implements HostKeyVerifier {
         };
     }
 
-    private static List<Known> known(Endpoint endpoint) {
+    private static List<KnownKey> loadKnownKeys(Endpoint endpoint) {
         return switch (endpoint.trust()) {
             case HostTrust.PublicKey(String line) -> List.of(fromLine(line));
             case HostTrust.Fingerprint(String text) ->
-                List.of(new Known(text, Optional.empty(), "the fingerprint in the topology", Mark.HOST));
+                List.of(new KnownKey(text, Optional.empty(), "the fingerprint in the topology", Marker.HOST));
             case HostTrust.KnownHosts(Path file) -> fromFile(file, endpoint);
         };
     }
 
-    private static Known fromLine(String line) {
-        String[] words = line.strip().split("\\s+", 3);
-        if (words.length < 2) {
+    private static KnownKey fromLine(String line) {
+        String[] fields = line.strip().split("\\s+", 3);
+        if (fields.length < 2) {
             throw new IllegalArgumentException("a host key must have the format: ssh-ed25519 AAAA...");
         }
-        byte[] blob = Base64.getDecoder().decode(words[1]);
-        return new Known(Fingerprint.of(blob), Optional.of(words[0]), "its host_key", Mark.HOST);
+        byte[] blob = Base64.getDecoder().decode(fields[1]);
+        return new KnownKey(Fingerprint.of(blob), Optional.of(fields[0]), "its host_key", Marker.HOST);
     }
 
-    private static List<Known> fromFile(Path file, Endpoint endpoint) {
+    private static List<KnownKey> fromFile(Path file, Endpoint endpoint) {
         try {
-            List<Known> keys = new ArrayList<>();
-            for (KnownHostsFile.Line line : KnownHostsFile.read(file).of(endpoint.address(), endpoint.port())) {
-                String place = file + ":" + line.number();
-                keys.add(new Known(
+            List<KnownKey> keys = new ArrayList<>();
+            for (KnownHostsFile.Line line : KnownHostsFile.read(file).linesFor(endpoint.address(), endpoint.port())) {
+                String location = file + ":" + line.number();
+                keys.add(new KnownKey(
                         Fingerprint.of(Base64.getDecoder().decode(line.key())),
                         Optional.of(line.type()),
-                        place,
-                        line.mark()));
+                        location,
+                        line.marker()));
             }
             return List.copyOf(keys);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot read " + file, unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
         }
     }
 
     private void addAlgorithm(String type) {
         if (type.equals("ssh-rsa")) {
-            algorithms.addAll(RSA);
+            algorithms.addAll(RSA_ALGORITHMS);
         } else {
             algorithms.add(type);
         }

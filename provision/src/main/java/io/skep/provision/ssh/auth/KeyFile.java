@@ -15,18 +15,18 @@ import net.schmizz.sshj.common.Buffer;
 /** Inspects an SSH key file without needing its passphrase. */
 record KeyFile(Path path) {
 
-    private static final Pattern PUBLIC = Pattern.compile("\\s*(?:ssh|ecdsa|sk)-\\S+\\s+([A-Za-z0-9+/]+=*)");
-    private static final Pattern PRIVATE = Pattern.compile("-----BEGIN OPENSSH PRIVATE KEY-----([^-]+)-----END");
+    private static final Pattern PUBLIC_KEY = Pattern.compile("\\s*(?:ssh|ecdsa|sk)-\\S+\\s+([A-Za-z0-9+/]+=*)");
+    private static final Pattern PRIVATE_KEY = Pattern.compile("-----BEGIN OPENSSH PRIVATE KEY-----([^-]+)-----END");
     private static final String MAGIC = "openssh-key-v1\0";
 
     /** Returns whether the file holds a public key or a certificate instead of a private key. */
     boolean isPublic() {
-        return PUBLIC.matcher(text(path)).lookingAt();
+        return PUBLIC_KEY.matcher(readText(path)).lookingAt();
     }
 
     /** Returns whether the private key is on a FIDO token, so that only an agent can sign with it. */
     boolean isOnToken() {
-        return publicKey().filter(key -> latin(key).startsWith("sk-", 4)).isPresent();
+        return publicKey().filter(key -> decodeLatin1(key).startsWith("sk-", 4)).isPresent();
     }
 
     /**
@@ -37,21 +37,21 @@ record KeyFile(Path path) {
         return publicKey()
                 .filter(key -> key.length > 4 && 4 + Byte.toUnsignedInt(key[3]) < key.length)
                 .map(key -> Arrays.copyOfRange(key, 4 + Byte.toUnsignedInt(key[3]), key.length))
-                .filter(fields -> latin(blob).contains(latin(fields)))
+                .filter(fields -> decodeLatin1(blob).contains(decodeLatin1(fields)))
                 .isPresent();
     }
 
     /** Returns the public key in wire format, from the file itself or from the {@code .pub} file next to it. */
     Optional<byte[]> publicKey() {
-        String text = text(path);
+        String text = readText(path);
         try {
-            Matcher secret = PRIVATE.matcher(text);
-            if (secret.find()) {
-                return Optional.of(header(Base64.getMimeDecoder().decode(secret.group(1))));
+            Matcher privateKey = PRIVATE_KEY.matcher(text);
+            if (privateKey.find()) {
+                return Optional.of(extractPublicKey(Base64.getMimeDecoder().decode(privateKey.group(1))));
             }
-            Matcher line = PUBLIC.matcher(isPublic() ? text : text(Path.of(path + ".pub")));
+            Matcher line = PUBLIC_KEY.matcher(isPublic() ? text : readText(Path.of(path + ".pub")));
             return line.lookingAt() ? Optional.of(Base64.getDecoder().decode(line.group(1))) : Optional.empty();
-        } catch (Buffer.BufferException | IllegalArgumentException damaged) {
+        } catch (Buffer.BufferException | IllegalArgumentException e) {
             // Loading the private key fails too, and that is reported.
             return Optional.empty();
         }
@@ -61,7 +61,7 @@ record KeyFile(Path path) {
      * Extracts the public key, which OpenSSH stores unencrypted after the cipher, the KDF, its options and the number
      * of keys (PROTOCOL.key).
      */
-    private static byte[] header(byte[] content) throws Buffer.BufferException {
+    private static byte[] extractPublicKey(byte[] content) throws Buffer.BufferException {
         Buffer.PlainBuffer buffer = new Buffer.PlainBuffer(content);
         buffer.readRawBytes(new byte[MAGIC.length()]);
         for (int field = 0; field < 3; field++) {
@@ -71,16 +71,16 @@ record KeyFile(Path path) {
         return buffer.readBytes();
     }
 
-    private static String text(Path file) {
+    private static String readText(Path file) {
         try {
-            return Files.isRegularFile(file) ? latin(UserFiles.bytes(file)) : "";
-        } catch (IOException unreadable) {
+            return Files.isRegularFile(file) ? decodeLatin1(UserFiles.readBytes(file)) : "";
+        } catch (IOException e) {
             // Loading the private key fails too, and that is reported.
             return "";
         }
     }
 
-    private static String latin(byte[] bytes) {
+    private static String decodeLatin1(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 }

@@ -49,7 +49,7 @@ public final class LoginMethods {
     private final String host;
     private final Endpoint endpoint;
     private final Credentials credentials;
-    private final UserKeys user;
+    private final UserKeys userKeys;
     private final SSHClient client;
     private final List<Offer> offers = new ArrayList<>();
     private final Set<String> problems = new LinkedHashSet<>();
@@ -58,17 +58,17 @@ public final class LoginMethods {
     private Optional<List<AgentKey>> agentKeys = Optional.empty();
     private String agentProblem = "";
 
-    private LoginMethods(String host, Endpoint endpoint, UserKeys user, SSHClient client) {
+    private LoginMethods(String host, Endpoint endpoint, UserKeys userKeys, SSHClient client) {
         this.host = host;
         this.endpoint = endpoint;
         this.credentials = endpoint.credentials();
-        this.user = user;
+        this.userKeys = userKeys;
         this.client = client;
     }
 
     /** Reads the keys. Fails if there is nothing to offer. */
-    public static LoginMethods of(String host, Endpoint endpoint, UserKeys user, SSHClient client) throws RemoteException {
-        LoginMethods login = new LoginMethods(host, endpoint, user, client);
+    public static LoginMethods of(String host, Endpoint endpoint, UserKeys userKeys, SSHClient client) throws RemoteException {
+        LoginMethods login = new LoginMethods(host, endpoint, userKeys, client);
         login.collect();
         return login;
     }
@@ -83,8 +83,8 @@ public final class LoginMethods {
     }
 
     private void collect() throws RemoteException {
-        List<KeyFile> named = credentials.keys().stream().map(KeyFile::new).toList();
-        for (KeyFile file : named) {
+        List<KeyFile> configuredKeys = credentials.keys().stream().map(KeyFile::new).toList();
+        for (KeyFile file : configuredKeys) {
             addFile(file);
         }
         Fallback fallback = fallback();
@@ -99,22 +99,22 @@ public final class LoginMethods {
         }
         if (fallback == Fallback.ALL) {
             for (KeyFile file : defaultFiles()) {
-                if (!named.contains(file) && offeredByAgent.stream().noneMatch(file::matches)) {
+                if (!configuredKeys.contains(file) && offeredByAgent.stream().noneMatch(file::matches)) {
                     addFile(file);
                 }
             }
         }
-        if (named.isEmpty() && fallback != Fallback.NONE && !agentProblem.isEmpty()) {
+        if (configuredKeys.isEmpty() && fallback != Fallback.NONE && !agentProblem.isEmpty()) {
             problems.add(agentProblem);
         }
         if (credentials.password().isPresent()) {
-            String password = revealed(credentials.password().get(), "password of " + endpoint.user());
+            String password = reveal(credentials.password().get(), "password of " + endpoint.user());
             offers.add(new Offer("the configured password", () -> PasswordResponder.direct(password)));
             offers.add(new Offer("the configured password", () -> PasswordResponder.interactive(password)));
         }
         if (offers.isEmpty()) {
             throw failure(String.join("; ", problems)
-                    + (named.isEmpty()
+                    + (configuredKeys.isEmpty()
                             ? "; set key = \"~/.ssh/id_ed25519\" in its driver block, or run: eval $(ssh-agent); ssh-add"
                             : ""));
         }
@@ -131,7 +131,7 @@ public final class LoginMethods {
     }
 
     private List<KeyFile> defaultFiles() {
-        return user.home().stream()
+        return userKeys.home().stream()
                 .flatMap(home -> DEFAULT_KEYS.stream().map(home.resolve(".ssh")::resolve))
                 .filter(Files::exists)
                 .map(KeyFile::new)
@@ -146,14 +146,14 @@ public final class LoginMethods {
         }
         // An encrypted PEM file does not reveal its public key, so any key in the agent may match it.
         boolean unidentified = Files.isReadable(file.path()) && file.publicKey().isEmpty();
-        List<AgentKey> held = agentKeys().stream()
+        List<AgentKey> matchingKeys = agentKeys().stream()
                 .filter(key -> unidentified || file.matches(key.identity().blob()))
                 .toList();
         String description =
                 unidentified ? "the keys of the SSH agent" : "the key " + file.path() + " from the SSH agent";
-        held.forEach(key -> addAgentKey(key, description));
-        if (held.isEmpty() || unidentified) {
-            problems.add(whyUnusable(file));
+        matchingKeys.forEach(key -> addAgentKey(key, description));
+        if (matchingKeys.isEmpty() || unidentified) {
+            problems.add(describeUnusableKey(file));
         }
     }
 
@@ -161,36 +161,36 @@ public final class LoginMethods {
         byte[] blob = key.identity().blob();
         if (offeredByAgent.stream().noneMatch(other -> Arrays.equals(other, blob))) {
             offeredByAgent.add(blob);
-            offers.add(new Offer(description, key::login));
+            offers.add(new Offer(description, key::authMethod));
         }
     }
 
     private void addKey(KeyFile file, KeyPairWrapper pair) throws RemoteException {
         offeredFiles.add(file);
-        Optional<Path> named = credentials.certificate();
-        if (named.isPresent()) {
+        Optional<Path> configuredCertificate = credentials.certificate();
+        if (configuredCertificate.isPresent()) {
             try {
-                addCertificate(file, named.get(), pair.getPrivate());
-            } catch (IOException unreadable) {
-                throw failure("the certificate " + named.get() + " cannot be used: " + (Files.exists(named.get()) ? unreadable.getMessage() : "the file does not exist"));
+                addCertificate(file, configuredCertificate.get(), pair.getPrivate());
+            } catch (IOException e) {
+                throw failure("the certificate " + configuredCertificate.get() + " cannot be used: " + (Files.exists(configuredCertificate.get()) ? e.getMessage() : "the file does not exist"));
             }
         }
-        Path beside = Path.of(file.path() + "-cert.pub");
-        if (named.isEmpty() && Files.exists(beside)) {
+        Path siblingCertificate = Path.of(file.path() + "-cert.pub");
+        if (configuredCertificate.isEmpty() && Files.exists(siblingCertificate)) {
             try {
-                addCertificate(file, beside, pair.getPrivate());
-            } catch (IOException unreadable) {
-                problems.add("the certificate " + beside + " cannot be used: " + unreadable.getMessage());
+                addCertificate(file, siblingCertificate, pair.getPrivate());
+            } catch (IOException e) {
+                problems.add("the certificate " + siblingCertificate + " cannot be used: " + e.getMessage());
             }
         }
         offers.add(new Offer("the key " + file.path(), () -> new AuthPublickey(pair)));
     }
 
-    private void addCertificate(KeyFile file, Path certificate, PrivateKey secret) throws IOException {
-        CertifiedKey certified = CertifiedKey.read(certificate, secret);
+    private void addCertificate(KeyFile file, Path certificate, PrivateKey privateKey) throws IOException {
+        CertifiedKey certified = CertifiedKey.read(certificate, privateKey);
         if (file.publicKey().isEmpty()
                 || new KeyFile(certificate).publicKey().filter(file::matches).isPresent()) {
-            offers.add(new Offer("the certificate " + certificate, certified::login));
+            offers.add(new Offer("the certificate " + certificate, certified::authMethod));
         } else {
             problems.add("the certificate " + certificate + " does not match the key " + file.path());
         }
@@ -207,32 +207,32 @@ public final class LoginMethods {
                     ? client.loadKeys(
                             location,
                             PasswordUtils.createOneOff(
-                                    revealed(credentials.passphrase().get(), "passphrase of the key")
+                                    reveal(credentials.passphrase().get(), "passphrase of the key")
                                             .toCharArray()))
                     : client.loadKeys(location);
-            PrivateKey secret = key.getPrivate();
-            PublicKey open = key.getPublic();
-            return Optional.of(new KeyPairWrapper(open instanceof Certificate<?> own ? own.getKey() : open, secret));
-        } catch (IOException | RuntimeException unreadable) {
+            PrivateKey privateKey = key.getPrivate();
+            PublicKey publicKey = key.getPublic();
+            return Optional.of(new KeyPairWrapper(publicKey instanceof Certificate<?> certificate ? certificate.getKey() : publicKey, privateKey));
+        } catch (IOException | RuntimeException e) {
             // The exception may quote key material, so describeUnusableKey reports the failure instead.
             return Optional.empty();
         }
     }
 
-    private String whyUnusable(KeyFile file) {
+    private String describeUnusableKey(KeyFile file) {
         Path path = file.path();
         if (!Files.isReadable(path)) {
             return "the key file " + path + " does not exist or is not readable";
         }
-        String agent = agentProblem.isEmpty() ? "the SSH agent does not hold it" : agentProblem;
+        String agentStatus = agentProblem.isEmpty() ? "the SSH agent does not hold it" : agentProblem;
         if (file.isPublic()) {
             return path + " is a public key; set key to its private key, usually the same name without .pub, or add"
-                    + " that key to the agent (" + agent + ")";
+                    + " that key to the agent (" + agentStatus + ")";
         }
         if (file.isOnToken()) {
-            return "the key " + path + " is on a security key, and " + agent + "; run: ssh-add " + path;
+            return "the key " + path + " is on a security key, and " + agentStatus + "; run: ssh-add " + path;
         }
-        return "the key file " + path + (credentials.passphrase().isPresent() ? " cannot be read with the configured passphrase" : " cannot be read; if it has a passphrase, run `ssh-add " + path + "` (" + agent + "), or set passphrase = var.NAME in the driver block");
+        return "the key file " + path + (credentials.passphrase().isPresent() ? " cannot be read with the configured passphrase" : " cannot be read; if it has a passphrase, run `ssh-add " + path + "` (" + agentStatus + "), or set passphrase = var.NAME in the driver block");
     }
 
     /** Queries the agent once, and only if it is needed. */
@@ -244,7 +244,7 @@ public final class LoginMethods {
     }
 
     private List<AgentKey> queryAgent() {
-        Optional<Path> socket = credentials.agent().or(user::agent);
+        Optional<Path> socket = credentials.agent().or(userKeys::agent);
         if (socket.isEmpty()) {
             agentProblem = "no SSH agent is available: SSH_AUTH_SOCK is not set";
             return List.of();
@@ -253,21 +253,21 @@ public final class LoginMethods {
         try {
             List<AgentClient.Identity> identities = agent.identities();
             agentProblem = identities.isEmpty() ? "the SSH agent has no keys" : "";
-            return identities.stream().map(each -> new AgentKey(agent, each)).toList();
-        } catch (IOException failed) {
-            agentProblem = "the SSH agent at " + socket.get() + " does not respond: " + failed.getMessage();
+            return identities.stream().map(identity -> new AgentKey(agent, identity)).toList();
+        } catch (IOException e) {
+            agentProblem = "the SSH agent at " + socket.get() + " does not respond: " + e.getMessage();
             return List.of();
         }
     }
 
-    private String revealed(Value secret, String what) throws RemoteException {
+    private String reveal(Value secret, String description) throws RemoteException {
         if (Values.revealed(secret) instanceof Text(String text)) {
             return text;
         }
-        throw failure("the " + what + " is not available");
+        throw failure("the " + description + " is not available");
     }
 
-    private RemoteException failure(String why) {
-        return new RemoteException("cannot log in to " + host + ": " + why, false);
+    private RemoteException failure(String reason) {
+        return new RemoteException("cannot log in to " + host + ": " + reason, false);
     }
 }

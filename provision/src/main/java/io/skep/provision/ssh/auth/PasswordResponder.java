@@ -15,7 +15,7 @@ import net.schmizz.sshj.userauth.password.Resource;
 final class PasswordResponder implements ChallengeResponseProvider {
 
     private final String password;
-    private boolean told;
+    private boolean passwordSent;
 
     private PasswordResponder(String password) {
         this.password = password;
@@ -44,9 +44,9 @@ final class PasswordResponder implements ChallengeResponseProvider {
 
     @Override
     public char[] getResponse(String prompt, boolean echo) {
-        boolean wanted = !echo && !told;
-        told |= wanted;
-        return wanted ? password.toCharArray() : new char[0];
+        boolean shouldSend = !echo && !passwordSent;
+        passwordSent |= shouldSend;
+        return shouldSend ? password.toCharArray() : new char[0];
     }
 
     @Override

@@ -39,7 +39,7 @@ final class PublicKeyLogin extends AbstractAuthMethod {
 
     @Override
     protected SSHPacket buildReq() throws UserAuthException {
-        return request(false);
+        return buildRequest(false);
     }
 
     @Override
@@ -48,20 +48,20 @@ final class PublicKeyLogin extends AbstractAuthMethod {
             super.handle(message, packet);
             return;
         }
-        SSHPacket request = request(true);
-        byte[] signed = new Buffer.PlainBuffer()
+        SSHPacket request = buildRequest(true);
+        byte[] dataToSign = new Buffer.PlainBuffer()
                 .putString(params.getTransport().getSessionID())
                 .putBuffer(request)
                 .getCompactData();
         try {
-            request.putBytes(signer.sign(signed));
-        } catch (IOException refused) {
-            throw new UserAuthException(refused.getMessage(), refused);
+            request.putBytes(signer.sign(dataToSign));
+        } catch (IOException e) {
+            throw new UserAuthException(e.getMessage(), e);
         }
         params.getTransport().write(request);
     }
 
-    private SSHPacket request(boolean signed) throws UserAuthException {
-        return super.buildReq().putBoolean(signed).putString(algorithm).putBytes(blob);
+    private SSHPacket buildRequest(boolean withSignature) throws UserAuthException {
+        return super.buildReq().putBoolean(withSignature).putString(algorithm).putBytes(blob);
     }
 }

@@ -17,7 +17,7 @@ public final class SafeAlgorithms {
     private SafeAlgorithms() {}
 
     public static DefaultConfig config() {
-        EllipticCurveNames.prepare();
+        EllipticCurveNames.ensureRegistered();
         DefaultConfig config = new DefaultConfig();
         config.setKeyExchangeFactories(strong(config.getKeyExchangeFactories()));
         config.setCipherFactories(strong(config.getCipherFactories()));
@@ -32,24 +32,24 @@ public final class SafeAlgorithms {
      * nothing better is available.
      */
     public static DefaultConfig withLegacy() {
-        EllipticCurveNames.prepare();
-        DefaultConfig all = new DefaultConfig();
+        EllipticCurveNames.ensureRegistered();
+        DefaultConfig defaults = new DefaultConfig();
         DefaultConfig config = config();
-        config.setKeyExchangeFactories(weakLast(all.getKeyExchangeFactories()));
-        config.setCipherFactories(weakLast(all.getCipherFactories()));
-        config.setMACFactories(weakLast(all.getMACFactories()));
-        config.setKeyAlgorithms(weakLast(all.getKeyAlgorithms()));
+        config.setKeyExchangeFactories(weakLast(defaults.getKeyExchangeFactories()));
+        config.setCipherFactories(weakLast(defaults.getCipherFactories()));
+        config.setMACFactories(weakLast(defaults.getMACFactories()));
+        config.setKeyAlgorithms(weakLast(defaults.getKeyAlgorithms()));
         return config;
     }
 
     private static <T> List<Factory.Named<T>> weakLast(List<Factory.Named<T>> factories) {
         List<Factory.Named<T>> sorted = new ArrayList<>(strong(factories));
-        factories.stream().filter(each -> !isStrong(each.getName())).forEach(sorted::add);
+        factories.stream().filter(factory -> !isStrong(factory.getName())).forEach(sorted::add);
         return sorted;
     }
 
     private static <T> List<Factory.Named<T>> strong(List<Factory.Named<T>> factories) {
-        return factories.stream().filter(each -> isStrong(each.getName())).toList();
+        return factories.stream().filter(factory -> isStrong(factory.getName())).toList();
     }
 
     /** Returns whether the named algorithm is not a weak one. {@code ssh-rsa} is weak because it signs with SHA-1. */

@@ -14,31 +14,31 @@ import java.util.function.Consumer;
  */
 public final class ConnectionPool implements AutoCloseable {
 
-    private final SshConnector opener;
+    private final SshConnector connector;
     private final ReentrantLock lock = new ReentrantLock();
-    private final List<SshLink> forStreams = new ArrayList<>();
-    private Optional<SshLink> forCommands = Optional.empty();
+    private final List<SshLink> streamLinks = new ArrayList<>();
+    private Optional<SshLink> commandLink = Optional.empty();
 
-    public ConnectionPool(SshConnector opener) {
-        this.opener = opener;
+    public ConnectionPool(SshConnector connector) {
+        this.connector = connector;
     }
 
     /**
      * Returns the connection for commands. If none is alive, opens one and waits up to {@code timeout} for the host.
      */
-    public SshLink forCommands(Duration patience) throws RemoteException, InterruptedException {
-        return forCommands(patience, _ -> {});
+    public SshLink commandLink(Duration timeout) throws RemoteException, InterruptedException {
+        return commandLink(timeout, _ -> {});
     }
 
     /** Returns the connection for commands, and passes the reason to {@code onWait} while the host is unreachable. */
-    public SshLink forCommands(Duration patience, Consumer<String> waiting) throws RemoteException, InterruptedException {
+    public SshLink commandLink(Duration timeout, Consumer<String> onWait) throws RemoteException, InterruptedException {
         lock.lockInterruptibly();
         try {
-            SshLink link = forCommands.filter(SshLink::alive).orElse(null);
+            SshLink link = commandLink.filter(SshLink::isAlive).orElse(null);
             if (link == null) {
-                forCommands.ifPresent(SshLink::close);
-                link = opener.open(patience, waiting);
-                forCommands = Optional.of(link);
+                commandLink.ifPresent(SshLink::close);
+                link = connector.open(timeout, onWait);
+                commandLink = Optional.of(link);
             }
             return link;
         } finally {
@@ -47,17 +47,17 @@ public final class ConnectionPool implements AutoCloseable {
     }
 
     /** Acquires a session slot for a long-lived stream and returns the connection that it belongs to. */
-    SshLink slotForStream(Duration patience) throws RemoteException, InterruptedException {
+    SshLink acquireStreamSlot(Duration timeout) throws RemoteException, InterruptedException {
         lock.lockInterruptibly();
         try {
-            forStreams.removeIf(link -> !link.alive());
-            for (SshLink link : forStreams) {
+            streamLinks.removeIf(link -> !link.isAlive());
+            for (SshLink link : streamLinks) {
                 if (link.slots().tryAcquire()) {
                     return link;
                 }
             }
-            SshLink link = opener.open(patience, _ -> {});
-            forStreams.add(link);
+            SshLink link = connector.open(timeout, _ -> {});
+            streamLinks.add(link);
             link.slots().acquire();
             return link;
         } finally {
@@ -69,10 +69,10 @@ public final class ConnectionPool implements AutoCloseable {
     public void close() {
         lock.lock();
         try {
-            forCommands.ifPresent(SshLink::close);
-            forStreams.forEach(SshLink::close);
-            forStreams.clear();
-            forCommands = Optional.empty();
+            commandLink.ifPresent(SshLink::close);
+            streamLinks.forEach(SshLink::close);
+            streamLinks.clear();
+            commandLink = Optional.empty();
         } finally {
             lock.unlock();
         }

@@ -15,12 +15,12 @@ import net.schmizz.sshj.connection.channel.direct.DirectConnection;
  * Reaches a host through its jump host, by opening a channel to the host's address (RFC 4254, section 7.2) on the jump
  * host's shared connection.
  *
- * @param links returns the connection pool of a jump host, which is cached and reopened like that of any host
+ * @param pools returns the connection pool of a jump host, which is cached and reopened like that of any host
  */
-public record JumpTunnel(String host, Endpoint endpoint, Function<Jump.Machine, ConnectionPool> links) {
+public record JumpTunnel(String host, Endpoint endpoint, Function<Jump.Machine, ConnectionPool> pools) {
 
     /** Returns the jump host directly in front of the host, or empty for a direct connection. */
-    Optional<Jump.Machine> before() {
+    Optional<Jump.Machine> jumpHost() {
         return endpoint.via().map(jump -> switch (jump) {
             case Jump.Machine machine -> machine;
             case Jump.OfTopology(String other) ->
@@ -29,64 +29,64 @@ public record JumpTunnel(String host, Endpoint endpoint, Function<Jump.Machine, 
     }
 
     /** Describes the route for messages, such as {@code charlie (10.0.0.3:22) through bastion (192.0.2.1:22)}. */
-    String place() {
-        StringBuilder place = new StringBuilder(at(host, endpoint));
-        Optional<Jump.Machine> jump = before();
+    String describeRoute() {
+        StringBuilder route = new StringBuilder(describeHost(host, endpoint));
+        Optional<Jump.Machine> jump = jumpHost();
         while (jump.isPresent()) {
             Jump.Machine machine = jump.get();
-            place.append(" through ").append(at(machine.name(), machine.endpoint()));
-            jump = new JumpTunnel(machine.name(), machine.endpoint(), links).before();
+            route.append(" through ").append(describeHost(machine.name(), machine.endpoint()));
+            jump = new JumpTunnel(machine.name(), machine.endpoint(), pools).jumpHost();
         }
-        return place.toString();
+        return route.toString();
     }
 
     /** Opens a channel to the host's SSH server through the jump host. */
-    DirectConnection channel(Jump.Machine jump) throws RemoteException, InterruptedException {
-        SshLink link = link(jump);
+    DirectConnection openChannel(Jump.Machine jump) throws RemoteException, InterruptedException {
+        SshLink link = connectToJumpHost(jump);
         try {
             return link.client().newDirectConnection(endpoint.address(), endpoint.port());
-        } catch (OpenFailException refused) {
-            throw refused(jump, refused);
-        } catch (IOException | IllegalStateException lost) {
+        } catch (OpenFailException e) {
+            throw channelFailure(jump, e);
+        } catch (IOException | IllegalStateException e) {
             link.close();
             throw new RemoteException(
-                    "cannot reach " + place() + ": the connection to " + jump.name() + " was lost: "
-                            + lost.getMessage(),
+                    "cannot reach " + describeRoute() + ": the connection to " + jump.name() + " was lost: "
+                            + e.getMessage(),
                     true,
-                    lost);
+                    e);
         }
     }
 
     /** Connects to the jump host without waiting, because the target host's retry loop also covers the jump host. */
-    private SshLink link(Jump.Machine jump) throws RemoteException, InterruptedException {
+    private SshLink connectToJumpHost(Jump.Machine jump) throws RemoteException, InterruptedException {
         try {
-            return links.apply(jump).forCommands(Duration.ZERO);
-        } catch (LoginRejectedException refused) {
-            throw new LoginRejectedException(lead(jump) + refused.getMessage(), refused);
-        } catch (RemoteException failed) {
-            throw new RemoteException(lead(jump) + failed.getMessage(), failed.retryable(), failed);
+            return pools.apply(jump).commandLink(Duration.ZERO);
+        } catch (LoginRejectedException e) {
+            throw new LoginRejectedException(errorPrefix(jump) + e.getMessage(), e);
+        } catch (RemoteException e) {
+            throw new RemoteException(errorPrefix(jump) + e.getMessage(), e.retryable(), e);
         }
     }
 
-    private String lead(Jump.Machine jump) {
+    private String errorPrefix(Jump.Machine jump) {
         return "cannot reach " + host + " through " + jump.name() + ": ";
     }
 
-    private RemoteException refused(Jump.Machine jump, OpenFailException refused) {
-        String why = switch (refused.getReason()) {
+    private RemoteException channelFailure(Jump.Machine jump, OpenFailException e) {
+        String reason = switch (e.getReason()) {
             case ADMINISTRATIVELY_PROHIBITED ->
                 jump.name() + " does not allow TCP forwarding; set AllowTcpForwarding yes in" + " its /etc/ssh/sshd_config";
             case CONNECT_FAILED ->
-                jump.name() + " cannot connect to it: " + refused.getMessage() + "; check that the host is running and its address is reachable from " + jump.name();
+                jump.name() + " cannot connect to it: " + e.getMessage() + "; check that the host is running and its address is reachable from " + jump.name();
             case UNKNOWN_CHANNEL_TYPE, RESOURCE_SHORTAGE, UNKNOWN ->
-                jump.name() + " cannot open a channel to it: " + refused.getMessage();
+                jump.name() + " cannot open a channel to it: " + e.getMessage();
         };
-        boolean later = refused.getReason() != OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED;
-        return new RemoteException("cannot reach " + place() + ": " + why, later, refused);
+        boolean retryable = e.getReason() != OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED;
+        return new RemoteException("cannot reach " + describeRoute() + ": " + reason, retryable, e);
     }
 
-    private static String at(String name, Endpoint endpoint) {
-        String where = endpoint.address() + ":" + endpoint.port();
-        return name.equals(endpoint.address()) ? where : name + " (" + where + ")";
+    private static String describeHost(String name, Endpoint endpoint) {
+        String hostAndPort = endpoint.address() + ":" + endpoint.port();
+        return name.equals(endpoint.address()) ? hostAndPort : name + " (" + hostAndPort + ")";
     }
 }

@@ -18,25 +18,25 @@ final class NoDelaySockets extends SocketFactory {
 
     @Override
     public Socket createSocket(String host, int port) {
-        throw connectedOnly();
+        throw unsupported();
     }
 
     @Override
     public Socket createSocket(String host, int port, InetAddress local, int localPort) {
-        throw connectedOnly();
+        throw unsupported();
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port) {
-        throw connectedOnly();
+        throw unsupported();
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
-        throw connectedOnly();
+        throw unsupported();
     }
 
-    private static UnsupportedOperationException connectedOnly() {
+    private static UnsupportedOperationException unsupported() {
         return new UnsupportedOperationException("only unconnected sockets are supported, because SSHJ connects them itself");
     }
 }

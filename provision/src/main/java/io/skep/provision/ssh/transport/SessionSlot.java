@@ -12,7 +12,7 @@ public final class SessionSlot implements AutoCloseable {
 
     private final SshLink link;
     private final Session session;
-    private final AtomicBoolean given = new AtomicBoolean();
+    private final AtomicBoolean released = new AtomicBoolean();
 
     SessionSlot(SshLink link, Session session) {
         this.link = link;
@@ -23,8 +23,8 @@ public final class SessionSlot implements AutoCloseable {
     public Session.Command exec(String line) throws LinkLostException {
         try {
             return session.exec(line);
-        } catch (SSHException lost) {
-            throw new LinkLostException("the connection was lost", lost);
+        } catch (SSHException e) {
+            throw new LinkLostException("the connection was lost", e);
         }
     }
 
@@ -37,10 +37,10 @@ public final class SessionSlot implements AutoCloseable {
     private void closeNow() {
         try {
             session.close();
-        } catch (IOException gone) {
-            LOG.log(System.Logger.Level.DEBUG, "failed to close a session of a lost connection", gone);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "failed to close a session of a lost connection", e);
         } finally {
-            if (given.compareAndSet(false, true)) {
+            if (released.compareAndSet(false, true)) {
                 link.slots().release();
             }
         }

@@ -23,22 +23,22 @@ import net.schmizz.sshj.connection.channel.direct.DirectConnection;
  */
 public final class SshConnector {
 
-    private static final Duration CONNECT = Duration.ofSeconds(10);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
-    private static final Duration KEYS_MAY_BE_LATE = Duration.ofSeconds(20);
-    private static final Duration KEYS_SHOULD_BE_THERE = Duration.ofSeconds(3);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(200);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
+    private static final Duration LOGIN_GRACE_AFTER_BOOT = Duration.ofSeconds(20);
+    private static final Duration LOGIN_GRACE = Duration.ofSeconds(3);
 
-    private static final Duration GREETING = Duration.ofSeconds(20);
-    private static final Duration BETWEEN_LOGINS = Duration.ofMillis(1500);
-    private static final Duration AFTER_REFUSALS = Duration.ofMinutes(1);
-    private static final Duration QUIET_WAIT = Duration.ofSeconds(5);
+    private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration LOGIN_RETRY_DELAY = Duration.ofMillis(1500);
+    private static final Duration REJECTION_COOLDOWN = Duration.ofMinutes(1);
+    private static final Duration WAIT_NOTICE_DELAY = Duration.ofSeconds(5);
 
     /** Stays below the five refused connections after which fail2ban bans an address by default. */
-    private static final int MOST_REFUSALS = 3;
+    private static final int MAX_REJECTIONS = 3;
 
     /** A fingerprint does not reveal its key type, so each type that the host may have is requested in turn. */
-    private static final List<List<String>> EACH_TYPE = List.of(
+    private static final List<List<String>> ALGORITHMS_BY_KEY_TYPE = List.of(
             List.of(),
             List.of("ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521"),
             List.of("rsa-sha2-512", "rsa-sha2-256"));
@@ -47,19 +47,19 @@ public final class SshConnector {
     private final Endpoint endpoint;
     private final Config config;
     private final LoginMethods.UserKeys userKeys;
-    private final JumpTunnel jumps;
+    private final JumpTunnel tunnel;
 
     // Guarded by the lock of ConnectionPool.
-    private Optional<LoginRejectedException> lastRefusal = Optional.empty();
-    private long lastRefusalAt;
-    private int refusedConnections;
+    private Optional<LoginRejectedException> lastRejection = Optional.empty();
+    private long lastRejectionNanos;
+    private int rejectedConnections;
     private boolean booting;
     private Optional<Authentication> authentication = Optional.empty();
 
-    public SshConnector(JumpTunnel jumps, Config config, LoginMethods.UserKeys userKeys) {
-        this.host = jumps.host();
-        this.endpoint = jumps.endpoint();
-        this.jumps = jumps;
+    public SshConnector(JumpTunnel tunnel, Config config, LoginMethods.UserKeys userKeys) {
+        this.host = tunnel.host();
+        this.endpoint = tunnel.endpoint();
+        this.tunnel = tunnel;
         this.config = config;
         this.userKeys = userKeys;
     }
@@ -69,74 +69,74 @@ public final class SshConnector {
      * password is never sent again, and rejected keys are retried only a few times, because each rejection counts
      * toward a ban.
      *
-     * @param waiting receives the reason once the host has been unreachable for a few seconds
+     * @param onWait receives the reason once the host has been unreachable for a few seconds
      */
-    SshLink open(Duration patience, Consumer<String> waiting) throws RemoteException, InterruptedException {
+    SshLink open(Duration timeout, Consumer<String> onWait) throws RemoteException, InterruptedException {
         long start = System.nanoTime();
-        long end = start + patience.toNanos();
-        Optional<Long> endOfLogin = Optional.empty();
+        long deadline = start + timeout.toNanos();
+        Optional<Long> loginDeadline = Optional.empty();
         String reported = "";
-        Duration pause = FIRST_PAUSE;
-        stopIfRefused();
+        Duration backoff = INITIAL_BACKOFF;
+        throwIfRetryNotAllowed();
         while (true) {
             try {
                 SshLink link = attempt();
-                lastRefusal = Optional.empty();
-                refusedConnections = 0;
+                lastRejection = Optional.empty();
+                rejectedConnections = 0;
                 booting = false;
                 return link;
-            } catch (LoginRejectedException refused) {
-                count(refused);
-                stopIfRefused();
-                Duration late = booting ? KEYS_MAY_BE_LATE : KEYS_SHOULD_BE_THERE;
-                long giveUp = endOfLogin.orElse(Math.min(end, System.nanoTime() + late.toNanos()));
-                endOfLogin = Optional.of(giveUp);
-                stopAfter(giveUp, refused);
-                pause = BETWEEN_LOGINS;
-            } catch (RemoteException failed) {
-                if (!failed.retryable()) {
-                    throw failed;
+            } catch (LoginRejectedException rejection) {
+                recordRejection(rejection);
+                throwIfRetryNotAllowed();
+                Duration grace = booting ? LOGIN_GRACE_AFTER_BOOT : LOGIN_GRACE;
+                long giveUpAt = loginDeadline.orElse(Math.min(deadline, System.nanoTime() + grace.toNanos()));
+                loginDeadline = Optional.of(giveUpAt);
+                throwIfPast(giveUpAt, rejection);
+                backoff = LOGIN_RETRY_DELAY;
+            } catch (RemoteException e) {
+                if (!e.retryable()) {
+                    throw e;
                 }
                 booting = true;
-                stopAfter(end, failed);
-                String reason = String.valueOf(failed.getMessage());
-                if (System.nanoTime() - start >= QUIET_WAIT.toNanos() && !reason.equals(reported)) {
+                throwIfPast(deadline, e);
+                String reason = String.valueOf(e.getMessage());
+                if (System.nanoTime() - start >= WAIT_NOTICE_DELAY.toNanos() && !reason.equals(reported)) {
                     reported = reason;
-                    waiting.accept("note: waiting up to " + patience.toSeconds() + " s for SSH: " + reason);
+                    onWait.accept("note: waiting up to " + timeout.toSeconds() + " s for SSH: " + reason);
                 }
             }
-            Thread.sleep(pause);
-            pause = pause.multipliedBy(3).dividedBy(2).compareTo(LONGEST_PAUSE) < 0
-                    ? pause.multipliedBy(3).dividedBy(2)
-                    : LONGEST_PAUSE;
+            Thread.sleep(backoff);
+            backoff = backoff.multipliedBy(3).dividedBy(2).compareTo(MAX_BACKOFF) < 0
+                    ? backoff.multipliedBy(3).dividedBy(2)
+                    : MAX_BACKOFF;
         }
     }
 
-    private void count(LoginRejectedException refused) {
-        lastRefusal = Optional.of(refused);
-        lastRefusalAt = System.nanoTime();
-        refusedConnections += refused.connections();
+    private void recordRejection(LoginRejectedException rejection) {
+        lastRejection = Optional.of(rejection);
+        lastRejectionNanos = System.nanoTime();
+        rejectedConnections += rejection.connections();
     }
 
     /**
      * Rethrows the last rejection instead of provoking another one. A host that has just booted is exempt unless a
      * password is used, because it may still be installing its keys.
      */
-    private void stopIfRefused() throws LoginRejectedException {
-        if (lastRefusal.isEmpty()) {
+    private void throwIfRetryNotAllowed() throws LoginRejectedException {
+        if (lastRejection.isEmpty()) {
             return;
         }
-        LoginRejectedException refused = lastRefusal.get();
+        LoginRejectedException rejection = lastRejection.get();
         boolean exhausted = !booting
-                && refusedConnections + refused.connections() > MOST_REFUSALS
-                && System.nanoTime() - lastRefusalAt < AFTER_REFUSALS.toNanos();
+                && rejectedConnections + rejection.connections() > MAX_REJECTIONS
+                && System.nanoTime() - lastRejectionNanos < REJECTION_COOLDOWN.toNanos();
         if (exhausted || endpoint.credentials().password().isPresent()) {
-            throw refused;
+            throw rejection;
         }
     }
 
-    private static void stopAfter(long end, RemoteException failure) throws RemoteException {
-        if (System.nanoTime() - end >= 0) {
+    private static void throwIfPast(long deadline, RemoteException failure) throws RemoteException {
+        if (System.nanoTime() - deadline >= 0) {
             throw failure;
         }
     }
@@ -145,44 +145,44 @@ public final class SshConnector {
         authentication = Optional.empty();
         while (true) {
             try {
-                return ofEachType();
-            } catch (LoginRejectedException refused) {
-                if (refused.connections() == 0 || !authentication.orElseThrow().continues()) {
-                    throw refused;
+                return connectWithEachKeyType();
+            } catch (LoginRejectedException rejection) {
+                if (rejection.connections() == 0 || !authentication.orElseThrow().shouldContinue()) {
+                    throw rejection;
                 }
             }
         }
     }
 
-    private SshLink ofEachType() throws RemoteException, InterruptedException {
-        List<List<String>> types = endpoint.trust() instanceof HostTrust.Fingerprint ? EACH_TYPE : List.of(List.of());
-        Optional<RemoteException> first = Optional.empty();
-        for (List<String> only : types) {
-            HostKeyCheck check = new HostKeyCheck(host, endpoint, only);
+    private SshLink connectWithEachKeyType() throws RemoteException, InterruptedException {
+        List<List<String>> types = endpoint.trust() instanceof HostTrust.Fingerprint ? ALGORITHMS_BY_KEY_TYPE : List.of(List.of());
+        Optional<RemoteException> firstFailure = Optional.empty();
+        for (List<String> algorithms : types) {
+            HostKeyCheck check = new HostKeyCheck(host, endpoint, algorithms);
             try {
                 return connect(check);
-            } catch (LoginRejectedException refused) {
+            } catch (LoginRejectedException rejection) {
                 // The host key was accepted, so trying other key types would change nothing.
-                throw refused;
-            } catch (RemoteException failed) {
-                if (check.refusal().isEmpty() && first.isEmpty()) {
-                    throw failed;
+                throw rejection;
+            } catch (RemoteException e) {
+                if (check.rejectionMessage().isEmpty() && firstFailure.isEmpty()) {
+                    throw e;
                 }
-                first = Optional.of(first.orElse(failed));
+                firstFailure = Optional.of(firstFailure.orElse(e));
             }
         }
-        throw first.orElseThrow();
+        throw firstFailure.orElseThrow();
     }
 
     private SshLink connect(HostKeyCheck check) throws RemoteException, InterruptedException {
-        Optional<Jump.Machine> jump = jumps.before();
+        Optional<Jump.Machine> jump = tunnel.jumpHost();
         Optional<DirectConnection> channel =
-                jump.isPresent() ? Optional.of(jumps.channel(jump.get())) : Optional.empty();
+                jump.isPresent() ? Optional.of(tunnel.openChannel(jump.get())) : Optional.empty();
         SSHClient client = new SSHClient(config);
         client.setSocketFactory(new NoDelaySockets());
-        client.setConnectTimeout((int) CONNECT.toMillis());
+        client.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
         // Limits the wait for the server's greeting: another kind of server may never send one.
-        client.setTimeout((int) GREETING.toMillis());
+        client.setTimeout((int) GREETING_TIMEOUT.toMillis());
         client.addHostKeyVerifier(check);
         try {
             if (channel.isPresent()) {
@@ -195,22 +195,22 @@ public final class SshConnector {
                 LoginMethods login = LoginMethods.of(host, endpoint, userKeys, client);
                 authentication = Optional.of(new Authentication(endpoint.user(), login));
             }
-            if (!authentication.get().on(client)) {
-                throw authentication.get().refusal(place());
+            if (!authentication.get().authenticate(client)) {
+                throw authentication.get().toException(describeRoute());
             }
             return new SshLink(client, channel);
-        } catch (IOException failed) {
-            SshLink.drop(client, channel);
-            throw check.refusal()
-                    .map(words -> new RemoteException(words, false, failed))
-                    .orElseGet(() -> ConnectFailures.because(place(), failed));
-        } catch (RemoteException failed) {
-            SshLink.drop(client, channel);
-            throw failed;
+        } catch (IOException e) {
+            SshLink.closeQuietly(client, channel);
+            throw check.rejectionMessage()
+                    .map(message -> new RemoteException(message, false, e))
+                    .orElseGet(() -> ConnectFailures.toRemoteException(describeRoute(), e));
+        } catch (RemoteException e) {
+            SshLink.closeQuietly(client, channel);
+            throw e;
         }
     }
 
-    private String place() {
-        return jumps.place();
+    private String describeRoute() {
+        return tunnel.describeRoute();
     }
 }

@@ -17,15 +17,15 @@ import net.schmizz.sshj.transport.TransportException;
 public final class SshLink implements AutoCloseable {
 
     /** OpenSSH allows ten sessions per connection by default; two are left spare. */
-    static final int SLOTS = 8;
+    static final int MAX_SESSIONS = 8;
 
-    private static final Duration BETWEEN_SIGNS = Duration.ofSeconds(15);
-    private static final Duration WAIT_FOR_SIGN = Duration.ofSeconds(45);
+    private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(15);
+    private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(45);
     private static final System.Logger LOG = System.getLogger(SshLink.class.getName());
 
     private final SSHClient client;
     private final Optional<DirectConnection> channel;
-    private final Semaphore slots = new Semaphore(SLOTS);
+    private final Semaphore slots = new Semaphore(MAX_SESSIONS);
     private volatile boolean closed;
 
     /**
@@ -48,7 +48,7 @@ public final class SshLink implements AutoCloseable {
     }
 
     /** Returns whether the connection is still usable, as far as is known. */
-    boolean alive() {
+    boolean isAlive() {
         // SSHJ may briefly report a connection as connected after its transport has died.
         return !closed && client.isConnected() && client.isAuthenticated();
     }
@@ -56,42 +56,42 @@ public final class SshLink implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        drop(client, channel);
+        closeQuietly(client, channel);
     }
 
     /** Closes a connection in any state, without waiting for the peer. */
-    static void drop(SSHClient client, Optional<DirectConnection> channel) {
+    static void closeQuietly(SSHClient client, Optional<DirectConnection> channel) {
         try {
             client.close();
-        } catch (IOException | IndexOutOfBoundsException alreadyBroken) {
+        } catch (IOException | IndexOutOfBoundsException e) {
             // A tunneled connection may find the outer connection closed in the middle of its last packet.
-            LOG.log(System.Logger.Level.DEBUG, "failed to close a broken connection", alreadyBroken);
+            LOG.log(System.Logger.Level.DEBUG, "failed to close a broken connection", e);
         }
-        channel.ifPresent(SshLink::drop);
+        channel.ifPresent(SshLink::closeQuietly);
     }
 
     private void keepAlive() {
         try {
-            while (alive()) {
-                Thread.sleep(BETWEEN_SIGNS);
-                if (alive() && !answers()) {
+            while (isAlive()) {
+                Thread.sleep(KEEP_ALIVE_INTERVAL);
+                if (isAlive() && !respondsToKeepAlive()) {
                     LOG.log(System.Logger.Level.DEBUG, "no keep-alive response from " + client.getRemoteHostname());
                     // Close the transport first: a graceful disconnect could wait forever for the dead peer.
-                    cut();
+                    closeTransport();
                     close();
                 }
             }
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException broken) {
-            LOG.log(System.Logger.Level.DEBUG, "keep-alive ended", broken);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "keep-alive ended", e);
             close();
         }
     }
 
-    private void cut() throws IOException {
+    private void closeTransport() throws IOException {
         if (channel.isPresent()) {
-            drop(channel.get());
+            closeQuietly(channel.get());
         } else {
             client.getSocket().close();
         }
@@ -101,32 +101,32 @@ public final class SshLink implements AutoCloseable {
      * Closes the channel in the background, because the jump host confirms only after the target host has closed its
      * side.
      */
-    private static void drop(DirectConnection channel) {
+    private static void closeQuietly(DirectConnection channel) {
         Thread.ofVirtual().start(() -> {
             try {
                 channel.close();
-            } catch (IOException gone) {
-                LOG.log(System.Logger.Level.DEBUG, "failed to close a channel of a lost connection", gone);
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.DEBUG, "failed to close a channel of a lost connection", e);
             }
         });
     }
 
-    private boolean answers() throws InterruptedException {
-        Thread asking = Thread.ofVirtual().unstarted(this::ask);
-        asking.start();
-        return asking.join(WAIT_FOR_SIGN);
+    private boolean respondsToKeepAlive() throws InterruptedException {
+        Thread sender = Thread.ofVirtual().unstarted(this::sendKeepAlive);
+        sender.start();
+        return sender.join(KEEP_ALIVE_TIMEOUT);
     }
 
-    private void ask() {
+    private void sendKeepAlive() {
         try {
             client.getConnection()
                     .sendGlobalRequest("keepalive@openssh.com", true, new byte[0])
-                    .retrieve(WAIT_FOR_SIGN.toMillis() * 2, TimeUnit.MILLISECONDS);
-        } catch (ConnectionException refused) {
+                    .retrieve(KEEP_ALIVE_TIMEOUT.toMillis() * 2, TimeUnit.MILLISECONDS);
+        } catch (ConnectionException e) {
             // A server may not support the request; a rejection also proves that it is alive.
-            LOG.log(System.Logger.Level.TRACE, "keep-alive answered", refused);
-        } catch (TransportException broken) {
-            LOG.log(System.Logger.Level.DEBUG, "keep-alive failed", broken);
+            LOG.log(System.Logger.Level.TRACE, "keep-alive answered", e);
+        } catch (TransportException e) {
+            LOG.log(System.Logger.Level.DEBUG, "keep-alive failed", e);
         }
     }
 }

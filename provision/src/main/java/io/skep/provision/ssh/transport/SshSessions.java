@@ -13,55 +13,55 @@ import net.schmizz.sshj.connection.channel.direct.Session;
  */
 public final class SshSessions {
 
-    private static final Duration REOPEN = Duration.ofSeconds(15);
-    private static final Duration WHILE_FULL = Duration.ofMillis(200);
-    private static final int TRIES = 4;
-    private static final int TRIES_WHILE_FULL = 100;
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration SESSION_RETRY_DELAY = Duration.ofMillis(200);
+    private static final int MAX_CONNECTION_LOSSES = 4;
+    private static final int MAX_SESSION_RETRIES = 100;
 
     private final String host;
-    private final ConnectionPool links;
+    private final ConnectionPool pool;
 
-    public SshSessions(String host, ConnectionPool links) {
+    public SshSessions(String host, ConnectionPool pool) {
         this.host = host;
-        this.links = links;
+        this.pool = pool;
     }
 
     /** Opens a session for a command, waiting for a free slot. */
-    public SessionSlot forCommand() throws RemoteException, InterruptedException {
+    public SessionSlot openForCommand() throws RemoteException, InterruptedException {
         return open(false);
     }
 
     /** Opens a session for a long-lived stream. */
-    public SessionSlot forStream() throws RemoteException, InterruptedException {
+    public SessionSlot openForStream() throws RemoteException, InterruptedException {
         return open(true);
     }
 
     private SessionSlot open(boolean stream) throws RemoteException, InterruptedException {
-        int lost = 0;
-        int full = 0;
+        int connectionLosses = 0;
+        int refusals = 0;
         while (true) {
-            SshLink link = stream ? links.slotForStream(REOPEN) : slotForCommand();
+            SshLink link = stream ? pool.acquireStreamSlot(RECONNECT_TIMEOUT) : acquireCommandSlot();
             Optional<Session> session = Optional.empty();
             try {
                 session = Optional.of(link.client().startSession());
                 return new SessionSlot(link, session.get());
-            } catch (OpenFailException refused) {
+            } catch (OpenFailException e) {
                 // The server allows fewer sessions than assumed, so wait for one to end.
-                if (++full > TRIES_WHILE_FULL) {
+                if (++refusals > MAX_SESSION_RETRIES) {
                     throw new RemoteException(
-                            host + " refuses to open another SSH session (" + refused.getMessage() + "). Increase MaxSessions in /etc/ssh/sshd_config on the host",
+                            host + " refuses to open another SSH session (" + e.getMessage() + "). Increase MaxSessions in /etc/ssh/sshd_config on the host",
                             true,
-                            refused);
+                            e);
                 }
-                Thread.sleep(WHILE_FULL);
-            } catch (SSHException | IllegalStateException broken) {
+                Thread.sleep(SESSION_RETRY_DELAY);
+            } catch (SSHException | IllegalStateException e) {
                 // SSHJ throws IllegalStateException ("Not connected") if the connection was just lost.
                 link.close();
-                if (++lost >= TRIES) {
+                if (++connectionLosses >= MAX_CONNECTION_LOSSES) {
                     throw new RemoteException(
-                            "the connection to " + host + " was lost " + lost + " times: " + broken.getMessage(),
+                            "the connection to " + host + " was lost " + connectionLosses + " times: " + e.getMessage(),
                             true,
-                            broken);
+                            e);
                 }
             } finally {
                 if (session.isEmpty()) {
@@ -71,8 +71,8 @@ public final class SshSessions {
         }
     }
 
-    private SshLink slotForCommand() throws RemoteException, InterruptedException {
-        SshLink link = links.forCommands(REOPEN);
+    private SshLink acquireCommandSlot() throws RemoteException, InterruptedException {
+        SshLink link = pool.commandLink(RECONNECT_TIMEOUT);
         link.slots().acquire();
         return link;
     }

@@ -43,7 +43,7 @@ class DaemonSettingsTest {
                 "version and preload are left out | {}                                | {'version':'20.10','preload':['a'],'running':true} | {} | {}",
             })
     void merges_a_spec_into_the_file(String rule, String file, String spec, String dropped, String merged) {
-        assertThat(DaemonSettings.merged(json(file), entries(spec), entries(dropped)))
+        assertThat(DaemonSettings.merge(json(file), entries(spec), entries(dropped)))
                 .as(rule)
                 .isEqualTo(json(merged));
     }
@@ -53,35 +53,35 @@ class DaemonSettingsTest {
         ObjectNode file = json("{'labels':['x=1'],'debug':true}");
         Entries spec = entries("{'labels':{'size':'small'},'options':{'max-concurrent-downloads':3}}");
 
-        ObjectNode once = DaemonSettings.merged(file, spec, Entries.NONE);
+        ObjectNode once = DaemonSettings.merge(file, spec, Entries.NONE);
 
         assertThat(file).isEqualTo(json("{'labels':['x=1'],'debug':true}"));
-        assertThat(DaemonSettings.merged(once, spec, Entries.NONE)).isEqualTo(once);
-        ObjectNode read = JsonValues.object(new String(JsonValues.file(once), StandardCharsets.UTF_8))
+        assertThat(DaemonSettings.merge(once, spec, Entries.NONE)).isEqualTo(once);
+        ObjectNode reparsed = JsonValues.parseObject(new String(JsonValues.toBytes(once), StandardCharsets.UTF_8))
                 .orElseThrow();
-        assertThat(DaemonSettings.merged(read, spec, Entries.NONE)).isEqualTo(read);
+        assertThat(DaemonSettings.merge(reparsed, spec, Entries.NONE)).isEqualTo(reparsed);
     }
 
     @Test
     void observes_only_managed_keys_under_their_attribute_names() {
         ObjectNode file =
                 json("{'data-root':'/d','log-driver':'local','labels':['a=1','z=9=9'],'debug':true,'mtu':1400}");
-        Entries asked = entries("{'data_root':'/other','labels':{'z':'','gone':''},'options':{'mtu':1,'ipv6':true}}");
+        Entries managed = entries("{'data_root':'/other','labels':{'z':'','gone':''},'options':{'mtu':1,'ipv6':true}}");
 
-        assertThat(DaemonSettings.seen(file, asked))
+        assertThat(DaemonSettings.observe(file, managed))
                 .isEqualTo(entries("{'data_root':'/d','labels':{'z':'9=9'},'options':{'mtu':1400}}"));
     }
 
     @Test
     void changed_keys_determine_whether_a_reload_is_enough() {
-        assertThat(DaemonSettings.changed(json("{'labels':['a=1'],'mtu':1}"), json("{'labels':['a=2'],'mtu':1}")))
+        assertThat(DaemonSettings.changedKeys(json("{'labels':['a=1'],'mtu':1}"), json("{'labels':['a=2'],'mtu':1}")))
                 .containsExactly("labels");
-        assertThat(DaemonSettings.changed(json("{'mtu':1}"), json("{'debug':true}")))
+        assertThat(DaemonSettings.changedKeys(json("{'mtu':1}"), json("{'debug':true}")))
                 .containsExactly("debug", "mtu");
-        assertThat(DaemonSettings.reloadable(
+        assertThat(DaemonSettings.isReloadable(
                         Set.of("labels", "registry-mirrors", "insecure-registries", "debug", "live-restore")))
                 .isTrue();
-        assertThat(DaemonSettings.reloadable(Set.of("labels", "data-root"))).isFalse();
+        assertThat(DaemonSettings.isReloadable(Set.of("labels", "data-root"))).isFalse();
     }
 
     @Test
@@ -89,18 +89,18 @@ class DaemonSettingsTest {
         Value secret = new Value.Secret(Values.text("s3cret"), new Value.Source("var.x", Entries.NONE));
         Entries spec = Entries.of(Map.of("log_opts", Entries.of(Map.of("splunk-token", secret))));
 
-        assertThat(DaemonSettings.merged(JsonValues.empty(), spec, Entries.NONE))
+        assertThat(DaemonSettings.merge(JsonValues.empty(), spec, Entries.NONE))
                 .isEqualTo(json("{'log-opts':{'splunk-token':'s3cret'}}"));
         assertThat(DaemonSettings.attributeOf("data-root")).hasValue("data_root");
         assertThat(DaemonSettings.attributeOf("mtu")).isEmpty();
     }
 
     private static ObjectNode json(String text) {
-        return JsonValues.object(text.replace('\'', '"')).orElseThrow();
+        return JsonValues.parseObject(text.replace('\'', '"')).orElseThrow();
     }
 
     private static Entries entries(String text) {
-        return JsonValues.read(json(text)) instanceof Entries entries
+        return JsonValues.fromJson(json(text)) instanceof Entries entries
                 ? entries
                 : Entries.of(Map.of("none", Values.texts(List.of())));
     }

@@ -30,7 +30,7 @@ class EngineFilesTest {
         Files.writeString(daemon, "old");
         Files.writeString(machine, "Docker Machine's");
 
-        run(EngineFiles.KEEP.line());
+        run(EngineFiles.BACK_UP.line());
         Files.writeString(daemon, "new");
         Files.writeString(dropIn, "new");
         Files.delete(machine);
@@ -47,7 +47,7 @@ class EngineFilesTest {
         Path target = Files.writeString(root.resolve("site.json"), "old");
         Path daemon = Files.createSymbolicLink(root.resolve("etc/docker/daemon.json"), target);
 
-        run(EngineFiles.KEEP.line());
+        run(EngineFiles.BACK_UP.line());
         Files.writeString(target, "new");
         run(EngineFiles.RESTORE.line());
 
@@ -59,10 +59,10 @@ class EngineFilesTest {
     void does_not_overwrite_the_backup_of_an_interrupted_change() throws Exception {
         Path daemon = root.resolve("etc/docker/daemon.json");
         Files.writeString(daemon, "good");
-        run(EngineFiles.KEEP.line());
+        run(EngineFiles.BACK_UP.line());
         Files.writeString(daemon, "half done");
 
-        run(EngineFiles.KEEP.line());
+        run(EngineFiles.BACK_UP.line());
         run(EngineFiles.RESTORE.line());
         run(EngineFiles.RESTORE.line());
 
@@ -71,14 +71,14 @@ class EngineFilesTest {
 
     @Test
     void extracts_failure_reasons_from_the_journal() {
-        assertThat(EngineService.reasons("""
+        assertThat(EngineService.failureReasons("""
                         Starting Docker Application Container Engine...
                         time="2026-01-01T00:00:00Z" level=info msg="Starting up"
                         time="2026-01-01T00:00:00Z" level=fatal msg="bad log-driver"
                         docker.service: Main process exited
                         """)).isEqualTo(List.of("\"bad log-driver\""));
-        assertThat(EngineService.reasons("one\n\ntwo\nthree\nfour\n")).containsExactly("two", "three", "four");
-        assertThat(EngineService.reasons("")).isEmpty();
+        assertThat(EngineService.failureReasons("one\n\ntwo\nthree\nfour\n")).containsExactly("two", "three", "four");
+        assertThat(EngineService.failureReasons("")).isEmpty();
     }
 
     @Test
@@ -88,7 +88,7 @@ class EngineFilesTest {
                         "systemctl reset-failed docker.service docker.socket containerd.service 2> /dev/null",
                         "timeout 180 systemctl restart docker.service || exit 1");
         assertThat(EngineService.VALIDATE.line()).contains("dockerd --validate --config-file /etc/docker/daemon.json");
-        assertThat(EngineService.JOURNAL.changes()).isFalse();
+        assertThat(EngineService.JOURNAL.mutates()).isFalse();
     }
 
     @Test
@@ -101,10 +101,10 @@ class EngineFilesTest {
     }
 
     private void run(String line) throws IOException, InterruptedException {
-        String there = line.replace("/etc/", root + "/etc/")
+        String localLine = line.replace("/etc/", root + "/etc/")
                 .replace("/var/lib/", root + "/var/lib/")
                 .replace("systemctl daemon-reload", ":");
-        Process process = new ProcessBuilder("sh", "-c", there).inheritIO().start();
+        Process process = new ProcessBuilder("sh", "-c", localLine).inheritIO().start();
         assertThat(process.waitFor()).isZero();
     }
 }

@@ -39,8 +39,8 @@ class EngineStatusReaderTest {
                                 3,
                                 5,
                                 "active"))));
-        assertThat(status.works()).isTrue();
-        assertThat(status.outdated()).isTrue();
+        assertThat(status.isOperational()).isTrue();
+        assertThat(status.needsRestart()).isTrue();
     }
 
     @Test
@@ -53,19 +53,19 @@ class EngineStatusReaderTest {
         EngineStatus status = EngineStatusReader.parse("installed Docker version 28.5.2, build x\nversion null\ninfo \n");
 
         assertThat(status.installed()).isTrue();
-        assertThat(status.binary()).isEqualTo("28.5.2");
-        assertThat(status.works()).isFalse();
-        assertThat(status.outdated()).isFalse();
+        assertThat(status.binaryVersion()).isEqualTo("28.5.2");
+        assertThat(status.isOperational()).isFalse();
+        assertThat(status.needsRestart()).isFalse();
     }
 
     @Test
     void engine_without_runc_is_not_operational() {
-        assertThat(EngineStatusReader.parse(RUNNING.replace("runc", "crun")).works()).isFalse();
+        assertThat(EngineStatusReader.parse(RUNNING.replace("runc", "crun")).isOperational()).isFalse();
     }
 
     @Test
     void does_not_query_a_stopped_engine_because_that_would_start_it() {
-        assertThat(EngineStatusReader.COMMAND.changes()).isFalse();
+        assertThat(EngineStatusReader.COMMAND.mutates()).isFalse();
         assertThat(EngineStatusReader.COMMAND.line().lines())
                 .containsSubsequence(
                         "sh -c 'command -v dockerd > /dev/null || exit 0",
@@ -86,7 +86,7 @@ class EngineStatusReaderTest {
         "20.10.24, 20.10, true",
         "20.10, '', false",
     })
-    void matches_a_version_by_prefix(String wanted, String version, boolean fits) {
-        assertThat(EngineVersion.fits(wanted, version)).isEqualTo(fits);
+    void matches_a_version_by_prefix(String constraint, String version, boolean expected) {
+        assertThat(EngineVersion.matches(constraint, version)).isEqualTo(expected);
     }
 }

@@ -38,18 +38,18 @@ class EngineTlsTest {
     private static final Entries AUTHORITY =
             Entries.of(Map.of("key_type", Values.text("ec"), "certificate", Values.text("valid")));
 
-    private final PlayedEngine engine = PlayedEngine.runs("28.5.2");
+    private final FakeEngineHost engine = FakeEngineHost.runningVersion("28.5.2");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private FakeHostContext world = new FakeHostContext(Path.of(""));
+    private FakeHostContext context = new FakeHostContext(Path.of(""));
 
     @BeforeEach
     void createCertificateAuthority() throws Exception {
-        world = new FakeHostContext(folder).host("alpha", engine.host);
-        new CreateAuthority(CertificateAuthority.ADDRESS, AUTHORITY).run(world);
-        engine.host.answers(HostNetwork.reading(2376), 0, "address 10.0.0.5\naddress fd00::5\nlistens\nhanded\n");
+        context = new FakeHostContext(directory).withHost("alpha", engine.host);
+        new CreateAuthority(CertificateAuthority.ADDRESS, AUTHORITY).run(context);
+        engine.host.stub(HostNetwork.readCommand(2376), 0, "address 10.0.0.5\naddress fd00::5\nlistens\nhanded\n");
     }
 
     @Test
@@ -58,7 +58,7 @@ class EngineTlsTest {
 
         assertThat(engine.host.changes())
                 .containsExactly(
-                        EngineFiles.KEEP.line(),
+                        EngineFiles.BACK_UP.line(),
                         "write /etc/docker/daemon.json 0644",
                         "write /etc/docker/ca.pem 0444",
                         "write /etc/docker/server-key.pem 0400",
@@ -67,8 +67,8 @@ class EngineTlsTest {
                         EngineService.VALIDATE.line(),
                         EngineService.REOPEN.line(),
                         ContainerCheck.COMMAND.line(),
-                        EngineFiles.FORGET.line());
-        assertThat(engine.host.file(EngineFiles.DAEMON)).hasValue("""
+                        EngineFiles.DELETE_BACKUP.line());
+        assertThat(engine.host.file(EngineFiles.DAEMON_JSON)).hasValue("""
                 {
                   "tlsverify" : true,
                   "tlscacert" : "/etc/docker/ca.pem",
@@ -82,7 +82,7 @@ class EngineTlsTest {
                 ListenStream=10.0.0.5:2376
                 FreeBind=true
                 """);
-        assertThat(Pem.certificates(engine.host.file(TlsFiles.CERTIFICATE).orElseThrow())
+        assertThat(Pem.parseCertificates(engine.host.file(TlsFiles.CERTIFICATE).orElseThrow())
                         .getFirst()
                         .getSubjectAlternativeNames()
                         .toString())
@@ -98,33 +98,33 @@ class EngineTlsTest {
         configure(SPEC);
 
         assertThat(engine.host.changes()).hasSize(changes);
-        assertThat(standing(SPEC)).isEqualTo("valid");
-        assertThat(tls(SPEC).get("listen")).isEqualTo(Values.text("10.0.0.5"));
+        assertThat(certificateStatus(SPEC)).isEqualTo("valid");
+        assertThat(observedTls(SPEC).get("listen")).isEqualTo(Values.text("10.0.0.5"));
     }
 
     @Test
     void detects_and_renews_a_certificate_that_expires_misses_a_name_or_has_another_ca() throws Exception {
         configure(SPEC);
-        Entries more = spec(Map.of("listen", Values.text("10.0.0.5"), "sans", Values.texts(List.of("docker.example"))));
-        assertThat(standing(more)).isEqualTo("without docker.example");
-        configure(more);
-        assertThat(standing(more)).isEqualTo("valid");
+        Entries specWithSan = spec(Map.of("listen", Values.text("10.0.0.5"), "sans", Values.texts(List.of("docker.example"))));
+        assertThat(certificateStatus(specWithSan)).isEqualTo("without docker.example");
+        configure(specWithSan);
+        assertThat(certificateStatus(specWithSan)).isEqualTo("valid");
 
-        engine.host.answers(HostNetwork.reading(2376), 0, "address 10.0.0.9\nlistens\nhanded\n");
-        assertThat(standing(more)).isEqualTo("without 10.0.0.9");
-        engine.host.answers(HostNetwork.reading(2376), 0, "address 10.0.0.5\nlistens\nhanded\n");
+        engine.host.stub(HostNetwork.readCommand(2376), 0, "address 10.0.0.9\nlistens\nhanded\n");
+        assertThat(certificateStatus(specWithSan)).isEqualTo("without 10.0.0.9");
+        engine.host.stub(HostNetwork.readCommand(2376), 0, "address 10.0.0.5\nlistens\nhanded\n");
 
-        world.pause(Duration.ofDays(340));
-        assertThat(standing(more)).isEqualTo("ends on 2027-01-01");
-        world.pause(Duration.ofDays(25));
-        assertThat(standing(more)).isEqualTo("expired on 2027-01-01");
-        configure(more);
-        assertThat(standing(more)).isEqualTo("valid");
+        context.sleep(Duration.ofDays(340));
+        assertThat(certificateStatus(specWithSan)).isEqualTo("ends on 2027-01-01");
+        context.sleep(Duration.ofDays(25));
+        assertThat(certificateStatus(specWithSan)).isEqualTo("expired on 2027-01-01");
+        configure(specWithSan);
+        assertThat(certificateStatus(specWithSan)).isEqualTo("valid");
 
-        new CreateAuthority(CertificateAuthority.ADDRESS, AUTHORITY.with("rotation", Values.text("1"))).run(world);
-        assertThat(standing(more)).isEqualTo("of another authority");
-        configure(more);
-        assertThat(standing(more)).isEqualTo("valid");
+        new CreateAuthority(CertificateAuthority.ADDRESS, AUTHORITY.with("rotation", Values.text("1"))).run(context);
+        assertThat(certificateStatus(specWithSan)).isEqualTo("of another authority");
+        configure(specWithSan);
+        assertThat(certificateStatus(specWithSan)).isEqualTo("valid");
     }
 
     @Test
@@ -135,32 +135,32 @@ class EngineTlsTest {
         new CreateAuthority(
                         CertificateAuthority.ADDRESS,
                         AUTHORITY.with("rotation", Values.text("1")).with("overlap", Values.text("24h")))
-                .run(world);
+                .run(context);
 
-        assertThat(standing(SPEC)).isEqualTo("trusts other clients");
+        assertThat(certificateStatus(SPEC)).isEqualTo("trusts other clients");
         configure(SPEC);
 
         assertThat(engine.host.changes().subList(changes, engine.host.changes().size()))
                 .containsExactly(
-                        EngineFiles.KEEP.line(),
+                        EngineFiles.BACK_UP.line(),
                         "write /etc/docker/ca.pem 0444",
                         EngineService.VALIDATE.line(),
                         EngineService.RESTART.line(),
                         ContainerCheck.COMMAND.line(),
-                        EngineFiles.FORGET.line());
+                        EngineFiles.DELETE_BACKUP.line());
         assertThat(engine.host.file(TlsFiles.CERTIFICATE)).hasValue(before);
-        assertThat(standing(SPEC)).isEqualTo("valid");
+        assertThat(certificateStatus(SPEC)).isEqualTo("valid");
     }
 
     @Test
     void detects_manual_changes() throws Exception {
         configure(SPEC);
-        engine.host.file(EngineFiles.DAEMON, "{\"tlsverify\": false}");
-        assertThat(standing(SPEC)).isEqualTo("not asked of clients");
-        engine.host.answers(HostNetwork.reading(2376), 0, "address 10.0.0.5\nhanded\n");
-        assertThat(tls(SPEC).get("listen")).isEqualTo(Value.NOTHING);
+        engine.host.file(EngineFiles.DAEMON_JSON, "{\"tlsverify\": false}");
+        assertThat(certificateStatus(SPEC)).isEqualTo("not asked of clients");
+        engine.host.stub(HostNetwork.readCommand(2376), 0, "address 10.0.0.5\nhanded\n");
+        assertThat(observedTls(SPEC).get("listen")).isEqualTo(Value.NOTHING);
         engine.host.remove(TlsFiles.CERTIFICATE);
-        assertThat(standing(SPEC)).isEqualTo("missing");
+        assertThat(certificateStatus(SPEC)).isEqualTo("missing");
     }
 
     @Test
@@ -168,17 +168,17 @@ class EngineTlsTest {
             throws Exception {
         configure(SPEC);
         String before = engine.host.file(TlsFiles.CERTIFICATE).orElseThrow();
-        engine.host.run(EngineFiles.KEEP);
+        engine.host.run(EngineFiles.BACK_UP);
 
         configure(SPEC);
 
         assertThat(engine.host.file(TlsFiles.CERTIFICATE)).isNotEqualTo(Optional.of(before));
-        assertThat(engine.host.changes()).last().isEqualTo(EngineFiles.FORGET.line());
+        assertThat(engine.host.changes()).last().isEqualTo(EngineFiles.DELETE_BACKUP.line());
     }
 
     @Test
     void rolls_back_if_the_port_cannot_be_opened() {
-        engine.host.answers(EngineService.REOPEN, 1, "Failed to listen on sockets: Address already in use");
+        engine.host.stub(EngineService.REOPEN, 1, "Failed to listen on sockets: Address already in use");
 
         assertThatThrownBy(() -> configure(SPEC))
                 .isInstanceOf(UserError.class)
@@ -199,7 +199,7 @@ class EngineTlsTest {
 
     @Test
     void rejects_a_unit_without_socket_activation() {
-        engine.host.answers(HostNetwork.reading(2376), 0, "address 10.0.0.5\n");
+        engine.host.stub(HostNetwork.readCommand(2376), 0, "address 10.0.0.5\n");
 
         assertThatThrownBy(() -> configure(SPEC))
                 .isInstanceOf(UserError.class)
@@ -210,26 +210,26 @@ class EngineTlsTest {
     @Test
     void removes_the_docker_machine_drop_in_and_reopens_the_socket() throws Exception {
         configure(SPEC);
-        engine.host.file(TlsFiles.MACHINE, "[Service]\nExecStart=\nExecStart=/usr/bin/dockerd -H tcp://0.0.0.0:2376\n");
-        assertThat(tls(SPEC).get("listen")).isEqualTo(Value.NOTHING);
+        engine.host.file(TlsFiles.MACHINE_DROP_IN, "[Service]\nExecStart=\nExecStart=/usr/bin/dockerd -H tcp://0.0.0.0:2376\n");
+        assertThat(observedTls(SPEC).get("listen")).isEqualTo(Value.NOTHING);
         int changes = engine.host.changes().size();
 
         configure(SPEC);
 
         assertThat(engine.host.changes().subList(changes, engine.host.changes().size()))
                 .containsExactly(
-                        EngineFiles.KEEP.line(),
+                        EngineFiles.BACK_UP.line(),
                         "rm -f /etc/systemd/system/docker.service.d/10-machine.conf",
                         EngineService.VALIDATE.line(),
                         EngineService.REOPEN.line(),
                         ContainerCheck.COMMAND.line(),
-                        EngineFiles.FORGET.line());
+                        EngineFiles.DELETE_BACKUP.line());
     }
 
     @Test
     void removing_the_tls_block_deletes_managed_files_and_keeps_unmanaged_ones() throws Exception {
         configure(SPEC);
-        new ConfigureEngine(ENGINE, Entries.NONE, SPEC).run(world);
+        new ConfigureEngine(ENGINE, Entries.NONE, SPEC).run(context);
 
         assertThat(engine.host.changes())
                 .contains(
@@ -238,41 +238,41 @@ class EngineTlsTest {
                         "rm -f /etc/docker/server.pem",
                         "rm -f /etc/systemd/system/docker.socket.d/skep.conf",
                         EngineService.REOPEN.line());
-        engine.host.file(TlsFiles.AUTHORITIES, "theirs").file(TlsFiles.MACHINE, "theirs");
+        engine.host.file(TlsFiles.AUTHORITIES, "theirs").file(TlsFiles.MACHINE_DROP_IN, "theirs");
         configure(Entries.of(Map.of("log_driver", Values.text("local"))));
         assertThat(engine.host.file(TlsFiles.AUTHORITIES)).hasValue("theirs");
-        assertThat(engine.host.changes()).doesNotContain("rm -f " + TlsFiles.MACHINE);
+        assertThat(engine.host.changes()).doesNotContain("rm -f " + TlsFiles.MACHINE_DROP_IN);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"--data-root=/opt/docker", "--graph=/opt/docker", "--g /opt/docker"})
-    void preserves_the_storage_flags_of_the_docker_machine_drop_in(String root) throws Exception {
+    void preserves_the_storage_flags_of_the_docker_machine_drop_in(String dataRootFlag) throws Exception {
         engine.host.file(
-                TlsFiles.MACHINE, "[Service]\nExecStart=/usr/bin/dockerd --storage-driver overlay2 " + root + " \n");
+                TlsFiles.MACHINE_DROP_IN, "[Service]\nExecStart=/usr/bin/dockerd --storage-driver overlay2 " + dataRootFlag + " \n");
 
         configure(SPEC);
 
-        assertThat(engine.host.changes()).contains("rm -f " + TlsFiles.MACHINE);
-        assertThat(EngineFiles.text(engine.host, EngineFiles.DAEMON))
+        assertThat(engine.host.changes()).contains("rm -f " + TlsFiles.MACHINE_DROP_IN);
+        assertThat(EngineFiles.readText(engine.host, EngineFiles.DAEMON_JSON))
                 .containsPattern("\"data-root\" ?: \"/opt/docker\"")
                 .containsPattern("\"storage-driver\" ?: \"overlay2\"");
     }
 
     private void configure(Entries spec) throws Exception {
-        new ConfigureEngine(ENGINE, spec, Entries.NONE).run(world);
+        new ConfigureEngine(ENGINE, spec, Entries.NONE).run(context);
     }
 
-    private String standing(Entries spec) throws Exception {
-        return Values.textOf(tls(spec), "certificate").orElse("not observed");
+    private String certificateStatus(Entries spec) throws Exception {
+        return Values.textOf(observedTls(spec), "certificate").orElse("not observed");
     }
 
-    private Entries tls(Entries spec) throws Exception {
-        Observed seen =
-                new EngineType().look(world, new RefreshTarget(ENGINE, Optional.of(spec), Optional.of(spec), Entries.NONE));
-        return seen instanceof Observed.Present(Entries values, Entries _) ? Values.entriesOf(values, "tls") : Entries.NONE;
+    private Entries observedTls(Entries spec) throws Exception {
+        Observed observed =
+                new EngineType().read(context, new RefreshTarget(ENGINE, Optional.of(spec), Optional.of(spec), Entries.NONE));
+        return observed instanceof Observed.Present(Entries values, Entries _) ? Values.entriesOf(values, "tls") : Entries.NONE;
     }
 
     private static Entries spec(Map<String, Value> tls) {
-        return EngineSpecReader.of(Entries.of(Map.of("tls", Entries.of(tls))));
+        return EngineSpecReader.read(Entries.of(Map.of("tls", Entries.of(tls))));
     }
 }

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 
 class HardeningTest {
 
-    private static final Entries ASKED = Entries.NONE.with("hardening", Values.text("cis"));
+    private static final Entries HARDENED = Entries.NONE.with("hardening", Values.text("cis"));
 
     @Test
     void adds_its_settings_as_options_and_explicit_options_take_precedence() {
-        Entries written = Entries.of(Map.of("icc", Values.bool(true), "mtu", Values.number(1400)));
+        Entries explicitOptions = Entries.of(Map.of("icc", Values.bool(true), "mtu", Values.number(1400)));
 
-        assertThat(Specs.of(ASKED.with("options", written)))
+        assertThat(Specs.of(HARDENED.with("options", explicitOptions)))
                 .isEqualTo(Entries.of(Map.of(
                         "running",
                         Values.bool(true),
@@ -40,9 +40,9 @@ class HardeningTest {
     @Test
     void omits_settings_that_need_iptables_if_iptables_is_disabled() {
         for (String key : List.of("iptables", "ip6tables")) {
-            Entries written = Entries.of(Map.of(key, Values.bool(false)));
+            Entries explicitOptions = Entries.of(Map.of(key, Values.bool(false)));
 
-            assertThat(Specs.of(ASKED.with("options", written)).get("options"))
+            assertThat(Specs.of(HARDENED.with("options", explicitOptions)).get("options"))
                     .isEqualTo(Entries.of(Map.of(
                             key,
                             Values.bool(false),
@@ -57,20 +57,20 @@ class HardeningTest {
     void neither_reveals_nor_drops_options_that_are_secret_as_a_whole() {
         Value.Source source = new Value.Source("var.options", Entries.NONE);
         Value secret = new Value.Secret(Entries.of(Map.of("mtu", Values.number(1400))), source);
-        Value later = new Value.Later(source, new TreeSet<>());
+        Value unknown = new Value.Later(source, new TreeSet<>());
 
-        for (Value options : List.of(secret, later)) {
-            assertThat(Specs.problems(ASKED.with("options", options)))
-                    .containsExactly("host.real: " + Hardening.UNFIT + ".");
-            assertThat(EngineSpecReader.of(ASKED.with("options", options)).get("options"))
+        for (Value options : List.of(secret, unknown)) {
+            assertThat(Specs.problems(HARDENED.with("options", options)))
+                    .containsExactly("host.real: " + Hardening.CANNOT_MERGE_ERROR + ".");
+            assertThat(EngineSpecReader.read(HARDENED.with("options", options)).get("options"))
                     .isEqualTo(options);
         }
-        assertThat(Specs.problems(Entries.NONE.with("hardening", later))).hasSize(1);
+        assertThat(Specs.problems(Entries.NONE.with("hardening", unknown))).hasSize(1);
     }
 
     @Test
     void can_be_enabled_in_a_profile() {
-        assertThat(Specs.of(Entries.NONE.with("profile", ASKED)).get("options")).isEqualTo(Hardening.SETTINGS);
+        assertThat(Specs.of(Entries.NONE.with("profile", HARDENED)).get("options")).isEqualTo(Hardening.SETTINGS);
     }
 
     @Test
@@ -81,23 +81,23 @@ class HardeningTest {
 
     @Test
     void observes_its_settings_and_removes_them_when_disabled() {
-        Entries spec = Specs.of(ASKED);
-        var file = DaemonSettings.merged(JsonValues.empty(), spec, Entries.NONE);
+        Entries spec = Specs.of(HARDENED);
+        var file = DaemonSettings.merge(JsonValues.empty(), spec, Entries.NONE);
 
-        assertThat(DaemonSettings.seen(file, spec).get("options")).isEqualTo(spec.get("options"));
+        assertThat(DaemonSettings.observe(file, spec).get("options")).isEqualTo(spec.get("options"));
         Entries plain = Specs.of(Entries.NONE);
-        assertThat(DaemonSettings.merged(file, plain, EngineSpec.dropped(spec, plain)))
+        assertThat(DaemonSettings.merge(file, plain, EngineSpec.removedSettings(spec, plain)))
                 .isEqualTo(JsonValues.empty());
-        assertThat(JsonValues.entries(new String(JsonValues.file(file), StandardCharsets.UTF_8)))
+        assertThat(JsonValues.parseEntries(new String(JsonValues.toBytes(file), StandardCharsets.UTF_8)))
                 .isEqualTo(Hardening.SETTINGS);
     }
 
     @Test
     void lists_requested_settings_under_their_daemon_json_keys() {
         Entries spec = Specs.of(
-                ASKED.with("log_driver", Values.text("syslog")).with("storage_opts", Values.texts(List.of("size=1G"))));
+                HARDENED.with("log_driver", Values.text("syslog")).with("storage_opts", Values.texts(List.of("size=1G"))));
 
-        assertThat(Hardening.asked(spec))
+        assertThat(Hardening.daemonSettings(spec))
                 .isEqualTo(Hardening.SETTINGS
                         .with("log-driver", Values.text("syslog"))
                         .with("storage-opts", Values.texts(List.of("size=1G"))));

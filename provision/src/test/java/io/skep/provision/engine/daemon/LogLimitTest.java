@@ -23,7 +23,7 @@ class LogLimitTest {
     private static final Address ENGINE = Address.of("engine", "alpha");
     private static final Entries PLAIN = Specs.of(Entries.NONE);
 
-    private final PlayedEngine engine = new PlayedEngine();
+    private final FakeEngineHost engine = new FakeEngineHost();
 
     @Test
     void new_engine_gets_the_limit_and_the_next_plan_is_empty() throws Exception {
@@ -32,9 +32,9 @@ class LogLimitTest {
         Entries limit = Values.textEntries(Map.of("max-size", "10m", "max-file", "3"));
         assertThat(settings()).isEqualTo(Entries.NONE.with("log-opts", limit));
         RefreshTarget target = new RefreshTarget(ENGINE, Optional.of(PLAIN), Optional.of(PLAIN), Entries.NONE);
-        assertThat(new EngineType().look(world(engine), target))
+        assertThat(new EngineType().read(contextFor(engine), target))
                 .isInstanceOfSatisfying(
-                        Observed.Present.class, seen -> assertThat(seen.values()).isEqualTo(PLAIN));
+                        Observed.Present.class, observed -> assertThat(observed.values()).isEqualTo(PLAIN));
         int changes = engine.host.changes().size();
         apply(engine, PLAIN);
         assertThat(engine.host.changes()).hasSize(changes);
@@ -51,7 +51,7 @@ class LogLimitTest {
 
     @Test
     void existing_log_settings_on_the_host_take_precedence() throws Exception {
-        engine.host.file(EngineFiles.DAEMON, "{\"log-driver\": \"journald\"}");
+        engine.host.file(EngineFiles.DAEMON_JSON, "{\"log-driver\": \"journald\"}");
 
         apply(engine, PLAIN);
 
@@ -67,24 +67,24 @@ class LogLimitTest {
 
     @Test
     void does_not_change_an_existing_engine() throws Exception {
-        PlayedEngine adopted = PlayedEngine.runs("20.10.24+dfsg1");
+        FakeEngineHost adopted = FakeEngineHost.runningVersion("20.10.24+dfsg1");
 
         apply(adopted, PLAIN);
 
         assertThat(adopted.host.changes()).isEmpty();
     }
 
-    private static void apply(PlayedEngine engine, Entries spec) throws Exception {
-        FakeHostContext world = world(engine);
-        new InstallEngine(ENGINE, spec).run(world);
-        new ConfigureEngine(ENGINE, spec, Entries.NONE).run(world);
+    private static void apply(FakeEngineHost engine, Entries spec) throws Exception {
+        FakeHostContext context = contextFor(engine);
+        new InstallEngine(ENGINE, spec).run(context);
+        new ConfigureEngine(ENGINE, spec, Entries.NONE).run(context);
     }
 
-    private static FakeHostContext world(PlayedEngine engine) {
-        return new FakeHostContext(Path.of("/nowhere")).host("alpha", engine.host);
+    private static FakeHostContext contextFor(FakeEngineHost engine) {
+        return new FakeHostContext(Path.of("/nowhere")).withHost("alpha", engine.host);
     }
 
     private Entries settings() {
-        return JsonValues.entries(engine.host.file(EngineFiles.DAEMON).orElse(""));
+        return JsonValues.parseEntries(engine.host.file(EngineFiles.DAEMON_JSON).orElse(""));
     }
 }

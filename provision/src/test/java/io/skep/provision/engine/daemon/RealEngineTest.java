@@ -15,9 +15,9 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.EngineType;
-import io.skep.provision.engine.NothingElse;
 import io.skep.provision.engine.SmallArchive;
 import io.skep.provision.engine.Specs;
+import io.skep.provision.engine.StubPlanContext;
 import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
@@ -50,12 +50,12 @@ class RealEngineTest {
     private static final EngineType TYPE = new EngineType();
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
     private static LabHost host;
     private static SshConnections connections;
-    private static FakeHostContext world;
-    private static Entries recorded = Entries.NONE;
+    private static FakeHostContext context;
+    private static Entries stored = Entries.NONE;
 
     private static Entries body() {
         return Entries.of(Map.of(
@@ -72,12 +72,12 @@ class RealEngineTest {
 
     @BeforeAll
     static void start() throws Exception {
-        host = LabHost.start("engine", folder);
-        Path key = host.allowedKey("key", "-t", "ed25519");
+        host = LabHost.start("engine", directory);
+        Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         connections = new SshConnections(Optional.empty());
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
-        world = new FakeHostContext(folder).host("real", connection);
-        SmallArchive.write(folder.resolve("small.tar"), "small:1", "one");
+        context = new FakeHostContext(directory).withHost("real", connection);
+        SmallArchive.write(directory.resolve("small.tar"), "small:1", "one");
     }
 
     @AfterAll
@@ -90,69 +90,69 @@ class RealEngineTest {
     @Order(1)
     void installs_an_engine_that_has_its_settings_from_the_first_start() throws Exception {
         Entries spec = spec(body());
-        assertThat(look(spec)).isInstanceOf(Observed.Absent.class);
+        assertThat(refresh(spec)).isInstanceOf(Observed.Absent.class);
 
-        run(TYPE.steps(new Change.Create(ENGINE, spec, false), new NothingElse()));
-        recorded = spec;
+        run(TYPE.planSteps(new Change.Create(ENGINE, spec, false), new StubPlanContext()));
+        stored = spec;
 
-        assertThat(host.inside("docker info -f '{{.Driver}} {{.DockerRootDir}} {{.LoggingDriver}}'"))
+        assertThat(host.exec("docker info -f '{{.Driver}} {{.DockerRootDir}} {{.LoggingDriver}}'"))
                 .isEqualTo("overlay2 /opt/docker json-file");
-        assertThat(host.inside("docker info -f '{{json .Labels}}'")).contains("\"size=small\"", "\"role=manager\"");
-        assertThat(host.inside("ls /var/lib/docker")).isEmpty();
-        assertThat(host.inside("tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ"))
+        assertThat(host.exec("docker info -f '{{json .Labels}}'")).contains("\"size=small\"", "\"role=manager\"");
+        assertThat(host.exec("ls /var/lib/docker")).isEmpty();
+        assertThat(host.exec("tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ"))
                 .contains("CANARY=50% \"quoted\"", "NO_PROXY=localhost");
-        assertThat(host.inside("stat -c '%a' /etc/docker/daemon.json " + EngineFiles.DROP_IN))
+        assertThat(host.exec("stat -c '%a' /etc/docker/daemon.json " + EngineFiles.DROP_IN))
                 .isEqualTo("644\n600");
-        assertThat(host.inside("apt-mark showhold")).contains("docker.io", "containerd", "runc");
-        assertThat(host.inside("docker image ls --format '{{.Repository}}:{{.Tag}}'"))
+        assertThat(host.exec("apt-mark showhold")).contains("docker.io", "containerd", "runc");
+        assertThat(host.exec("docker image ls --format '{{.Repository}}:{{.Tag}}'"))
                 .isEqualTo("small:1");
-        assertThat(host.inside("ls /var/lib/skep/archives")).isEmpty();
+        assertThat(host.exec("ls /var/lib/skep/archives")).isEmpty();
     }
 
     @Test
     @Order(2)
     void refresh_observes_the_configured_values() throws Exception {
-        Observed.Present seen = present(recorded);
+        Observed.Present observed = refreshPresent(stored);
 
-        assertThat(seen.values()).isEqualTo(recorded);
-        assertThat(Values.textOf(seen.outputs(), "api_version")).hasValue("1.41");
-        assertThat(Values.textOf(seen.outputs(), "version"))
+        assertThat(observed.values()).isEqualTo(stored);
+        assertThat(Values.textOf(observed.outputs(), "api_version")).hasValue("1.41");
+        assertThat(Values.textOf(observed.outputs(), "version"))
                 .hasValueSatisfying(version -> assertThat(version).startsWith("20.10."));
-        assertThat(seen.outputs().entries().keySet()).containsExactlyInAnyOrderElementsOf(TYPE.outputs());
+        assertThat(observed.outputs().entries().keySet()).containsExactlyInAnyOrderElementsOf(TYPE.outputNames());
     }
 
     @Test
     @Order(3)
     void repeating_all_steps_changes_nothing() throws Exception {
-        String before = host.inside("cat /etc/docker/daemon.json; pidof dockerd");
+        String before = host.exec("cat /etc/docker/daemon.json; pidof dockerd");
 
-        run(TYPE.steps(new Change.Create(ENGINE, recorded, true), new NothingElse()));
+        run(TYPE.planSteps(new Change.Create(ENGINE, stored, true), new StubPlanContext()));
 
-        assertThat(host.inside("cat /etc/docker/daemon.json; pidof dockerd")).isEqualTo(before);
+        assertThat(host.exec("cat /etc/docker/daemon.json; pidof dockerd")).isEqualTo(before);
     }
 
     @Test
     @Order(4)
     void reloads_labels_without_a_restart_and_keeps_unmanaged_ones() throws Exception {
-        host.inside(
+        host.exec(
                 "sed -i 's/\"labels\" *: *\\[/&\"foreign=yes\",/' /etc/docker/daemon.json && systemctl reload docker");
-        String process = host.inside("pidof dockerd");
+        String pid = host.exec("pidof dockerd");
 
-        change(spec(body().with("labels", Values.textEntries(Map.of("size", "large")))));
+        update(spec(body().with("labels", Values.textEntries(Map.of("size", "large")))));
 
-        assertThat(host.inside("docker info -f '{{json .Labels}}'"))
+        assertThat(host.exec("docker info -f '{{json .Labels}}'"))
                 .contains("\"foreign=yes\"", "\"size=large\"")
                 .doesNotContain("role");
-        assertThat(host.inside("pidof dockerd")).isEqualTo(process);
+        assertThat(host.exec("pidof dockerd")).isEqualTo(pid);
     }
 
     @Test
     @Order(5)
     void rolls_back_a_setting_that_the_engine_rejects() throws Exception {
-        String file = host.inside("cat /etc/docker/daemon.json");
+        String file = host.exec("cat /etc/docker/daemon.json");
         Entries bad = spec(body().with("options", Entries.NONE.with("no-such-option", Values.bool(true))));
 
-        assertThatThrownBy(() -> change(bad))
+        assertThatThrownBy(() -> update(bad))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll(
                         "real: Docker Engine does not work",
@@ -160,32 +160,32 @@ class RealEngineTest {
                         "previous settings were restored",
                         "is running with them");
 
-        assertThat(host.inside("cat /etc/docker/daemon.json")).isEqualTo(file);
-        assertThat(host.inside("systemctl is-active docker")).isEqualTo("active");
-        assertThat(host.inside("ls -d " + EngineFiles.KEPT + " 2>&1 || true")).contains("No such file");
+        assertThat(host.exec("cat /etc/docker/daemon.json")).isEqualTo(file);
+        assertThat(host.exec("systemctl is-active docker")).isEqualTo("active");
+        assertThat(host.exec("ls -d " + EngineFiles.BACKUP_DIRECTORY + " 2>&1 || true")).contains("No such file");
     }
 
     @Test
     @Order(6)
     void detects_and_starts_a_stopped_engine() throws Exception {
-        host.inside("systemctl stop docker.socket docker.service");
+        host.exec("systemctl stop docker.socket docker.service");
 
-        assertThat(present(recorded).values().get("running")).isEqualTo(Values.bool(false));
-        assertThat(host.inside("systemctl is-active docker || true")).isEqualTo("inactive");
-        change(recorded);
+        assertThat(refreshPresent(stored).values().get("running")).isEqualTo(Values.bool(false));
+        assertThat(host.exec("systemctl is-active docker || true")).isEqualTo("inactive");
+        update(stored);
 
-        assertThat(present(recorded).values()).isEqualTo(recorded);
+        assertThat(refreshPresent(stored).values()).isEqualTo(stored);
     }
 
     @Test
     @Order(7)
     void a_rebuilt_archive_is_loaded_again() throws Exception {
-        String id = SmallArchive.write(folder.resolve("small.tar"), "small:1", "two");
-        assertThat(present(recorded).values().get("preload")).isEqualTo(Values.texts(List.of()));
+        String id = SmallArchive.write(directory.resolve("small.tar"), "small:1", "two");
+        assertThat(refreshPresent(stored).values().get("preload")).isEqualTo(Values.texts(List.of()));
 
-        change(recorded);
+        update(stored);
 
-        assertThat(host.inside("docker image ls --no-trunc -q small:1")).isEqualTo(id);
+        assertThat(host.exec("docker image ls --no-trunc -q small:1")).isEqualTo(id);
     }
 
     @Test
@@ -193,7 +193,7 @@ class RealEngineTest {
     void rejects_an_unavailable_version_and_lists_the_available_ones() {
         Entries newer = spec(body().with("version", Values.text("99.1")));
 
-        assertThatThrownBy(() -> change(newer))
+        assertThatThrownBy(() -> update(newer))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll("real: Docker Engine 99.1 is not available", "Available versions: 20.10.");
     }
@@ -202,62 +202,62 @@ class RealEngineTest {
     @Order(9)
     void completes_an_interrupted_installation_first() throws Exception {
         String state = "dpkg-query -W -f '${db:Status-Status}' docker.io";
-        host.inside("cd /root && apt-get -q download docker.io && dpkg --unpack docker.io_*.deb && rm docker.io_*.deb");
-        assertThat(host.inside(state)).isEqualTo("unpacked");
+        host.exec("cd /root && apt-get -q download docker.io && dpkg --unpack docker.io_*.deb && rm docker.io_*.deb");
+        assertThat(host.exec(state)).isEqualTo("unpacked");
 
-        run(TYPE.steps(new Change.Create(ENGINE, recorded, true), new NothingElse()));
+        run(TYPE.planSteps(new Change.Create(ENGINE, stored, true), new StubPlanContext()));
 
-        assertThat(host.inside(state)).isEqualTo("installed");
-        assertThat(present(recorded).values()).isEqualTo(recorded);
+        assertThat(host.exec(state)).isEqualTo("installed");
+        assertThat(refreshPresent(stored).values()).isEqualTo(stored);
     }
 
     @Test
     @Order(10)
     void unconfigured_engine_keeps_running_with_only_its_storage_settings() throws Exception {
-        run(List.of(new UnconfigureEngine(ENGINE, recorded)));
+        run(List.of(new UnconfigureEngine(ENGINE, stored)));
 
-        assertThat(host.inside("cat /etc/docker/daemon.json"))
+        assertThat(host.exec("cat /etc/docker/daemon.json"))
                 .contains("foreign=yes")
                 .doesNotContain("log");
-        assertThat(host.inside("ls " + EngineFiles.DROP_IN + " 2>&1 || true")).contains("No such file");
-        assertThat(host.inside("apt-mark showhold")).isEmpty();
-        assertThat(host.inside("docker info -f '{{.DockerRootDir}}'")).isEqualTo("/opt/docker");
+        assertThat(host.exec("ls " + EngineFiles.DROP_IN + " 2>&1 || true")).contains("No such file");
+        assertThat(host.exec("apt-mark showhold")).isEmpty();
+        assertThat(host.exec("docker info -f '{{.DockerRootDir}}'")).isEqualTo("/opt/docker");
     }
 
     private static Entries spec(Entries body) {
         return Specs.of(body);
     }
 
-    private static void change(Entries wanted) throws Exception {
-        Entries before = present(wanted).values();
-        TreeMap<String, Value> differing = new TreeMap<>(wanted.entries());
+    private static void update(Entries desired) throws Exception {
+        Entries before = refreshPresent(desired).values();
+        TreeMap<String, Value> differing = new TreeMap<>(desired.entries());
         differing.entrySet().removeIf(entry -> before.get(entry.getKey()).equals(entry.getValue()));
         List<Difference> differences = differing.keySet().stream()
-                .map(name -> new Difference(name, before.get(name), wanted.get(name), false))
+                .map(name -> new Difference(name, before.get(name), desired.get(name), false))
                 .toList();
         assertThat(differences).isNotEmpty();
-        run(TYPE.steps(new Change.Update(ENGINE, before, wanted, differences), new NothingElse()));
-        recorded = wanted;
+        run(TYPE.planSteps(new Change.Update(ENGINE, before, desired, differences), new StubPlanContext()));
+        stored = desired;
     }
 
-    private static Observed look(Entries wanted) throws Exception {
-        return TYPE.look(
-                world,
+    private static Observed refresh(Entries desired) throws Exception {
+        return TYPE.read(
+                context,
                 new RefreshTarget(
                         ENGINE,
-                        Optional.of(wanted),
-                        recorded.entries().isEmpty() ? Optional.empty() : Optional.of(recorded),
+                        Optional.of(desired),
+                        stored.entries().isEmpty() ? Optional.empty() : Optional.of(stored),
                         Entries.NONE));
     }
 
-    private static Observed.Present present(Entries wanted) throws Exception {
-        return (Observed.Present) look(wanted);
+    private static Observed.Present refreshPresent(Entries desired) throws Exception {
+        return (Observed.Present) refresh(desired);
     }
 
     private static void run(List<Step> steps) throws Exception {
-        world.nextAct();
+        context.nextStep();
         for (Step step : steps) {
-            step.run(world);
+            step.run(context);
         }
     }
 }

@@ -12,7 +12,7 @@ import io.skep.provision.engine.step.ConfigureEngine;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
-import io.skep.provision.lab.Local;
+import io.skep.provision.lab.LocalCommands;
 import io.skep.provision.ssh.SshConnections;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("engines")
 class RealUntidyHostTest {
     private static final Address ENGINE = Address.of("engine", "real");
-    private static final String OWNER = """
+    private static final String CUSTOMIZE_HOST = """
             mkdir -p /etc/docker /srv/site
             echo '{"max-concurrent-downloads": 2}' > /srv/site/daemon.json
             chown root:admin /srv/site/daemon.json
@@ -37,66 +37,66 @@ class RealUntidyHostTest {
             ln -s /srv/site/daemon.json /etc/docker/daemon.json
             echo 'DOCKER_OPTS="--label rack=r1 --log-opt max-file=2 --log-opt max-size=1m"' > /etc/default/docker
             """;
-    private static final String FILE = "readlink /etc/docker/daemon.json; stat -c '%a %G' /srv/site/daemon.json";
-    private static final String LEFTOVERS = "docker --context default ps -aq; docker --context default images -aq";
+    private static final String DESCRIBE_DAEMON_JSON = "readlink /etc/docker/daemon.json; stat -c '%a %G' /srv/site/daemon.json";
+    private static final String LIST_LEFTOVERS = "docker --context default ps -aq; docker --context default images -aq";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"bookworm", "trixie"})
     void checks_applies_and_rolls_back_settings_on_a_customized_host(String suite) throws Exception {
-        String image = Local.run("bash", System.getProperty("skep.home") + "/bin/lab-image.sh", suite)
+        String image = LocalCommands.run("bash", System.getProperty("skep.home") + "/bin/lab-image.sh", suite)
                 .lines()
                 .toList()
                 .getLast();
-        try (LabHost host = LabHost.start(image, "untidy", folder);
+        try (LabHost host = LabHost.start(image, "untidy", directory);
                 SshConnections connections = new SshConnections(Optional.empty())) {
-            Path key = host.allowedKey("key", "-t", "ed25519");
+            Path key = host.newAuthorizedKey("key", "-t", "ed25519");
             Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
-            FakeHostContext world = new FakeHostContext(folder).host("real", connection);
-            host.inside(OWNER);
-            EngineHost engine = EngineHost.of(world, ENGINE);
+            FakeHostContext context = new FakeHostContext(directory).withHost("real", connection);
+            host.exec(CUSTOMIZE_HOST);
+            EngineHost engine = EngineHost.of(context, ENGINE);
 
-            InstallEngine.stage(engine, engine.status(), Entries.NONE);
-            assertThat(host.inside("ls /var/cache/apt/archives; command -v dockerd || echo absent"))
+            InstallEngine.stage(engine, engine.readStatus(), Entries.NONE);
+            assertThat(host.exec("ls /var/cache/apt/archives; command -v dockerd || echo absent"))
                     .contains("docker.io_")
                     .endsWith("absent");
-            new InstallEngine(ENGINE, Entries.NONE).run(world);
-            host.inside("docker context create old --docker host=unix:///run/gone.sock && docker context use old");
-            String process = host.inside("pidof dockerd");
+            new InstallEngine(ENGINE, Entries.NONE).run(context);
+            host.exec("docker context create old --docker host=unix:///run/gone.sock && docker context use old");
+            String pid = host.exec("pidof dockerd");
 
             assertThat(rejection(connection, "{\"mtu\": 1400, \"log-level\": \"warn\"}"))
                     .isEmpty();
             assertThat(rejection(connection, "{\"max-concurent-downloads\": 1}"))
                     .contains("max-concurent-downloads");
             assertThat(rejection(connection, "{\"mtu\": \"large\"}")).contains("cannot unmarshal");
-            assertThatThrownBy(() -> configure(world, "labels", Map.of("size", "small")))
+            assertThatThrownBy(() -> configure(context, "labels", Map.of("size", "small")))
                     .hasMessageContaining("the flag --label (/etc/default/docker)");
-            assertThat(host.inside("pidof dockerd")).isEqualTo(process);
+            assertThat(host.exec("pidof dockerd")).isEqualTo(pid);
 
-            configure(world, "options", Map.of("default-shm-size", "32M"));
-            assertThatThrownBy(() -> configure(world, "options", Map.of("seccomp-profile", "/srv/site/deny.json")))
+            configure(context, "options", Map.of("default-shm-size", "32M"));
+            assertThatThrownBy(() -> configure(context, "options", Map.of("seccomp-profile", "/srv/site/deny.json")))
                     .hasMessageContainingAll("cannot start a container", "is running with them");
 
-            assertThat(host.inside(FILE)).isEqualTo("/srv/site/daemon.json\n640 admin");
-            assertThat(host.inside("cat /srv/site/daemon.json"))
+            assertThat(host.exec(DESCRIBE_DAEMON_JSON)).isEqualTo("/srv/site/daemon.json\n640 admin");
+            assertThat(host.exec("cat /srv/site/daemon.json"))
                     .contains("max-concurrent-downloads", "32M")
                     .doesNotContain("seccomp");
-            assertThat(host.inside(LEFTOVERS)).isEmpty();
+            assertThat(host.exec(LIST_LEFTOVERS)).isEmpty();
 
-            host.inside("systemctl stop docker.socket docker.service; systemctl mask docker.service");
-            assertThatThrownBy(() -> configure(world, "options", Map.of()))
+            host.exec("systemctl stop docker.socket docker.service; systemctl mask docker.service");
+            assertThatThrownBy(() -> configure(context, "options", Map.of()))
                     .hasMessageContaining("masked: docker.service");
         }
     }
 
     private static String rejection(Connection host, String daemon) throws Exception {
-        return DaemonValidation.rejection(host, JsonValues.object(daemon).orElseThrow())
+        return DaemonValidation.findRejection(host, JsonValues.parseObject(daemon).orElseThrow())
                 .orElse("");
     }
 
-    private static void configure(FakeHostContext world, String attribute, Map<String, String> values) throws Exception {
-        new ConfigureEngine(ENGINE, Entries.NONE.with(attribute, Values.textEntries(values)), Entries.NONE).run(world);
+    private static void configure(FakeHostContext context, String attribute, Map<String, String> values) throws Exception {
+        new ConfigureEngine(ENGINE, Entries.NONE.with(attribute, Values.textEntries(values)), Entries.NONE).run(context);
     }
 }

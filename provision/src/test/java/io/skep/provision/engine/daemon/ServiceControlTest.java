@@ -24,8 +24,8 @@ class ServiceControlTest {
 
     @Test
     void uses_the_commands_of_each_init_system() {
-        ServiceControl openrc = of("openrc");
-        ServiceControl sysvinit = of("sysvinit");
+        ServiceControl openrc = controlFor("openrc");
+        ServiceControl sysvinit = controlFor("sysvinit");
 
         assertThat(openrc.restart().line())
                 .contains("rc-update add docker default", "rc-service docker stop", "rc-service docker start");
@@ -36,35 +36,35 @@ class ServiceControlTest {
         assertThat(sysvinit.stop().line()).isEqualTo("service docker stop");
         assertThat(sysvinit.reload().line()).contains("kill -HUP \"$(cat /var/run/docker.pid)\"");
         assertThat(sysvinit.journal().line()).isEqualTo("tail -n 60 /var/log/docker.log");
-        assertThat(sysvinit.journal().changes()).isFalse();
-        assertThat(of("systemd").restart()).isEqualTo(EngineService.RESTART);
-        assertThat(of("").restart()).isEqualTo(EngineService.RESTART);
+        assertThat(sysvinit.journal().mutates()).isFalse();
+        assertThat(controlFor("systemd").restart()).isEqualTo(EngineService.RESTART);
+        assertThat(controlFor("").restart()).isEqualTo(EngineService.RESTART);
     }
 
     @Test
     void writes_the_environment_to_a_file_that_the_init_script_sources() throws Exception {
-        PlayedEngine engine = PlayedEngine.runs("20.10.24+dfsg1").init("sysvinit");
+        FakeEngineHost engine = FakeEngineHost.runningVersion("20.10.24+dfsg1").withInit("sysvinit");
 
-        run(engine, SPEC, Entries.NONE);
+        configure(engine, SPEC, Entries.NONE);
 
         assertThat(engine.host.changes())
                 .containsExactly(
-                        EngineFiles.KEEP.line(),
+                        EngineFiles.BACK_UP.line(),
                         "write /etc/docker/daemon.json 0644",
                         "write /etc/docker/skep.env 0600",
                         "sh -c 'grep -qxF '\\''[ ! -r /etc/docker/skep.env ] || . /etc/docker/skep.env'\\'' /etc/default/docker"
                                 + " 2> /dev/null || echo '\\''[ ! -r /etc/docker/skep.env ] || . /etc/docker/skep.env'\\''"
                                 + " >> /etc/default/docker'",
                         EngineService.VALIDATE.line(),
-                        of("sysvinit").restart().line(),
+                        controlFor("sysvinit").restart().line(),
                         ContainerCheck.COMMAND.line(),
-                        EngineFiles.FORGET.line());
+                        EngineFiles.DELETE_BACKUP.line());
         assertThat(engine.host.file("/etc/docker/skep.env")).hasValue("""
                 # Written by skep; changes made here are lost.
                 export TMPDIR='/it'\\''s here'
                 """);
 
-        run(engine, Specs.of(Entries.NONE), SPEC);
+        configure(engine, Specs.of(Entries.NONE), SPEC);
 
         assertThat(engine.host.changes())
                 .contains("rm -f /etc/docker/skep.env")
@@ -74,10 +74,10 @@ class ServiceControlTest {
     @Test
     void uses_conf_d_only_on_alpine() {
         assertThat(EnvironmentFile.of(HostFacts.parse("init=openrc\npackages=apk"))
-                        .reader())
+                        .sourcedBy())
                 .isEqualTo("/etc/conf.d/docker");
         assertThat(EnvironmentFile.of(HostFacts.parse("init=openrc\npackages=apt-get"))
-                        .reader())
+                        .sourcedBy())
                 .isEqualTo("/etc/default/docker");
     }
 
@@ -89,29 +89,29 @@ class ServiceControlTest {
                 "proxy",
                 Entries.of(Map.of("http", Values.text("http://proxy:3128"))))));
 
-        Entries seen = ServiceDropIn.seen(ServiceExports.of(ServiceDropIn.variables(spec)), Set.of("ONE", "TWO"));
+        Entries observed = ServiceDropIn.parse(ServiceExports.render(ServiceDropIn.variables(spec)), Set.of("ONE", "TWO"));
 
-        assertThat(seen.get("environment")).isEqualTo(spec.get("environment"));
-        assertThat(Values.textOf(Values.entriesOf(seen, "proxy"), "http")).hasValue("http://proxy:3128");
+        assertThat(observed.get("environment")).isEqualTo(spec.get("environment"));
+        assertThat(Values.textOf(Values.entriesOf(observed, "proxy"), "http")).hasValue("http://proxy:3128");
     }
 
     @Test
     void rejects_tls_before_changing_anything() {
-        PlayedEngine engine = PlayedEngine.runs("20.10.24+dfsg1").init("openrc");
+        FakeEngineHost engine = FakeEngineHost.runningVersion("20.10.24+dfsg1").withInit("openrc");
         Entries tls = Specs.of(Entries.of(Map.of("tls", Entries.of(Map.of("listen", Values.text("0.0.0.0"))))));
 
-        assertThatThrownBy(() -> run(engine, tls, Entries.NONE))
+        assertThatThrownBy(() -> configure(engine, tls, Entries.NONE))
                 .isInstanceOf(UserError.class)
                 .hasMessage("alpha: tls requires systemd to open the engine's port, but debian 12 uses openrc." + " Remove the tls block. The engine remains reachable over SSH");
         assertThat(engine.host.changes()).isEmpty();
     }
 
-    private static ServiceControl of(String init) {
+    private static ServiceControl controlFor(String init) {
         return ServiceControl.of(HostFacts.parse("init=" + init));
     }
 
-    private static void run(PlayedEngine engine, Entries spec, Entries dropped) throws Exception {
-        FakeHostContext world = new FakeHostContext(Path.of("/nowhere")).host("alpha", engine.host);
-        new ConfigureEngine(Address.of("engine", "alpha"), spec, dropped).run(world);
+    private static void configure(FakeEngineHost engine, Entries spec, Entries dropped) throws Exception {
+        FakeHostContext context = new FakeHostContext(Path.of("/nowhere")).withHost("alpha", engine.host);
+        new ConfigureEngine(Address.of("engine", "alpha"), spec, dropped).run(context);
     }
 }

@@ -23,7 +23,7 @@ class ServiceDropInTest {
                                 "https", Values.text("http://p:2"),
                                 "no_proxy", Values.texts(List.of("10.0.0.0/8", "localhost"))))));
 
-        assertThat(ServiceDropIn.of(spec)).isEqualTo("""
+        assertThat(ServiceDropIn.render(spec)).isEqualTo("""
                         # Written by skep; changes made here are lost.
                         [Service]
                         Environment="HTTPS_PROXY=http://p:2"
@@ -31,13 +31,13 @@ class ServiceDropInTest {
                         Environment="NO_PROXY=10.0.0.0/8,localhost"
                         Environment="TMPDIR=/big"
                         """);
-        assertThat(ServiceDropIn.seen(ServiceDropIn.of(spec), Set.of())).isEqualTo(spec);
+        assertThat(ServiceDropIn.parse(ServiceDropIn.render(spec), Set.of())).isEqualTo(spec);
     }
 
     @Test
     void needs_no_file_without_variables() {
-        assertThat(ServiceDropIn.of(Entries.NONE)).isEmpty();
-        assertThat(ServiceDropIn.seen("", Set.of())).isEqualTo(Entries.NONE);
+        assertThat(ServiceDropIn.render(Entries.NONE)).isEmpty();
+        assertThat(ServiceDropIn.parse("", Set.of())).isEqualTo(Entries.NONE);
     }
 
     @ParameterizedTest
@@ -45,17 +45,17 @@ class ServiceDropInTest {
     void any_value_survives_a_round_trip(String text) {
         Entries spec = Entries.of(Map.of("environment", Values.textEntries(Map.of("X", text))));
 
-        assertThat(ServiceDropIn.of(spec).lines()).hasSize(3);
-        assertThat(ServiceDropIn.seen(ServiceDropIn.of(spec), Set.of())).isEqualTo(spec);
+        assertThat(ServiceDropIn.render(spec).lines()).hasSize(3);
+        assertThat(ServiceDropIn.parse(ServiceDropIn.render(spec), Set.of())).isEqualTo(spec);
     }
 
     @Test
     void proxy_variable_set_in_environment_is_observed_there() {
         String file = "[Service]\nEnvironment=\"HTTP_PROXY=http://p\"\n";
 
-        assertThat(ServiceDropIn.seen(file, Set.of("HTTP_PROXY")).get("environment"))
+        assertThat(ServiceDropIn.parse(file, Set.of("HTTP_PROXY")).get("environment"))
                 .isEqualTo(Values.textEntries(Map.of("HTTP_PROXY", "http://p")));
-        assertThat(ServiceDropIn.seen(file, Set.of()).get("proxy"))
+        assertThat(ServiceDropIn.parse(file, Set.of()).get("proxy"))
                 .isEqualTo(Values.textEntries(Map.of("http", "http://p")));
     }
 }

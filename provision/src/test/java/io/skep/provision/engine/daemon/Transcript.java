@@ -31,40 +31,40 @@ public final class Transcript implements Connection {
 
     private final Optional<Connection> host;
     private final Deque<String> recorded;
-    private final Map<Integer, Command> written;
+    private final Map<Integer, Command> syntheticCommands;
     private int position;
     private final List<String> scripts = new ArrayList<>();
     private final StringBuilder text = new StringBuilder();
 
-    private interface Act {
-        CommandResult on(Connection host) throws RemoteException, InterruptedException;
+    private interface HostCall {
+        CommandResult call(Connection host) throws RemoteException, InterruptedException;
     }
 
-    private Transcript(Optional<Connection> host, String recorded, Map<Integer, Command> written) {
-        this.written = new TreeMap<>(written);
+    private Transcript(Optional<Connection> host, String recorded, Map<Integer, Command> syntheticCommands) {
+        this.syntheticCommands = new TreeMap<>(syntheticCommands);
         this.host = host;
         this.recorded = new ArrayDeque<>(recorded.isEmpty() ? List.of() : List.of(recorded.split("\n\n")));
     }
 
     /** Returns a transcript that records the traffic to a real host. */
-    public static Transcript beside(Connection host) {
+    public static Transcript recording(Connection host) {
         return new Transcript(Optional.of(host), "", Map.of());
     }
 
     /**
      * Returns a transcript that replays a recording.
      *
-     * @param written commands that are missing from the recording, keyed by their position among all commands sent.
+     * @param syntheticCommands commands that are missing from the recording, keyed by their position among all commands sent.
      *     Each must be sent at exactly that position. Its result, success without output, is synthetic rather than
      *     recorded.
      */
-    public static Transcript playing(String text, Map<Integer, Command> written) {
-        return new Transcript(Optional.empty(), text, written);
+    public static Transcript replaying(String text, Map<Integer, Command> syntheticCommands) {
+        return new Transcript(Optional.empty(), text, syntheticCommands);
     }
 
     /** Returns the positions of the synthetic commands that have not been sent. */
-    public Set<Integer> unsent() {
-        return written.keySet();
+    public Set<Integer> unsentPositions() {
+        return syntheticCommands.keySet();
     }
 
     /** Returns the transcript so far. */
@@ -86,7 +86,7 @@ public final class Transcript implements Connection {
     public CommandResult runDetached(String id, Command command, Consumer<String> lines)
             throws RemoteException, InterruptedException {
         CommandResult output = exchange("(detached) " + command.line(), real -> real.runDetached(id, command, _ -> {}));
-        output.out().lines().forEach(lines);
+        output.stdout().lines().forEach(lines);
         return output;
     }
 
@@ -97,7 +97,7 @@ public final class Transcript implements Connection {
                 real -> real.download(path)
                         .map(bytes -> new CommandResult(0, new String(bytes, StandardCharsets.UTF_8), ""))
                         .orElse(new CommandResult(1, "", "")));
-        return Optional.of(output).filter(CommandResult::ok).map(file -> file.out().getBytes(StandardCharsets.UTF_8));
+        return Optional.of(output).filter(CommandResult::isSuccess).map(file -> file.stdout().getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -118,23 +118,23 @@ public final class Transcript implements Connection {
         throw new UnsupportedOperationException("a transcript has no sockets");
     }
 
-    private CommandResult exchange(String sent, Act act) throws RemoteException, InterruptedException {
+    private CommandResult exchange(String sent, HostCall call) throws RemoteException, InterruptedException {
         position++;
-        Command expected = written.remove(position);
+        Command expected = syntheticCommands.remove(position);
         if (expected != null) {
             assertThat(sent).as("command %d", position).isEqualTo(expected.line());
             return new CommandResult(0, "", "");
         }
-        String asked = marked("$", named(sent));
-        CommandResult output = host.isPresent() ? act.on(host.get()) : played(asked);
-        text.append(asked)
-                .append(marked(">", output.out()))
-                .append(marked("!", output.err()))
-                .append("= " + output.exit() + "\n\n");
+        String request = prefixLines("$", abbreviate(sent));
+        CommandResult output = host.isPresent() ? call.call(host.get()) : replay(request);
+        text.append(request)
+                .append(prefixLines(">", output.stdout()))
+                .append(prefixLines("!", output.stderr()))
+                .append("= " + output.exitCode() + "\n\n");
         return output;
     }
 
-    private String named(String sent) {
+    private String abbreviate(String sent) {
         if (!sent.contains("\n")) {
             return sent;
         } else if (scripts.contains(sent)) {
@@ -144,24 +144,24 @@ public final class Transcript implements Connection {
         return "(script " + scripts.size() + ") " + sent;
     }
 
-    private CommandResult played(String asked) {
+    private CommandResult replay(String request) {
         String next = recorded.isEmpty() ? "" : recorded.removeFirst();
-        assertThat(asked)
+        assertThat(request)
                 .as(
                         "the command sent; if the change is intended, record again as described in docs/reference/operating-systems.md")
-                .isEqualTo(marked("$", part(next, "$")));
-        return new CommandResult(Integer.parseInt(part(next, "=").strip()), part(next, ">"), part(next, "!"));
+                .isEqualTo(prefixLines("$", extractLines(next, "$")));
+        return new CommandResult(Integer.parseInt(extractLines(next, "=").strip()), extractLines(next, ">"), extractLines(next, "!"));
     }
 
-    private static String marked(String mark, String lines) {
+    private static String prefixLines(String marker, String lines) {
         return lines.lines()
-                .map(line -> line.isEmpty() ? mark + "\n" : mark + " " + line + "\n")
+                .map(line -> line.isEmpty() ? marker + "\n" : marker + " " + line + "\n")
                 .collect(Collectors.joining());
     }
 
-    private static String part(String exchange, String mark) {
+    private static String extractLines(String exchange, String marker) {
         return exchange.lines()
-                .filter(line -> line.startsWith(mark))
+                .filter(line -> line.startsWith(marker))
                 .map(line -> line.substring(Math.min(2, line.length())) + "\n")
                 .collect(Collectors.joining());
     }

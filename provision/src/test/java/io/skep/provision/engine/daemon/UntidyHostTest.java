@@ -35,7 +35,7 @@ class UntidyHostTest {
             unit # /etc/systemd/system/docker.service.d/site.conf
             """;
 
-    private final PlayedEngine engine = PlayedEngine.runs("20.10.24");
+    private final FakeEngineHost engine = FakeEngineHost.runningVersion("20.10.24");
 
     @ParameterizedTest
     @ValueSource(
@@ -47,7 +47,7 @@ class UntidyHostTest {
                 "variable # /etc/default/site.conf\nvariable DOCKER_OPTS=\"--label rack=r1\""
             })
     void reports_a_conflicting_flag_and_its_file_before_writing_anything(String setup) {
-        engine.host.answers(HostSetup.COMMAND, 0, UNIT + setup);
+        engine.host.stub(HostSetup.COMMAND, 0, UNIT + setup);
 
         assertThatThrownBy(() -> configure(LABELS))
                 .isInstanceOf(UserError.class)
@@ -65,7 +65,7 @@ class UntidyHostTest {
                 "variable DOCKER_OPTS=\"--debug\" # --label rack=r1"
             })
     void ignores_flags_that_do_not_reach_dockerd(String setup) throws Exception {
-        engine.host.answers(HostSetup.COMMAND, 0, UNIT + setup);
+        engine.host.stub(HostSetup.COMMAND, 0, UNIT + setup);
 
         configure(LABELS);
 
@@ -88,19 +88,19 @@ class UntidyHostTest {
     @ParameterizedTest
     @CsvSource({"--log-driver=journald, false", "--log-opt max-size=1m, false", "--log-driver json-file, true"})
     void log_flags_override_the_default_log_limit(String flags, boolean limited) throws Exception {
-        PlayedEngine bare = new PlayedEngine();
-        bare.host.answers(
+        FakeEngineHost notInstalled = new FakeEngineHost();
+        notInstalled.host.stub(
                 HostSetup.COMMAND, 0, "variable # /etc/default/docker\nvariable DOCKER_OPTS=\"" + flags + "\"\n");
 
-        new InstallEngine(ENGINE, Entries.NONE).run(new FakeHostContext(Path.of("/nowhere")).host("alpha", bare.host));
+        new InstallEngine(ENGINE, Entries.NONE).run(new FakeHostContext(Path.of("/nowhere")).withHost("alpha", notInstalled.host));
 
-        assertThat(bare.host.file(EngineFiles.DAEMON).isPresent()).isEqualTo(limited);
+        assertThat(notInstalled.host.file(EngineFiles.DAEMON_JSON).isPresent()).isEqualTo(limited);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"docker.service", "docker.socket"})
     void reports_a_masked_unit_if_the_engine_must_restart(String unit) throws Exception {
-        engine.host.answers(HostSetup.COMMAND, 0, UNIT + "masked " + unit);
+        engine.host.stub(HostSetup.COMMAND, 0, UNIT + "masked " + unit);
         configure(LABELS);
 
         assertThatThrownBy(() -> configure(LOGS)).hasMessageContaining("sudo systemctl unmask " + unit);
@@ -110,7 +110,7 @@ class UntidyHostTest {
     @Test
     void shows_the_systemd_error_instead_of_old_journal_lines() {
         engine.failsToStart("level=error msg=\"last week\"").stopped();
-        engine.host.answers(
+        engine.host.stub(
                 EngineService.RESTART.line(),
                 () -> new CommandResult(1, "", "Failed to restart docker.service: Unit data.mount not found.\n"));
 
@@ -121,7 +121,7 @@ class UntidyHostTest {
 
     @Test
     void rejects_live_restore_before_restarting_a_node() {
-        engine.inSwarm().host.file(EngineFiles.DAEMON, "{\"live-restore\": true}");
+        engine.inSwarm().host.file(EngineFiles.DAEMON_JSON, "{\"live-restore\": true}");
 
         assertThatThrownBy(() -> configure(LOGS)).hasMessageContaining("enables live-restore");
         assertThat(engine.host.changes()).isEmpty();
@@ -129,7 +129,7 @@ class UntidyHostTest {
 
     @Test
     void a_failed_reload_does_not_restart_a_node() {
-        engine.inSwarm().host.answers(EngineService.RELOAD, 1, "");
+        engine.inSwarm().host.stub(EngineService.RELOAD, 1, "");
 
         assertThatThrownBy(() -> configure(LABELS)).hasMessageContaining("did not reload");
         assertThat(engine.host.changes())
@@ -140,53 +140,53 @@ class UntidyHostTest {
     @Test
     void the_file_keeps_its_link_mode_and_owner_even_when_it_becomes_empty() throws Exception {
         engine.host
-                .file(EngineFiles.DAEMON, "{\"log-driver\": \"local\"}")
-                .answers(HostSetup.COMMAND, 0, "link /srv/my config/daemon.json\nmode 640\nowner 0:999\n");
+                .file(EngineFiles.DAEMON_JSON, "{\"log-driver\": \"local\"}")
+                .stub(HostSetup.COMMAND, 0, "link /srv/my config/daemon.json\nmode 640\nowner 0:999\n");
 
-        new ConfigureEngine(ENGINE, Entries.NONE, LOGS).run(world());
+        new ConfigureEngine(ENGINE, Entries.NONE, LOGS).run(newContext());
 
         assertThat(engine.host.changes())
                 .containsSubsequence(
                         "write /srv/my config/daemon.json 0640", "chown 0:999 '/srv/my config/daemon.json'")
-                .doesNotContain("rm -f " + EngineFiles.DAEMON);
+                .doesNotContain("rm -f " + EngineFiles.DAEMON_JSON);
     }
 
     @Test
     void upgrade_fails_if_no_container_starts_afterwards() {
-        engine.host.answers(ContainerCheck.COMMAND, 1, "docker: Error response from daemon: no cgroup.\n");
-        engine.binary("20.10.25");
+        engine.host.stub(ContainerCheck.COMMAND, 1, "docker: Error response from daemon: no cgroup.\n");
+        engine.withBinary("20.10.25");
 
-        assertThatThrownBy(() -> new InstallEngine(ENGINE, Entries.NONE).run(world()))
+        assertThatThrownBy(() -> new InstallEngine(ENGINE, Entries.NONE).run(newContext()))
                 .hasMessageContaining("cannot start a container: no cgroup");
     }
 
     @Test
     void a_container_check_that_cannot_run_is_a_warning() throws Exception {
-        engine.host.answers(ContainerCheck.COMMAND, 3, "the host has no tar\n");
-        FakeHostContext world = world();
+        engine.host.stub(ContainerCheck.COMMAND, 3, "the host has no tar\n");
+        FakeHostContext context = newContext();
 
-        new ConfigureEngine(ENGINE, LOGS, Entries.NONE).run(world);
+        new ConfigureEngine(ENGINE, LOGS, Entries.NONE).run(context);
 
-        assertThat(world.said()).contains("warning: cannot check that alpha starts containers: the host has no tar");
+        assertThat(context.progressLines()).contains("warning: cannot check that alpha starts containers: the host has no tar");
     }
 
     @Test
     void download_failure_stops_an_upgrade_before_it_installs_anything() throws Exception {
-        PlayedEngine old = PlayedEngine.runs("19.03.1");
-        old.host.answers("--download-only", 100, "E: Failed to fetch http://m/docker.io.deb 404\n");
-        EngineHost host = EngineHost.of(new FakeHostContext(Path.of("/nowhere")).host("alpha", old.host), ENGINE);
+        FakeEngineHost old = FakeEngineHost.runningVersion("19.03.1");
+        old.host.stub("--download-only", 100, "E: Failed to fetch http://m/docker.io.deb 404\n");
+        EngineHost host = EngineHost.of(new FakeHostContext(Path.of("/nowhere")).withHost("alpha", old.host), ENGINE);
 
         assertThatThrownBy(() ->
-                        InstallEngine.stage(host, host.status(), Entries.NONE.with("version", Values.text("20.10"))))
+                        InstallEngine.stage(host, host.readStatus(), Entries.NONE.with("version", Values.text("20.10"))))
                 .hasMessageContainingAll("cannot be downloaded", "docker.io.deb 404");
-        assertThat(host.status().binary()).isEqualTo("19.03.1");
+        assertThat(host.readStatus().binaryVersion()).isEqualTo("19.03.1");
     }
 
     private void configure(Entries spec) throws Exception {
-        new ConfigureEngine(ENGINE, spec, Entries.NONE).run(world());
+        new ConfigureEngine(ENGINE, spec, Entries.NONE).run(newContext());
     }
 
-    private FakeHostContext world() {
-        return new FakeHostContext(Path.of("/nowhere")).host("alpha", engine.host);
+    private FakeHostContext newContext() {
+        return new FakeHostContext(Path.of("/nowhere")).withHost("alpha", engine.host);
     }
 }

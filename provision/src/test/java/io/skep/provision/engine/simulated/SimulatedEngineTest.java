@@ -32,22 +32,22 @@ class SimulatedEngineTest {
     private final TreeMap<String, String> files = new TreeMap<>();
     private final SimulatedEngine engine = new SimulatedEngine(files, DEBIAN, () -> "inactive");
 
-    private CommandResult answer(Command command) {
-        return engine.answer(command).orElseThrow();
+    private CommandResult run(Command command) {
+        return engine.respond(command).orElseThrow();
     }
 
     private EngineStatus status() {
-        return EngineStatusReader.parse(answer(EngineStatusReader.COMMAND).out());
+        return EngineStatusReader.parse(run(EngineStatusReader.COMMAND).stdout());
     }
 
     private CommandResult install(String version) {
         DebianPackages packages = new DebianPackages();
-        String offer = answer(packages.offer()).out();
-        return answer(packages.install(
-                packages.versions(offer).stream()
-                        .filter(each -> packages.fits(version, each))
+        String listing = run(packages.listVersions()).stdout();
+        return run(packages.install(
+                packages.parseVersions(listing).stream()
+                        .filter(available -> packages.matches(version, available))
                         .findFirst(),
-                offer));
+                listing));
     }
 
     @Test
@@ -56,8 +56,8 @@ class SimulatedEngineTest {
 
         install("28.5");
 
-        assertThat(status().answers().map(EngineStatus.Running::version)).contains("28.5.2+dfsg1");
-        assertThat(status().works()).isTrue();
+        assertThat(status().daemon().map(EngineStatus.Running::version)).contains("28.5.2+dfsg1");
+        assertThat(status().isOperational()).isTrue();
     }
 
     @Test
@@ -65,36 +65,36 @@ class SimulatedEngineTest {
         install("28.5");
         install("29.0");
 
-        assertThat(status().outdated()).isTrue();
-        answer(EngineService.RESTART);
-        assertThat(status().outdated()).isFalse();
+        assertThat(status().needsRestart()).isTrue();
+        run(EngineService.RESTART);
+        assertThat(status().needsRestart()).isFalse();
     }
 
     @Test
     void does_not_start_with_invalid_json_until_the_backup_is_restored() {
         install("28.5");
-        answer(EngineFiles.KEEP);
-        files.put(EngineFiles.DAEMON, "{");
+        run(EngineFiles.BACK_UP);
+        files.put(EngineFiles.DAEMON_JSON, "{");
 
-        assertThat(answer(EngineService.RESTART).ok()).isFalse();
-        assertThat(status().pending()).isTrue();
+        assertThat(run(EngineService.RESTART).isSuccess()).isFalse();
+        assertThat(status().changePending()).isTrue();
 
-        answer(EngineFiles.RESTORE);
-        assertThat(answer(EngineService.RESTART).ok()).isTrue();
+        run(EngineFiles.RESTORE);
+        assertThat(run(EngineService.RESTART).isSuccess()).isTrue();
         assertThat(files).isEmpty();
-        assertThat(status().pending()).isFalse();
+        assertThat(status().changePending()).isFalse();
     }
 
     @Test
     void loading_an_archive_adds_its_images_and_deletes_the_file() {
-        engine.answer(new DebianPackages().install(Optional.empty(), ""));
+        engine.respond(new DebianPackages().install(Optional.empty(), ""));
         install("28.5");
         files.put("/var/lib/skep/archives/x.tar", "sha256:1 web:1");
 
-        assertThat(answer(PreloadImages.loading("/var/lib/skep/archives/x.tar")).ok())
+        assertThat(run(PreloadImages.loadCommand("/var/lib/skep/archives/x.tar")).isSuccess())
                 .isTrue();
 
-        assertThat(PresentImages.parse(answer(PresentImages.COMMAND).out(), false)
+        assertThat(PresentImages.parse(run(PresentImages.COMMAND).stdout(), false)
                         .tags())
                 .containsEntry("web:1", "sha256:1");
         assertThat(files).isEmpty();
@@ -102,12 +102,12 @@ class SimulatedEngineTest {
 
     @Test
     void adds_and_removes_docker_group_members() {
-        answer(DockerGroup.adding("ann", DEBIAN));
-        answer(DockerGroup.adding("bob", DEBIAN));
-        answer(DockerGroup.removing("ann", DEBIAN));
+        run(DockerGroup.addCommand("ann", DEBIAN));
+        run(DockerGroup.addCommand("bob", DEBIAN));
+        run(DockerGroup.removeCommand("ann", DEBIAN));
 
-        assertThat(answer(DockerGroup.READING).out()).isEqualTo("docker:x:999:bob\n");
-        assertThat(answer(DockerGroup.knowing("ann")).ok()).isTrue();
+        assertThat(run(DockerGroup.READ_MEMBERS).stdout()).isEqualTo("docker:x:999:bob\n");
+        assertThat(run(DockerGroup.lookupCommand("ann")).isSuccess()).isTrue();
     }
 
     @ParameterizedTest
@@ -118,23 +118,23 @@ class SimulatedEngineTest {
         Entries spec = Entries.of(Map.of(
                 "source", Values.text(source), "archive", archive, "script", archive, "version", Values.text("28.5")));
         EngineInstaller installer = EngineSources.find(DEBIAN, spec).orElseThrow();
-        assertThat(answer(installer.current()).ok()).isFalse();
-        assertThat(answer(installer.prepare(DEBIAN, false)).ok()).isTrue();
+        assertThat(run(installer.checkUpToDate()).isSuccess()).isFalse();
+        assertThat(run(installer.prepare(DEBIAN, false)).isSuccess()).isTrue();
 
-        String offer = answer(installer.offer()).out();
-        Optional<String> version = installer.versions(offer).stream()
-                .filter(each -> installer.fits("28.5", each))
+        String listing = run(installer.listVersions()).stdout();
+        Optional<String> version = installer.parseVersions(listing).stream()
+                .filter(available -> installer.matches("28.5", available))
                 .findFirst();
-        answer(installer.install(version, offer));
+        run(installer.install(version, listing));
 
-        assertThat(status().answers().map(EngineStatus.Running::version)).contains("28.5.2+dfsg1");
-        assertThat(answer(installer.came()).ok()).isTrue();
-        assertThat(answer(installer.current()).ok()).isTrue();
+        assertThat(status().daemon().map(EngineStatus.Running::version)).contains("28.5.2+dfsg1");
+        assertThat(run(installer.checkOrigin()).isSuccess()).isTrue();
+        assertThat(run(installer.checkUpToDate()).isSuccess()).isTrue();
         assertThat(EngineSource.values())
-                .filteredOn(other -> !other.word().equals(source))
+                .filteredOn(other -> !other.keyword().equals(source))
                 .flatExtracting(other ->
-                        EngineSources.find(DEBIAN, spec.with("source", Values.text(other.word()))).stream()
+                        EngineSources.find(DEBIAN, spec.with("source", Values.text(other.keyword()))).stream()
                                 .toList())
-                .noneMatch(other -> answer(other.came()).ok());
+                .noneMatch(other -> run(other.checkOrigin()).isSuccess());
     }
 }

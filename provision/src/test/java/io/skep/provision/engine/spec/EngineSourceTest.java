@@ -9,7 +9,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.Specs;
 import io.skep.provision.engine.daemon.EngineFiles;
-import io.skep.provision.engine.daemon.PlayedEngine;
+import io.skep.provision.engine.daemon.FakeEngineHost;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
@@ -20,14 +20,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class EngineSourceTest {
 
-    private static final Entries DOCKERS = Entries.of(Map.of("source", Values.text("docker")));
-    private static final Entries NONE = Entries.of(Map.of("source", Values.text("none")));
-    private static final Entries SCRIPT = Entries.of(Map.of(
+    private static final Entries DOCKER_SOURCE = Entries.of(Map.of("source", Values.text("docker")));
+    private static final Entries NONE_SOURCE = Entries.of(Map.of("source", Values.text("none")));
+    private static final Entries SCRIPT_SOURCE = Entries.of(Map.of(
             "source", Values.text("script"),
             "version", Values.text("28"),
             "script", Values.textEntries(Map.of("url", "https://get.example.org", "sha256", "ab".repeat(32)))));
-    private static final String CE_THERE = "docker-ce 2>";
-    private static final String DISTRIBUTED_THERE = "docker.io 2>";
+    private static final String DOCKER_CE_QUERY = "docker-ce 2>";
+    private static final String DOCKER_IO_QUERY = "docker.io 2>";
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -43,7 +43,7 @@ class EngineSourceTest {
                         ? Map.of("url", url)
                         : Map.of("url", url, "fingerprint", fingerprint.replace("%s", "0".repeat(40))));
 
-        assertThat(Specs.problems(DOCKERS.with("repository", repository)))
+        assertThat(Specs.problems(DOCKER_SOURCE.with("repository", repository)))
                 .singleElement()
                 .asString()
                 .contains(problem)
@@ -61,11 +61,11 @@ class EngineSourceTest {
 
     @Test
     void replaces_a_distribution_engine_if_the_source_is_docker() throws Exception {
-        PlayedEngine engine = PlayedEngine.runs("20.10.24");
-        engine.host.answers(CE_THERE, 1, "");
-        engine.host.answers("madison docker-ce", 0, " docker-ce | 5:20.10.24-1 | http://m b/stable amd64 Packages\n");
+        FakeEngineHost engine = FakeEngineHost.runningVersion("20.10.24");
+        engine.host.stub(DOCKER_CE_QUERY, 1, "");
+        engine.host.stub("madison docker-ce", 0, " docker-ce | 5:20.10.24-1 | http://m b/stable amd64 Packages\n");
 
-        install(engine, DOCKERS.with("version", Values.text("20.10")));
+        install(engine, DOCKER_SOURCE.with("version", Values.text("20.10")));
 
         assertThat(engine.host.changes())
                 .anySatisfy(line -> assertThat(line).contains("apt install", "docker-ce=5:20.10.24-1"));
@@ -73,9 +73,9 @@ class EngineSourceTest {
 
     @Test
     void keeps_an_engine_from_docker_and_suggests_its_source_if_none_is_set() {
-        PlayedEngine engine = PlayedEngine.runs("28.5.2");
-        engine.host.answers(DISTRIBUTED_THERE, 1, "");
-        engine.host.answers(CE_THERE, 0, "");
+        FakeEngineHost engine = FakeEngineHost.runningVersion("28.5.2");
+        engine.host.stub(DOCKER_IO_QUERY, 1, "");
+        engine.host.stub(DOCKER_CE_QUERY, 0, "");
 
         assertThatThrownBy(() -> install(engine, Entries.of(Map.of("version", Values.text("29")))))
                 .isInstanceOf(UserError.class)
@@ -86,12 +86,12 @@ class EngineSourceTest {
 
     @Test
     void source_none_accepts_an_existing_engine_and_never_installs_one() throws Exception {
-        PlayedEngine there = PlayedEngine.runs("28.5.2");
-        install(there, NONE.with("version", Values.text("28")));
-        assertThat(there.host.changes()).isEmpty();
+        FakeEngineHost existing = FakeEngineHost.runningVersion("28.5.2");
+        install(existing, NONE_SOURCE.with("version", Values.text("28")));
+        assertThat(existing.host.changes()).isEmpty();
 
-        PlayedEngine missing = new PlayedEngine();
-        assertThatThrownBy(() -> install(missing, NONE))
+        FakeEngineHost missing = new FakeEngineHost();
+        assertThatThrownBy(() -> install(missing, NONE_SOURCE))
                 .isInstanceOf(UserError.class)
                 .hasMessage(
                         "alpha: source = \"none\" keeps skep from installing Docker Engine. Install Docker Engine there"
@@ -101,10 +101,10 @@ class EngineSourceTest {
 
     @Test
     void reports_the_output_of_a_failed_script_and_does_not_retry_it() {
-        PlayedEngine engine = new PlayedEngine();
-        engine.host.answers("echo 28", 0, "28\n").answers("VERSION=28", 1, "no room\n");
+        FakeEngineHost engine = new FakeEngineHost();
+        engine.host.stub("echo 28", 0, "28\n").stub("VERSION=28", 1, "no room\n");
 
-        assertThatThrownBy(() -> install(engine, SCRIPT))
+        assertThatThrownBy(() -> install(engine, SCRIPT_SOURCE))
                 .hasMessage("alpha: Docker Engine could not be installed: no room");
 
         assertThat(engine.host.changes())
@@ -115,10 +115,10 @@ class EngineSourceTest {
 
     @Test
     void reports_a_failed_download_and_runs_nothing() {
-        PlayedEngine engine = new PlayedEngine();
-        engine.host.answers("curl", 1, "E: https://get.example.org cannot be fetched\n");
+        FakeEngineHost engine = new FakeEngineHost();
+        engine.host.stub("curl", 1, "E: https://get.example.org cannot be fetched\n");
 
-        assertThatThrownBy(() -> install(engine, SCRIPT))
+        assertThatThrownBy(() -> install(engine, SCRIPT_SOURCE))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("alpha: Docker Engine could not be installed: E: https://get.example.org");
 
@@ -127,11 +127,11 @@ class EngineSourceTest {
 
     @Test
     void reports_the_original_failure_even_if_the_cleanup_fails() {
-        PlayedEngine engine = new PlayedEngine();
-        engine.host.answers("echo 28", 0, "28\n").answers("VERSION=28", 1, "no room\n");
-        engine.host.answers(EngineFiles.RESTORE.line(), 1, "read-only file system");
+        FakeEngineHost engine = new FakeEngineHost();
+        engine.host.stub("echo 28", 0, "28\n").stub("VERSION=28", 1, "no room\n");
+        engine.host.stub(EngineFiles.RESTORE.line(), 1, "read-only file system");
 
-        assertThatThrownBy(() -> install(engine, SCRIPT))
+        assertThatThrownBy(() -> install(engine, SCRIPT_SOURCE))
                 .hasMessageContaining("no room")
                 .satisfies(failure -> assertThat(failure.getSuppressed())
                         .singleElement()
@@ -139,8 +139,8 @@ class EngineSourceTest {
                         .contains("read-only file system"));
     }
 
-    private static Entries install(PlayedEngine engine, Entries spec) throws Exception {
-        FakeHostContext world = new FakeHostContext(Path.of("/nowhere")).host("alpha", engine.host);
-        return new InstallEngine(Address.of("engine", "alpha"), spec).run(world);
+    private static Entries install(FakeEngineHost engine, Entries spec) throws Exception {
+        FakeHostContext context = new FakeHostContext(Path.of("/nowhere")).withHost("alpha", engine.host);
+        return new InstallEngine(Address.of("engine", "alpha"), spec).run(context);
     }
 }

@@ -25,17 +25,17 @@ class EngineSpecTest {
             "log_driver", Value.NOTHING,
             "proxy", Entries.of(Map.of("http", Values.text("http://p")))));
 
-    private static final Value NEAR =
+    private static final Value DEFAULT_NO_PROXY =
             Values.texts(List.of("localhost", "127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"));
 
     @Test
     void adds_no_default_no_proxy_if_it_is_set_or_there_is_no_proxy() {
         Entries http = Entries.of(Map.of("http", Values.text("http://p")));
-        Entries written = http.with("no_proxy", Values.texts(List.of()));
-        Entries lone = Entries.of(Map.of("no_proxy", Values.texts(List.of("example.org"))));
+        Entries explicitNoProxy = http.with("no_proxy", Values.texts(List.of()));
+        Entries onlyNoProxy = Entries.of(Map.of("no_proxy", Values.texts(List.of("example.org"))));
 
-        assertThat(Specs.of(Entries.NONE.with("proxy", written)).get("proxy")).isEqualTo(written);
-        assertThat(Specs.of(Entries.NONE.with("proxy", lone)).get("proxy")).isEqualTo(lone);
+        assertThat(Specs.of(Entries.NONE.with("proxy", explicitNoProxy)).get("proxy")).isEqualTo(explicitNoProxy);
+        assertThat(Specs.of(Entries.NONE.with("proxy", onlyNoProxy)).get("proxy")).isEqualTo(onlyNoProxy);
         assertThat(Specs.of(Entries.NONE.with("proxy", Entries.NONE)).get("proxy"))
                 .isEqualTo(Entries.NONE);
     }
@@ -57,7 +57,7 @@ class EngineSpecTest {
                         "version", Values.text("20.10"),
                         "data_root", Values.text("/opt/docker"),
                         "labels", Values.textEntries(Map.of("size", "large", "tier", "front")),
-                        "proxy", Entries.of(Map.of("http", Values.text("http://p"), "no_proxy", NEAR)),
+                        "proxy", Entries.of(Map.of("http", Values.text("http://p"), "no_proxy", DEFAULT_NO_PROXY)),
                         "running", Values.bool(true))));
     }
 
@@ -68,7 +68,7 @@ class EngineSpecTest {
 
     @Test
     void no_attribute_of_the_block_has_a_default() {
-        assertThat(EngineBlock.INSIDE_HOST.attributes())
+        assertThat(EngineBlock.HOST_BLOCK_SCHEMA.attributes())
                 .extracting(Attribute::name)
                 .containsExactly(
                         "version",
@@ -92,9 +92,9 @@ class EngineSpecTest {
                         "users",
                         "rootless",
                         "profile");
-        assertThat(EngineBlock.INSIDE_HOST.attributes())
+        assertThat(EngineBlock.HOST_BLOCK_SCHEMA.attributes())
                 .allMatch(attribute -> attribute.otherwise() instanceof Value.Nothing && !attribute.required());
-        assertThat(EngineBlock.INSIDE_HOST.blocks())
+        assertThat(EngineBlock.HOST_BLOCK_SCHEMA.blocks())
                 .extracting(Nested::name)
                 .containsExactly("repository", "archive", "bundle", "script", "proxy", "tls");
         assertThat(new EngineBlock().schema().attribute("profile")).isEmpty();
@@ -103,20 +103,20 @@ class EngineSpecTest {
 
     @Test
     void resource_is_named_after_its_host_and_depends_on_it() {
-        TreeSet<Address> needs = new TreeSet<>(List.of(Address.of("archive", "web")));
+        TreeSet<Address> dependencies = new TreeSet<>(List.of(Address.of("archive", "web")));
 
-        Resource resource = Specs.resource(Entries.NONE, needs);
+        Resource resource = Specs.resource(Entries.NONE, dependencies);
 
         assertThat(resource.address()).isEqualTo(Address.of("engine", "real"));
-        assertThat(resource.needs()).containsExactly(Address.of("archive", "web"), Address.of("host", "real"));
-        assertThat(resource.place()).startsWith("main.hcl:7:3");
+        assertThat(resource.dependencies()).containsExactly(Address.of("archive", "web"), Address.of("host", "real"));
+        assertThat(resource.location()).startsWith("main.hcl:7:3");
     }
 
     @Test
     void reports_invalid_blocks_during_validation() {
         assertThat(Specs.problems(Entries.of(Map.of("profile", Values.text("small")))))
                 .containsExactly("host.real: \"profile\" must be an engine profile, such as engine.small.");
-        assertThat(Specs.problems(Entries.of(Map.of("profile", referred("host.web")))))
+        assertThat(Specs.problems(Entries.of(Map.of("profile", referenceTo("host.web")))))
                 .containsExactly("host.real: \"profile\" refers to host.web, which is not an engine profile.");
         assertThat(Specs.problems(options("hosts")))
                 .singleElement()
@@ -146,18 +146,18 @@ class EngineSpecTest {
         Entries after =
                 Entries.of(Map.of("data_root", Values.text("/e"), "labels", Values.textEntries(Map.of("a", "3"))));
 
-        assertThat(EngineSpec.dropped(before, after))
+        assertThat(EngineSpec.removedSettings(before, after))
                 .isEqualTo(Entries.of(
                         Map.of("log_driver", Values.text("local"), "labels", Values.textEntries(Map.of("b", "2")))));
     }
 
     @Test
     void profile_reference_contributes_only_its_attributes() {
-        assertThat(Specs.of(Entries.of(Map.of("profile", referred("engine.small")))))
+        assertThat(Specs.of(Entries.of(Map.of("profile", referenceTo("engine.small")))))
                 .isEqualTo(Entries.of(Map.of("version", Values.text("20.10"), "running", Values.bool(true))));
     }
 
-    private static Entries referred(String resource) {
+    private static Entries referenceTo(String resource) {
         return Entries.of(Map.of(
                 "name", Values.text("small"), "resource", Values.text(resource), "version", Values.text("20.10")));
     }

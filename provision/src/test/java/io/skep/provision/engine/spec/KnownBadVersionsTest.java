@@ -19,37 +19,37 @@ class KnownBadVersionsTest {
             assertThat(bad.version()).matches("\\d+(\\.\\d+)*");
             assertThat(bad.date()).matches("20\\d\\d-\\d\\d-\\d\\d");
             assertThat(bad.source()).startsWith("https://");
-            assertThat(bad.trouble()).isNotBlank();
+            assertThat(bad.description()).isNotBlank();
         });
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"28.2", "28.2.2", "28.2.2+dfsg1-1", "5:28.2.1-1~debian.12~bookworm", "~> 28.2.1"})
     void finds_a_bad_version_in_any_notation(String version) {
-        assertThat(KnownBadVersions.of(version))
+        assertThat(KnownBadVersions.find(version))
                 .hasValueSatisfying(bad -> assertThat(bad.version()).isEqualTo("28.2"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"28", "28.20", "28.3.0", "20.10.24", "~> 28.2", ""})
     void does_not_flag_other_versions(String version) {
-        assertThat(KnownBadVersions.of(version)).isEmpty();
+        assertThat(KnownBadVersions.find(version)).isEmpty();
     }
 
     @Test
     void warning_names_the_block_its_location_and_the_source() {
         Entries body = Entries.of(Map.of("version", Values.text("28.2.2")));
 
-        assertThat(Specs.warnings(body)).singleElement().satisfies(said -> {
-            assertThat(said.severity()).isEqualTo(Severity.WARNING);
-            assertThat(said.detail())
+        assertThat(Specs.warnings(body)).singleElement().satisfies(warning -> {
+            assertThat(warning.severity()).isEqualTo(Severity.WARNING);
+            assertThat(warning.detail())
                     .contains(
                             "host.real",
                             "28.2",
                             "since 2025-06-11",
                             "overlay",
                             "https://github.com/moby/moby/pull/50169");
-            assertThat(said.subject()).isPresent();
+            assertThat(warning.subject()).isPresent();
         });
     }
 }

@@ -13,8 +13,8 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.EngineType;
-import io.skep.provision.engine.NothingElse;
 import io.skep.provision.engine.Specs;
+import io.skep.provision.engine.StubPlanContext;
 import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.provision.engine.daemon.Transcript;
@@ -25,7 +25,7 @@ import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.engine.step.UninstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
-import io.skep.provision.lab.Local;
+import io.skep.provision.lab.LocalCommands;
 import io.skep.provision.ssh.SshConnections;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class OtherSystemsTest {
     private static final String NEWER = "~> 28.5";
 
     /** An emulated system and its arguments for {@code become.sh}. */
-    enum Played {
+    enum EmulatedSystem {
         ROCKY("rocky", "9.6 dnf"),
         FEDORA("fedora", "43 dnf5"),
         AMAZON("amzn", "2023 dnf"),
@@ -63,19 +63,19 @@ class OtherSystemsTest {
         ALPINE("alpine", "3.23.0 apk"),
         FLATCAR("flatcar", "4230.2.0 none");
 
-        private final String system;
-        private final String rest;
+        private final String id;
+        private final String versionAndPackageManager;
 
-        Played(String system, String rest) {
-            this.system = system;
-            this.rest = rest;
+        EmulatedSystem(String system, String versionAndPackageManager) {
+            this.id = system;
+            this.versionAndPackageManager = versionAndPackageManager;
         }
 
         /**
          * Returns the positions of the two commands that older recordings are missing. Remove a system's positions once
          * it is recorded again.
          */
-        Map<Integer, Command> written() {
+        Map<Integer, Command> syntheticCommands() {
             return switch (this) {
                 case ALPINE -> commandsAt(List.of(10, 12, 54, 56, 109), List.of(24, 69, 84, 98, 118));
                 case ROCKY, FEDORA, AMAZON, SUSE, ARCH, UBUNTU, FLATCAR -> Map.of();
@@ -90,33 +90,33 @@ class OtherSystemsTest {
         }
 
         Path transcript() {
-            return HOME.resolve("provision/src/test/resources/transcripts/" + system + ".txt");
+            return HOME.resolve("provision/src/test/resources/transcripts/" + id + ".txt");
         }
     }
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @ParameterizedTest
     @EnumSource
-    void sends_the_recorded_commands(Played played) throws Exception {
-        String recorded = Files.readString(played.transcript());
-        Transcript host = Transcript.playing(recorded, played.written());
+    void sends_the_recorded_commands(EmulatedSystem system) throws Exception {
+        String recorded = Files.readString(system.transcript());
+        Transcript host = Transcript.replaying(recorded, system.syntheticCommands());
 
-        live(played, host);
+        runLifecycle(system, host);
 
         assertThat(host.text().length()).as("length of the replayed transcript").isEqualTo(recorded.length());
-        assertThat(host.unsent()).as("synthetic commands that were not sent").isEmpty();
+        assertThat(host.unsentPositions()).as("synthetic commands that were not sent").isEmpty();
     }
 
     @Tag("slow")
     @Tag("systems")
     @ParameterizedTest
     @EnumSource(names = "ALPINE", mode = EnumSource.Mode.EXCLUDE)
-    void completes_the_lifecycle_with_real_package_tools(Played played) throws Exception {
-        try (LabHost host = host()) {
-            become(played, host);
-            record(played, host);
+    void completes_the_lifecycle_with_real_package_tools(EmulatedSystem system) throws Exception {
+        try (LabHost host = startHost()) {
+            emulate(system, host);
+            record(system, host);
         }
     }
 
@@ -128,32 +128,32 @@ class OtherSystemsTest {
         assertThat(Path.of(apk))
                 .as("-Dskep.apk=FILE, which is apk.static of Alpine's package apk-tools-static, version 3")
                 .isRegularFile();
-        try (LabHost host = host()) {
+        try (LabHost host = startHost()) {
             host.copy(Path.of(apk), "/srv/apk");
-            become(Played.ALPINE, host);
+            emulate(EmulatedSystem.ALPINE, host);
             host.reboot();
-            record(Played.ALPINE, host);
+            record(EmulatedSystem.ALPINE, host);
         }
     }
 
-    private LabHost host() {
-        String printed = Local.run("bash", HOME + "/bin/other-systems-image.sh", "trixie");
-        return LabHost.start(printed.lines().reduce("", (_, line) -> line), "real", folder);
+    private LabHost startHost() {
+        String output = LocalCommands.run("bash", HOME + "/bin/other-systems-image.sh", "trixie");
+        return LabHost.start(output.lines().reduce("", (_, line) -> line), "real", directory);
     }
 
-    private static void become(Played played, LabHost host) {
+    private static void emulate(EmulatedSystem system, LabHost host) {
         host.copy(HOME.resolve("provision/src/test/resources/become.sh"), "/srv/become.sh");
-        host.inside("sh /srv/become.sh " + played.system + " " + played.rest);
+        host.exec("sh /srv/become.sh " + system.id + " " + system.versionAndPackageManager);
     }
 
-    private void record(Played played, LabHost host) throws Exception {
-        Path key = host.allowedKey("key", "-t", "ed25519");
+    private void record(EmulatedSystem system, LabHost host) throws Exception {
+        Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         try (SshConnections connections = new SshConnections(Optional.empty())) {
             Transcript transcript =
-                    Transcript.beside(connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)));
-            live(played, transcript);
+                    Transcript.recording(connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)));
+            runLifecycle(system, transcript);
             if ("write".equals(System.getProperty("skep.transcripts"))) {
-                Files.writeString(played.transcript(), transcript.text());
+                Files.writeString(system.transcript(), transcript.text());
             }
         }
     }
@@ -162,81 +162,81 @@ class OtherSystemsTest {
      * Installs an engine, relabels it while it runs, changes its version if the system allows that, and uninstalls it.
      * Arch offers one version and cannot pin it.
      */
-    private void live(Played played, Connection host) throws Exception {
-        FakeHostContext world = new FakeHostContext(folder).host("real", host);
-        Entries any = spec(played, host);
-        Entries first = played == Played.ARCH ? any : any.with("version", Values.text(OLDER));
+    private void runLifecycle(EmulatedSystem system, Connection host) throws Exception {
+        FakeHostContext context = new FakeHostContext(directory).withHost("real", host);
+        Entries unpinnedSpec = spec(system, host);
+        Entries initialSpec = system == EmulatedSystem.ARCH ? unpinnedSpec : unpinnedSpec.with("version", Values.text(OLDER));
 
-        run(world, new EngineType().steps(new Change.Create(ENGINE, first, false), new NothingElse()));
-        Observed seen =
-                new EngineType().look(world, new RefreshTarget(ENGINE, Optional.of(first), Optional.of(first), Entries.NONE));
-        assertThat(((Observed.Present) seen).values()).isEqualTo(first);
-        assertThat(told(host, "systemctl is-enabled docker.service || ls /etc/runlevels/default"))
-                .isEqualTo(played == Played.ALPINE ? "docker" : "enabled");
-        assertThat(told(host, "tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ | grep COLOUR"))
+        run(context, new EngineType().planSteps(new Change.Create(ENGINE, initialSpec, false), new StubPlanContext()));
+        Observed observed =
+                new EngineType().read(context, new RefreshTarget(ENGINE, Optional.of(initialSpec), Optional.of(initialSpec), Entries.NONE));
+        assertThat(((Observed.Present) observed).values()).isEqualTo(initialSpec);
+        assertThat(shellOutput(host, "systemctl is-enabled docker.service || ls /etc/runlevels/default"))
+                .isEqualTo(system == EmulatedSystem.ALPINE ? "docker" : "enabled");
+        assertThat(shellOutput(host, "tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ | grep COLOUR"))
                 .isEqualTo("COLOUR=sky blue");
-        relabel(world, host, first);
+        relabel(context, host, initialSpec);
 
-        switch (played) {
+        switch (system) {
             case ARCH -> {}
             case FLATCAR ->
-                assertThatThrownBy(() -> install(world, any, NEWER)).hasMessageContaining("a part of the system");
-            case ROCKY, FEDORA, AMAZON, SUSE, UBUNTU, ALPINE -> upgrade(world, host, first);
+                assertThatThrownBy(() -> install(context, unpinnedSpec, NEWER)).hasMessageContaining("a part of the system");
+            case ROCKY, FEDORA, AMAZON, SUSE, UBUNTU, ALPINE -> upgrade(context, host, initialSpec);
         }
 
-        run(world, List.of(new UnconfigureEngine(ENGINE, first), new UninstallEngine(ENGINE, first)));
-        assertThat(told(host, "grep -rE 'size=|COLOUR' /etc/docker /etc/systemd; ls /etc/yum.repos.d | grep skep"))
+        run(context, List.of(new UnconfigureEngine(ENGINE, initialSpec), new UninstallEngine(ENGINE, initialSpec)));
+        assertThat(shellOutput(host, "grep -rE 'size=|COLOUR' /etc/docker /etc/systemd; ls /etc/yum.repos.d | grep skep"))
                 .isEmpty();
-        assertThat(told(host, "command -v dockerd || pidof dockerd"))
-                .isEqualTo(played == Played.FLATCAR ? "/usr/sbin/dockerd" : "");
+        assertThat(shellOutput(host, "command -v dockerd || pidof dockerd"))
+                .isEqualTo(system == EmulatedSystem.FLATCAR ? "/usr/sbin/dockerd" : "");
     }
 
-    private static void relabel(FakeHostContext world, Connection host, Entries spec) throws Exception {
-        String process = told(host, "pidof dockerd");
+    private static void relabel(FakeHostContext context, Connection host, Entries spec) throws Exception {
+        String pid = shellOutput(host, "pidof dockerd");
         Entries large = spec.with("labels", Values.textEntries(Map.of("size", "large")));
 
-        run(world, List.of(new ConfigureEngine(ENGINE, large, EngineSpec.dropped(spec, large), false)));
+        run(context, List.of(new ConfigureEngine(ENGINE, large, EngineSpec.removedSettings(spec, large), false)));
 
-        assertThat(told(host, "docker info -f '{{.Labels}}'; pidof dockerd")).isEqualTo("[size=large]\n" + process);
+        assertThat(shellOutput(host, "docker info -f '{{.Labels}}'; pidof dockerd")).isEqualTo("[size=large]\n" + pid);
     }
 
     /** Checks that a system upgrade keeps the engine's version, then upgrades and downgrades the engine. */
-    private static void upgrade(FakeHostContext world, Connection host, Entries spec) throws Exception {
-        run(world, List.of(new PatchSystem(ENGINE, spec.with("patch_level", Values.text("1")), false)));
-        assertThat(told(host, "dockerd --version")).contains("version " + OLDER);
+    private static void upgrade(FakeHostContext context, Connection host, Entries spec) throws Exception {
+        run(context, List.of(new PatchSystem(ENGINE, spec.with("patch_level", Values.text("1")), false)));
+        assertThat(shellOutput(host, "dockerd --version")).contains("version " + OLDER);
 
         for (String version : List.of(NEWER, OLDER)) {
-            install(world, spec, version);
-            assertThat(told(host, "docker version -f '{{.Server.Version}}'"))
-                    .matches(running -> EngineVersion.fits(version, running));
+            install(context, spec, version);
+            assertThat(shellOutput(host, "docker version -f '{{.Server.Version}}'"))
+                    .matches(running -> EngineVersion.matches(version, running));
         }
     }
 
-    private static void install(FakeHostContext world, Entries spec, String version) throws Exception {
-        run(world, List.of(new InstallEngine(ENGINE, spec.with("version", Values.text(version)))));
+    private static void install(FakeHostContext context, Entries spec, String version) throws Exception {
+        run(context, List.of(new InstallEngine(ENGINE, spec.with("version", Values.text(version)))));
     }
 
-    private static Entries spec(Played played, Connection host) throws Exception {
+    private static Entries spec(EmulatedSystem system, Connection host) throws Exception {
         Entries body = Entries.of(Map.of(
                 "labels", Values.textEntries(Map.of("size", "small")),
                 "environment", Values.textEntries(Map.of("COLOUR", "sky blue")),
                 "on_destroy", Values.text("uninstall")));
-        if (played != Played.ROCKY) {
+        if (system != EmulatedSystem.ROCKY) {
             return Specs.of(body);
         }
         Map<String, String> mirror =
-                Map.of("url", "file:///srv/rocky", "fingerprint", told(host, "cat /srv/fingerprint"));
+                Map.of("url", "file:///srv/rocky", "fingerprint", shellOutput(host, "cat /srv/fingerprint"));
         return Specs.of(body.with("source", Values.text("docker")).with("repository", Values.textEntries(mirror)));
     }
 
-    private static String told(Connection host, String line) throws Exception {
-        return host.look(Command.reading("sh", "-c", line)).out().strip();
+    private static String shellOutput(Connection host, String line) throws Exception {
+        return host.look(Command.readOnly("sh", "-c", line)).stdout().strip();
     }
 
-    private static void run(FakeHostContext world, List<Step> steps) throws Exception {
+    private static void run(FakeHostContext context, List<Step> steps) throws Exception {
         for (Step step : steps) {
-            world.nextAct();
-            step.run(world);
+            context.nextStep();
+            step.run(context);
         }
     }
 }

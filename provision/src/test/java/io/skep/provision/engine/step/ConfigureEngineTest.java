@@ -11,7 +11,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
-import io.skep.provision.engine.daemon.PlayedEngine;
+import io.skep.provision.engine.daemon.FakeEngineHost;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.util.Map;
@@ -24,7 +24,7 @@ class ConfigureEngineTest {
     private static final Entries LABELS = Entries.of(Map.of("labels", Values.textEntries(Map.of("size", "small"))));
     private static final Entries LOGS = Entries.of(Map.of("log_driver", Values.text("local")));
 
-    private final PlayedEngine engine = PlayedEngine.runs("20.10.24");
+    private final FakeEngineHost engine = FakeEngineHost.runningVersion("20.10.24");
 
     @Test
     void changes_nothing_if_the_settings_already_match() throws Exception {
@@ -41,12 +41,12 @@ class ConfigureEngineTest {
 
         assertThat(engine.host.changes())
                 .containsExactly(
-                        EngineFiles.KEEP.line(),
+                        EngineFiles.BACK_UP.line(),
                         "write /etc/docker/daemon.json 0644",
                         EngineService.VALIDATE.line(),
                         EngineService.RESTART.line(),
                         ContainerCheck.COMMAND.line(),
-                        EngineFiles.FORGET.line());
+                        EngineFiles.DELETE_BACKUP.line());
     }
 
     @Test
@@ -69,7 +69,7 @@ class ConfigureEngineTest {
 
     @Test
     void falls_back_to_a_restart_if_the_reload_is_not_confirmed() throws Exception {
-        engine.host.answers(EngineService.RELOAD, 1, "");
+        engine.host.stub(EngineService.RELOAD, 1, "");
 
         configure(LABELS);
 
@@ -94,7 +94,7 @@ class ConfigureEngineTest {
     void removes_dropped_settings_and_keeps_unmanaged_ones() throws Exception {
         engine.host.file(DAEMON, "{\"mtu\": 1400, \"log-driver\": \"local\"}").file(EngineFiles.DROP_IN, "[Service]\n");
 
-        new ConfigureEngine(ENGINE, Entries.NONE, LOGS).run(world());
+        new ConfigureEngine(ENGINE, Entries.NONE, LOGS).run(newContext());
 
         assertThat(engine.host.file(DAEMON)).hasValue("{\n  \"mtu\" : 1400\n}\n");
         assertThat(engine.host.changes()).contains("rm -f " + EngineFiles.DROP_IN);
@@ -102,7 +102,7 @@ class ConfigureEngineTest {
 
     @Test
     void restores_rejected_settings_without_a_restart() {
-        engine.host.answers(EngineService.VALIDATE, 1, "unable to configure: unknown key");
+        engine.host.stub(EngineService.VALIDATE, 1, "unable to configure: unknown key");
 
         assertThatThrownBy(() -> configure(LOGS))
                 .isInstanceOf(UserError.class)
@@ -139,7 +139,7 @@ class ConfigureEngineTest {
     @Test
     void completes_an_interrupted_change() throws Exception {
         engine.host.file(DAEMON, "{\"log-driver\": \"local\"}");
-        engine.host.run(EngineFiles.KEEP);
+        engine.host.run(EngineFiles.BACK_UP);
 
         configure(LOGS);
 
@@ -147,7 +147,7 @@ class ConfigureEngineTest {
         assertThat(engine.host.changes())
                 .contains(EngineService.REOPEN.line())
                 .last()
-                .isEqualTo(EngineFiles.FORGET.line());
+                .isEqualTo(EngineFiles.DELETE_BACKUP.line());
     }
 
     @Test
@@ -156,7 +156,7 @@ class ConfigureEngineTest {
 
         configure(Entries.NONE);
 
-        assertThat(engine.running()).isEqualTo("20.10.24");
+        assertThat(engine.currentVersion()).isEqualTo("20.10.24");
         assertThat(engine.host.changes()).containsExactly(EngineService.RESTART.line(), ContainerCheck.COMMAND.line());
     }
 
@@ -185,12 +185,12 @@ class ConfigureEngineTest {
     void unconfigure_removes_managed_settings_and_releases_the_package_hold() throws Exception {
         engine.host.file(DAEMON, "{\"log-driver\": \"local\"}");
 
-        new UnconfigureEngine(ENGINE, LOGS).run(world());
+        new UnconfigureEngine(ENGINE, LOGS).run(newContext());
 
         assertThat(engine.host.changes())
                 .satisfiesExactly(
                         line -> assertThat(line).isEqualTo("rm -f " + DAEMON),
-                        line -> assertThat(line).isEqualTo(EngineFiles.FORGET.line()),
+                        line -> assertThat(line).isEqualTo(EngineFiles.DELETE_BACKUP.line()),
                         line -> assertThat(line).contains("apt-mark unhold"),
                         line -> assertThat(line).isEqualTo(EngineService.RESTART.line()),
                         line -> assertThat(line).isEqualTo(ContainerCheck.COMMAND.line()));
@@ -202,18 +202,18 @@ class ConfigureEngineTest {
                 DAEMON, "{\"data-root\": \"/opt/docker\", \"storage-driver\": \"btrfs\", \"log-driver\": \"local\"}");
         Entries spec = LOGS.with("data_root", Values.text("/opt/docker")).with("storage_driver", Values.text("btrfs"));
 
-        new UnconfigureEngine(ENGINE, spec).run(world());
+        new UnconfigureEngine(ENGINE, spec).run(newContext());
 
-        assertThat(EngineFiles.text(engine.host, DAEMON))
+        assertThat(EngineFiles.readText(engine.host, DAEMON))
                 .contains("/opt/docker", "btrfs")
                 .doesNotContain("log-driver");
     }
 
     private void configure(Entries spec) throws Exception {
-        new ConfigureEngine(ENGINE, spec, Entries.NONE).run(world());
+        new ConfigureEngine(ENGINE, spec, Entries.NONE).run(newContext());
     }
 
-    private FakeHostContext world() {
-        return new FakeHostContext(Path.of("/nowhere")).host("alpha", engine.host);
+    private FakeHostContext newContext() {
+        return new FakeHostContext(Path.of("/nowhere")).withHost("alpha", engine.host);
     }
 }

@@ -8,7 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineFiles;
-import io.skep.provision.engine.daemon.PlayedEngine;
+import io.skep.provision.engine.daemon.FakeEngineHost;
 import io.skep.provision.engine.spec.EngineVersion;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class ImageStoreTest {
 
     @Test
     void refuses_a_downgrade_that_would_hide_images() {
-        PlayedEngine engine = PlayedEngine.runs("29.0.2").keepsInContainerd(5);
+        FakeEngineHost engine = FakeEngineHost.runningVersion("29.0.2").withContainerdImages(5);
 
         assertThatThrownBy(() -> install(engine, OLDER))
                 .isInstanceOf(UserError.class)
@@ -32,33 +32,33 @@ class ImageStoreTest {
                         "20.10.24+dfsg1-1+b3 would start without them",
                         "features = { containerd-snapshotter = true }");
         assertThat(engine.host.changes()).noneMatch(line -> line.contains("apt install"));
-        assertThat(engine.running()).isEqualTo("29.0.2");
+        assertThat(engine.currentVersion()).isEqualTo("29.0.2");
     }
 
     @Test
     void allows_a_downgrade_if_the_topology_or_the_host_selects_the_store() throws Exception {
-        PlayedEngine asked = PlayedEngine.runs("29.0.2").keepsInContainerd(5);
-        PlayedEngine written = PlayedEngine.runs("29.0.2").keepsInContainerd(5);
-        written.host.file(EngineFiles.DAEMON, "{\"features\": {\"containerd-snapshotter\": true}}");
+        FakeEngineHost configuredInSpec = FakeEngineHost.runningVersion("29.0.2").withContainerdImages(5);
+        FakeEngineHost configuredOnHost = FakeEngineHost.runningVersion("29.0.2").withContainerdImages(5);
+        configuredOnHost.host.file(EngineFiles.DAEMON_JSON, "{\"features\": {\"containerd-snapshotter\": true}}");
         Entries features = Entries.NONE.with("containerd-snapshotter", Values.bool(true));
 
-        install(asked, OLDER.with("options", Entries.NONE.with("features", features)));
-        install(written, OLDER);
+        install(configuredInSpec, OLDER.with("options", Entries.NONE.with("features", features)));
+        install(configuredOnHost, OLDER);
 
-        assertThat(asked.running()).isEqualTo("20.10.24+dfsg1");
-        assertThat(written.running()).isEqualTo("20.10.24+dfsg1");
+        assertThat(configuredInSpec.currentVersion()).isEqualTo("20.10.24+dfsg1");
+        assertThat(configuredOnHost.currentVersion()).isEqualTo("20.10.24+dfsg1");
     }
 
     @Test
     void allows_a_downgrade_if_nothing_is_lost() throws Exception {
-        PlayedEngine empty = PlayedEngine.runs("29.0.2").keepsInContainerd(0);
-        PlayedEngine upgraded = PlayedEngine.runs("29.0.2");
+        FakeEngineHost empty = FakeEngineHost.runningVersion("29.0.2").withContainerdImages(0);
+        FakeEngineHost upgraded = FakeEngineHost.runningVersion("29.0.2");
 
         install(empty, OLDER);
         install(upgraded, OLDER);
 
-        assertThat(empty.running()).isEqualTo("20.10.24+dfsg1");
-        assertThat(upgraded.running()).isEqualTo("20.10.24+dfsg1");
+        assertThat(empty.currentVersion()).isEqualTo("20.10.24+dfsg1");
+        assertThat(upgraded.currentVersion()).isEqualTo("20.10.24+dfsg1");
     }
 
     @ParameterizedTest
@@ -71,12 +71,12 @@ class ImageStoreTest {
         "any, false",
         "'', false",
     })
-    void compares_a_version_with_29_by_its_major_number(String version, boolean before) {
-        assertThat(EngineVersion.before(29, version)).isEqualTo(before);
+    void compares_a_version_with_29_by_its_major_number(String version, boolean expected) {
+        assertThat(EngineVersion.isBefore(29, version)).isEqualTo(expected);
     }
 
-    private static void install(PlayedEngine engine, Entries spec) throws Exception {
-        FakeHostContext world = new FakeHostContext(Path.of("/nowhere")).host("alpha", engine.host);
-        new InstallEngine(Address.of("engine", "alpha"), spec).run(world);
+    private static void install(FakeEngineHost engine, Entries spec) throws Exception {
+        FakeHostContext context = new FakeHostContext(Path.of("/nowhere")).withHost("alpha", engine.host);
+        new InstallEngine(Address.of("engine", "alpha"), spec).run(context);
     }
 }

@@ -12,7 +12,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
-import io.skep.provision.engine.daemon.PlayedEngine;
+import io.skep.provision.engine.daemon.FakeEngineHost;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.util.Map;
@@ -26,13 +26,13 @@ class InstallEngineTest {
 
     @Test
     void writes_settings_before_the_first_start_and_keeps_them() throws Exception {
-        PlayedEngine engine = new PlayedEngine();
+        FakeEngineHost engine = new FakeEngineHost();
 
         Entries outputs = install(engine, SPEC);
 
         assertThat(engine.host.changes())
                 .satisfiesExactly(
-                        line -> assertThat(line).isEqualTo(EngineFiles.KEEP.line()),
+                        line -> assertThat(line).isEqualTo(EngineFiles.BACK_UP.line()),
                         line -> assertThat(line).isEqualTo("write /etc/docker/daemon.json 0644"),
                         line -> assertThat(line)
                                 .startsWith("detached act-1-lists: ")
@@ -41,7 +41,7 @@ class InstallEngineTest {
                                 .startsWith("detached act-1-install: ")
                                 .contains("docker.io=20.10.24+dfsg1-1+b3"),
                         line -> assertThat(line).isEqualTo(ContainerCheck.COMMAND.line()),
-                        line -> assertThat(line).isEqualTo(EngineFiles.FORGET.line()));
+                        line -> assertThat(line).isEqualTo(EngineFiles.DELETE_BACKUP.line()));
         assertThat(engine.host.file("/etc/docker/daemon.json"))
                 .hasValueSatisfying(file -> assertThat(file).contains("\"log-driver\" : \"local\""));
         assertThat(Values.textOf(outputs, "version")).hasValue("20.10.24+dfsg1");
@@ -51,10 +51,10 @@ class InstallEngineTest {
 
     @Test
     void rereads_host_facts_after_installing_because_packages_may_add_modules() throws Exception {
-        PlayedEngine engine = new PlayedEngine();
-        AtomicInteger readings = new AtomicInteger();
-        engine.host.answers("os-release", () -> {
-            boolean first = readings.incrementAndGet() == 1;
+        FakeEngineHost engine = new FakeEngineHost();
+        AtomicInteger readCount = new AtomicInteger();
+        engine.host.stub("os-release", () -> {
+            boolean first = readCount.incrementAndGet() == 1;
             return new CommandResult(
                     0,
                     "system=debian\nversion=12\ninit=systemd\npackages=apt-get\n" + (first ? "" : "ip_vs=yes\n"),
@@ -63,13 +63,13 @@ class InstallEngineTest {
 
         Entries outputs = install(engine, SPEC);
 
-        assertThat(readings).hasValue(2);
+        assertThat(readCount).hasValue(2);
         assertThat(Values.boolOf(outputs, "ip_vs")).hasValue(true);
     }
 
     @Test
     void leaves_an_engine_of_the_desired_version_unchanged() throws Exception {
-        PlayedEngine engine = PlayedEngine.runs("20.10.5+dfsg1");
+        FakeEngineHost engine = FakeEngineHost.runningVersion("20.10.5+dfsg1");
 
         install(engine, SPEC);
 
@@ -78,7 +78,7 @@ class InstallEngineTest {
 
     @Test
     void completes_an_installation_that_is_in_progress_or_was_interrupted() throws Exception {
-        PlayedEngine engine = PlayedEngine.runs("20.10.24+dfsg1").unfinished();
+        FakeEngineHost engine = FakeEngineHost.runningVersion("20.10.24+dfsg1").withIncompleteInstall();
 
         install(engine, SPEC);
 
@@ -90,17 +90,17 @@ class InstallEngineTest {
 
     @Test
     void restarts_after_an_upgrade_because_the_package_does_not() throws Exception {
-        PlayedEngine engine = PlayedEngine.runs("19.03.1");
+        FakeEngineHost engine = FakeEngineHost.runningVersion("19.03.1");
 
         install(engine, SPEC);
 
-        assertThat(engine.running()).isEqualTo("20.10.24+dfsg1");
+        assertThat(engine.currentVersion()).isEqualTo("20.10.24+dfsg1");
         assertThat(engine.host.changes()).endsWith(EngineService.RESTART.line(), ContainerCheck.COMMAND.line());
     }
 
     @Test
     void performs_the_restart_that_an_interrupted_upgrade_missed() throws Exception {
-        PlayedEngine engine = PlayedEngine.runs("19.03.1").binary("20.10.24+dfsg1");
+        FakeEngineHost engine = FakeEngineHost.runningVersion("19.03.1").withBinary("20.10.24+dfsg1");
 
         install(engine, SPEC);
 
@@ -109,7 +109,7 @@ class InstallEngineTest {
 
     @Test
     void updates_the_index_before_rejecting_an_unavailable_version() {
-        PlayedEngine engine = new PlayedEngine();
+        FakeEngineHost engine = new FakeEngineHost();
 
         assertThatThrownBy(() -> install(engine, SPEC.with("version", Values.text("28"))))
                 .isInstanceOf(UserError.class)
@@ -121,14 +121,14 @@ class InstallEngineTest {
 
     @Test
     void retries_with_an_updated_index_if_packages_were_superseded() throws Exception {
-        PlayedEngine engine = new PlayedEngine();
-        AtomicInteger tries = new AtomicInteger();
-        PlayedEngine installed = PlayedEngine.runs("20.10.24+dfsg1");
-        engine.host.answers("apt install", () -> {
-            if (tries.incrementAndGet() == 1) {
+        FakeEngineHost engine = new FakeEngineHost();
+        AtomicInteger attempts = new AtomicInteger();
+        FakeEngineHost installed = FakeEngineHost.runningVersion("20.10.24+dfsg1");
+        engine.host.stub("apt install", () -> {
+            if (attempts.incrementAndGet() == 1) {
                 return new CommandResult(100, "E: Failed to fetch 404 Not Found\n", "");
             }
-            engine.binary(installed.running());
+            engine.withBinary(installed.currentVersion());
             return new CommandResult(0, "", "");
         });
 
@@ -146,19 +146,19 @@ class InstallEngineTest {
 
     @Test
     void reports_apt_errors_with_the_host_name() {
-        PlayedEngine engine = new PlayedEngine();
-        engine.host.answers("apt install", 100, "Reading...\nE: You don't have enough free space\nbye\n");
+        FakeEngineHost engine = new FakeEngineHost();
+        engine.host.stub("apt install", 100, "Reading...\nE: You don't have enough free space\nbye\n");
 
         assertThatThrownBy(() -> install(engine, SPEC))
                 .isInstanceOfSatisfying(
                         RemoteException.class,
-                        failed -> assertThat(failed.retryable()).isFalse())
+                        failure -> assertThat(failure.retryable()).isFalse())
                 .hasMessage("alpha: Docker Engine could not be installed: E: You don't have enough free space");
     }
 
     @Test
     void names_an_unsupported_system() {
-        assertThatThrownBy(() -> install(new PlayedEngine().init("runit"), SPEC))
+        assertThatThrownBy(() -> install(new FakeEngineHost().withInit("runit"), SPEC))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining(
                         "alpha: Docker Engine can be installed on Debian, Ubuntu, RHEL and its kin, Fedora, Amazon Linux, SUSE, Alpine and Arch; this is debian 12 with runit and apt-get");
@@ -166,9 +166,9 @@ class InstallEngineTest {
 
     @Test
     void does_not_replace_an_engine_from_another_source() {
-        PlayedEngine engine = PlayedEngine.runs("28.5.2");
-        engine.host.answers("dpkg-query -W -f '\\''${db:Status-Status}'\\'' docker.io 2>", 1, "");
-        engine.host.answers("docker-ce 2>", 1, "");
+        FakeEngineHost engine = FakeEngineHost.runningVersion("28.5.2");
+        engine.host.stub("dpkg-query -W -f '\\''${db:Status-Status}'\\'' docker.io 2>", 1, "");
+        engine.host.stub("docker-ce 2>", 1, "");
 
         assertThatThrownBy(() -> install(engine, SPEC))
                 .isInstanceOf(UserError.class)
@@ -180,9 +180,9 @@ class InstallEngineTest {
 
     @Test
     void failed_first_start_rolls_back_the_settings_and_stops_the_engine() {
-        PlayedEngine engine = new PlayedEngine().failsToStart("level=fatal msg=\"unknown log driver\"");
-        engine.host.answers("apt install", () -> {
-            engine.binary("20.10.24+dfsg1");
+        FakeEngineHost engine = new FakeEngineHost().failsToStart("level=fatal msg=\"unknown log driver\"");
+        engine.host.stub("apt install", () -> {
+            engine.withBinary("20.10.24+dfsg1");
             return new CommandResult(0, "", "");
         });
 
@@ -193,8 +193,8 @@ class InstallEngineTest {
         assertThat(engine.host.changes()).containsSubsequence(EngineFiles.RESTORE.line(), EngineService.STOP.line());
     }
 
-    private static Entries install(PlayedEngine engine, Entries spec) throws Exception {
-        FakeHostContext world = new FakeHostContext(Path.of("/nowhere")).host("alpha", engine.host);
-        return new InstallEngine(Address.of("engine", "alpha"), spec).run(world);
+    private static Entries install(FakeEngineHost engine, Entries spec) throws Exception {
+        FakeHostContext context = new FakeHostContext(Path.of("/nowhere")).withHost("alpha", engine.host);
+        return new InstallEngine(Address.of("engine", "alpha"), spec).run(context);
     }
 }

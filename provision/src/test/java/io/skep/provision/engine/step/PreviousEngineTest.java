@@ -11,7 +11,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineStatus;
-import io.skep.provision.engine.daemon.PlayedEngine;
+import io.skep.provision.engine.daemon.FakeEngineHost;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.util.Map;
@@ -30,8 +30,8 @@ class PreviousEngineTest {
 
     @Test
     void does_not_roll_back_by_default() {
-        PlayedEngine engine = upgraded();
-        breaks(engine);
+        FakeEngineHost engine = upgradableEngine();
+        breakNewVersion(engine);
 
         assertThatThrownBy(() -> install(engine, STOP, ""))
                 .isInstanceOf(UserError.class)
@@ -41,8 +41,8 @@ class PreviousEngineTest {
 
     @Test
     void rolls_back_if_configured_and_reports_the_failure() {
-        PlayedEngine engine = upgraded();
-        breaks(engine);
+        FakeEngineHost engine = upgradableEngine();
+        breakNewVersion(engine);
 
         assertThatThrownBy(() -> install(engine, ROLLBACK, ""))
                 .isInstanceOf(UserError.class)
@@ -51,61 +51,61 @@ class PreviousEngineTest {
                         "no such device",
                         "It was taken back to Docker Engine " + OLD + ", which runs",
                         "run skep apply");
-        assertThat(engine.running()).isEqualTo(OLD);
+        assertThat(engine.currentVersion()).isEqualTo(OLD);
     }
 
     @Test
     void leaves_the_failure_to_the_node_steps_if_a_node_follows() throws Exception {
-        PlayedEngine engine = upgraded();
-        breaks(engine);
+        FakeEngineHost engine = upgradableEngine();
+        breakNewVersion(engine);
 
         Entries outputs = install(engine, ROLLBACK, "node.alpha");
 
         assertThat(Values.textOf(outputs, "held_back"))
                 .hasValueSatisfying(
-                        why -> assertThat(why).contains("no such device", "taken back to Docker Engine " + OLD));
+                        reason -> assertThat(reason).contains("no such device", "taken back to Docker Engine " + OLD));
         assertThat(Values.textOf(outputs, "version")).hasValue(OLD);
     }
 
     @Test
     void rolls_back_if_the_new_packages_are_already_installed() {
-        PlayedEngine engine = upgraded();
-        breaks(engine);
-        engine.binary(NEW).stopped();
+        FakeEngineHost engine = upgradableEngine();
+        breakNewVersion(engine);
+        engine.withBinary(NEW).stopped();
 
         assertThatThrownBy(() -> install(engine, ROLLBACK, ""))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("It was taken back to Docker Engine " + OLD + ", which runs");
-        assertThat(engine.running()).isEqualTo(OLD);
+        assertThat(engine.currentVersion()).isEqualTo(OLD);
     }
 
     @Test
     void resumed_run_rolls_back_an_engine_that_dropped_out_of_its_swarm() throws Exception {
-        PlayedEngine engine = upgraded().inSwarm("error").binary(NEW).restarted();
-        engine.host.answers(EngineService.RESTART.line(), () -> {
-            engine.restarted().inSwarm("active");
+        FakeEngineHost engine = upgradableEngine().inSwarm("error").withBinary(NEW).restart();
+        engine.host.stub(EngineService.RESTART.line(), () -> {
+            engine.restart().inSwarm("active");
             return new CommandResult(0, "", "");
         });
 
         Entries outputs = install(engine, ROLLBACK, "node.alpha");
 
         assertThat(Values.textOf(outputs, "held_back"))
-                .hasValueSatisfying(why -> assertThat(why).contains("does not come back into its swarm"));
-        assertThat(engine.running()).isEqualTo(OLD);
+                .hasValueSatisfying(reason -> assertThat(reason).contains("does not come back into its swarm"));
+        assertThat(engine.currentVersion()).isEqualTo(OLD);
     }
 
     @Test
     void runs_the_install_script_with_the_previous_version() {
-        PlayedEngine engine = upgraded();
-        breaks(engine);
+        FakeEngineHost engine = upgradableEngine();
+        breakNewVersion(engine);
         Entries script = ROLLBACK.with("source", Values.text("script"))
                 .with("script", Values.textEntries(Map.of("file", "engine.sh", "sha256", "ab".repeat(32))));
-        engine.host.answers("echo " + OLD, () -> new CommandResult(0, OLD + "\n", ""));
-        engine.host.answers("VERSION=" + OLD, () -> {
-            engine.binary(OLD);
+        engine.host.stub("echo " + OLD, () -> new CommandResult(0, OLD + "\n", ""));
+        engine.host.stub("VERSION=" + OLD, () -> {
+            engine.withBinary(OLD);
             return new CommandResult(0, "", "");
         });
-        engine.binary(NEW).stopped();
+        engine.withBinary(NEW).stopped();
 
         assertThatThrownBy(() -> install(engine, script, ""))
                 .isInstanceOf(UserError.class)
@@ -114,10 +114,10 @@ class PreviousEngineTest {
 
     @Test
     void reports_that_the_previous_version_is_no_longer_available() {
-        PlayedEngine engine = upgraded();
-        engine.host.answers(
+        FakeEngineHost engine = upgradableEngine();
+        engine.host.stub(
                 "apt-cache madison", 0, " docker.io | 20.10.24+dfsg1-1+b3 | http://m bookworm/main amd64 Packages\n");
-        breaks(engine);
+        breakNewVersion(engine);
 
         assertThatThrownBy(() -> install(engine, ROLLBACK, "node.alpha"))
                 .isInstanceOf(UserError.class)
@@ -126,66 +126,66 @@ class PreviousEngineTest {
 
     @Test
     void rolls_back_an_engine_that_does_not_rejoin_its_swarm() {
-        PlayedEngine engine = upgraded().inSwarm();
-        engine.host.answers(EngineService.RESTART.line(), () -> {
-            engine.restarted().inSwarm(engine.running().equals(OLD) ? "active" : "error");
+        FakeEngineHost engine = upgradableEngine().inSwarm();
+        engine.host.stub(EngineService.RESTART.line(), () -> {
+            engine.restart().inSwarm(engine.currentVersion().equals(OLD) ? "active" : "error");
             return new CommandResult(0, "", "");
         });
 
         assertThatThrownBy(() -> install(engine, ROLLBACK, ""))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll("does not come back into its swarm; it is error there", "taken back to");
-        assertThat(engine.running()).isEqualTo(OLD);
+        assertThat(engine.currentVersion()).isEqualTo(OLD);
     }
 
     @Test
     void clears_an_earlier_rollback_reason_once_the_engine_works() {
-        Entries earlier = Entries.of(Map.of("held_back", Values.text("broken")));
+        Entries priorOutputs = Entries.of(Map.of("held_back", Values.text("broken")));
 
-        assertThat(EngineOutputs.settled(Entries.NONE, earlier))
+        assertThat(EngineOutputs.clearRollbackReason(Entries.NONE, priorOutputs))
                 .isEqualTo(Entries.of(Map.of("held_back", Values.text(""))));
-        assertThat(EngineOutputs.settled(Entries.NONE, Entries.NONE)).isEqualTo(Entries.NONE);
+        assertThat(EngineOutputs.clearRollbackReason(Entries.NONE, Entries.NONE)).isEqualTo(Entries.NONE);
     }
 
     @Test
     void reports_the_previous_version_until_the_stored_version_is_installed() {
-        EngineStatus dead = new EngineStatus(true, NEW, false, false, Optional.empty());
-        Entries recorded = Entries.of(Map.of("version", Values.text(OLD)));
-        Entries former = Entries.of(Map.of("former_version", Values.text(OLD)));
+        EngineStatus stopped = new EngineStatus(true, NEW, false, false, Optional.empty());
+        Entries stored = Entries.of(Map.of("version", Values.text(OLD)));
+        Entries previous = Entries.of(Map.of("former_version", Values.text(OLD)));
 
-        assertThat(EngineOutputs.seen(Entries.NONE, recorded, dead)).isEqualTo(former);
-        assertThat(EngineOutputs.seen(Entries.NONE, former.with("version", Values.text(NEW)), dead))
+        assertThat(EngineOutputs.withPreviousVersion(Entries.NONE, stored, stopped)).isEqualTo(previous);
+        assertThat(EngineOutputs.withPreviousVersion(Entries.NONE, previous.with("version", Values.text(NEW)), stopped))
                 .isEqualTo(Entries.of(Map.of("former_version", Values.text(""))));
-        assertThat(EngineOutputs.seen(Entries.NONE, Entries.NONE, dead)).isEqualTo(Entries.NONE);
+        assertThat(EngineOutputs.withPreviousVersion(Entries.NONE, Entries.NONE, stopped)).isEqualTo(Entries.NONE);
     }
 
     /** Returns an engine that runs the old version, with a repository that also offers the new one. */
-    private static PlayedEngine upgraded() {
-        PlayedEngine engine = PlayedEngine.runs(OLD);
-        engine.host.answers(
+    private static FakeEngineHost upgradableEngine() {
+        FakeEngineHost engine = FakeEngineHost.runningVersion(OLD);
+        engine.host.stub(
                 "apt-cache madison",
                 0,
                 " docker.io | 20.10.24+dfsg1-1+b3 | http://m bookworm/main amd64 Packages\n docker.io | " + OLD
                         + "-1 | http://m bookworm/main amd64 Packages\n");
-        engine.host.answers("docker.io=" + NEW, () -> {
-            engine.binary(NEW);
+        engine.host.stub("docker.io=" + NEW, () -> {
+            engine.withBinary(NEW);
             return new CommandResult(0, "", "");
         });
-        engine.host.answers("docker.io=" + OLD, () -> {
-            engine.binary(OLD);
+        engine.host.stub("docker.io=" + OLD, () -> {
+            engine.withBinary(OLD);
             return new CommandResult(0, "", "");
         });
         return engine;
     }
 
     /** Makes the new version fail to start. */
-    private static void breaks(PlayedEngine engine) {
+    private static void breakNewVersion(FakeEngineHost engine) {
         engine.failsToStart("level=fatal msg=\"no such device\"");
-        engine.host.answers(EngineService.RESTART.line(), () -> engine.startsOnly(OLD));
+        engine.host.stub(EngineService.RESTART.line(), () -> engine.restartOnlyIf(OLD));
     }
 
-    private static Entries install(PlayedEngine engine, Entries spec, String followedBy) throws Exception {
-        FakeHostContext world = new FakeHostContext(Path.of("/nowhere")).host("alpha", engine.host);
-        return new InstallEngine(ENGINE, spec, followedBy, OLD).run(world);
+    private static Entries install(FakeEngineHost engine, Entries spec, String nodeAddress) throws Exception {
+        FakeHostContext context = new FakeHostContext(Path.of("/nowhere")).withHost("alpha", engine.host);
+        return new InstallEngine(ENGINE, spec, nodeAddress, OLD).run(context);
     }
 }

@@ -9,8 +9,8 @@ import io.skep.plans.remote.Credentials;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
-import io.skep.provision.lab.Local;
-import io.skep.provision.ssh.InnerServer;
+import io.skep.provision.lab.LocalCommands;
+import io.skep.provision.ssh.EmbeddedSshServer;
 import io.skep.provision.ssh.SshConnections;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,16 +34,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CertificatesTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final SshConnections connections = new SshConnections(Optional.empty());
-    private InnerServer server;
+    private EmbeddedSshServer server;
     private Path authority;
 
     @BeforeEach
     void start() throws IOException {
-        server = InnerServer.start(folder, "alpha");
-        authority = key("authority", "ed25519");
+        server = EmbeddedSshServer.start(directory, "alpha");
+        authority = generateKey("authority", "ed25519");
     }
 
     @AfterEach
@@ -55,113 +55,113 @@ class CertificatesTest {
     @ParameterizedTest
     @ValueSource(strings = {"ed25519", "ecdsa", "rsa"})
     void a_certificate_logs_in_with_every_type_of_key(String type) throws Exception {
-        server.trusting(pub(authority));
-        Path key = key("user-" + type, type);
-        Path certificate = moved(signed(authority, key, "-I", "ann", "-n", "root"), folder.resolve("elsewhere"));
+        server.trustUserCa(publicKeyFile(authority));
+        Path key = generateKey("user-" + type, type);
+        Path certificate = move(sign(authority, key, "-I", "ann", "-n", "root"), directory.resolve("elsewhere"));
 
-        assertThat(said(with(key, Optional.of(certificate)))).isEqualTo("here");
+        assertThat(runEcho(endpointWith(key, Optional.of(certificate)))).isEqualTo("here");
     }
 
     @Test
     void finds_a_certificate_next_to_its_key() throws Exception {
-        server.trusting(pub(authority));
-        Path key = key("user", "ed25519");
-        signed(authority, key, "-I", "ann", "-n", "root");
+        server.trustUserCa(publicKeyFile(authority));
+        Path key = generateKey("user", "ed25519");
+        sign(authority, key, "-I", "ann", "-n", "root");
 
-        assertThat(said(with(key, Optional.empty()))).isEqualTo("here");
+        assertThat(runEcho(endpointWith(key, Optional.empty()))).isEqualTo("here");
     }
 
     @Test
     void falls_back_to_the_plain_key_when_its_certificate_is_rejected() throws Exception {
         Path key = server.endpoint().credentials().key().orElseThrow();
-        signed(authority, key, "-I", "old", "-n", "root", "-V", "20200101:20200102");
+        sign(authority, key, "-I", "old", "-n", "root", "-V", "20200101:20200102");
 
-        assertThat(said(server.endpoint())).isEqualTo("here");
+        assertThat(runEcho(server.endpoint())).isEqualTo("here");
     }
 
     @Test
     void reports_a_file_that_is_not_a_certificate() throws Exception {
-        Path key = key("user", "ed25519");
+        Path key = generateKey("user", "ed25519");
 
-        assertThat(refused(with(key, Optional.of(pub(key)))))
-                .hasMessage("cannot log in to alpha: the certificate " + pub(key) + " cannot be used: it does not contain an OpenSSH certificate");
-        assertThat(refused(with(key, Optional.of(folder.resolve("none")))))
+        assertThat(connectFailure(endpointWith(key, Optional.of(publicKeyFile(key)))))
+                .hasMessage("cannot log in to alpha: the certificate " + publicKeyFile(key) + " cannot be used: it does not contain an OpenSSH certificate");
+        assertThat(connectFailure(endpointWith(key, Optional.of(directory.resolve("none")))))
                 .hasMessageContaining("the file does not exist");
     }
 
     @Test
     void accepts_a_host_certificate_from_a_known_ca() throws Exception {
-        server.showing(signed(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
+        server.presentHostCertificate(sign(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
 
-        assertThat(said(knowing("@cert-authority", authority))).isEqualTo("here");
+        assertThat(runEcho(endpointTrusting("@cert-authority", authority))).isEqualTo("here");
     }
 
     @Test
     void rejects_a_host_certificate_from_an_unknown_ca() throws Exception {
-        server.showing(signed(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
+        server.presentHostCertificate(sign(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
 
-        assertThat(refused(knowing("@cert-authority", key("other", "ed25519"))))
+        assertThat(connectFailure(endpointTrusting("@cert-authority", generateKey("other", "ed25519"))))
                 .hasMessageContaining("the host certificate of alpha (127.0.0.1:" + server.port() + ") was rejected:" + " it is signed by SHA256:")
-                .hasMessageContaining("which is not a CA listed in " + folder.resolve("known_hosts") + ":1");
+                .hasMessageContaining("which is not a CA listed in " + directory.resolve("known_hosts") + ":1");
     }
 
     @Test
     void accepts_a_host_certificate_whose_key_is_known() throws Exception {
         Endpoint endpoint = server.endpoint();
-        server.showing(signed(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
-        String print =
-                Local.run("ssh-keygen", "-lf", server.hostKey().toString()).split(" ", -1)[1];
+        server.presentHostCertificate(sign(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
+        String fingerprint =
+                LocalCommands.run("ssh-keygen", "-lf", server.hostKey().toString()).split(" ", -1)[1];
 
-        assertThat(said(endpoint.with(new HostTrust.Fingerprint(print)))).isEqualTo("here");
+        assertThat(runEcho(endpoint.with(new HostTrust.Fingerprint(fingerprint)))).isEqualTo("here");
     }
 
     @Test
     void rejects_a_host_certificate_that_is_expired_or_for_another_host() throws Exception {
-        Endpoint endpoint = knowing("@cert-authority", authority);
+        Endpoint endpoint = endpointTrusting("@cert-authority", authority);
 
-        server.showing(signed(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "elsewhere"));
-        assertThat(refused(endpoint)).hasMessageContaining("its host certificate is invalid");
-        server.showing(
-                signed(authority, server.hostKey(), "-h", "-I", "a", "-n", "127.0.0.1", "-V", "20200101:20200102"));
-        assertThat(refused(endpoint)).hasMessageContaining("its host certificate is invalid");
+        server.presentHostCertificate(sign(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "elsewhere"));
+        assertThat(connectFailure(endpoint)).hasMessageContaining("its host certificate is invalid");
+        server.presentHostCertificate(
+                sign(authority, server.hostKey(), "-h", "-I", "a", "-n", "127.0.0.1", "-V", "20200101:20200102"));
+        assertThat(connectFailure(endpoint)).hasMessageContaining("its host certificate is invalid");
     }
 
     @Test
     void requires_the_host_certificate_type_and_a_principal() throws Exception {
-        Path key = key("host", "ed25519");
+        Path key = generateKey("host", "ed25519");
 
-        assertThat(fault(signed(authority, key, "-h", "-I", "alpha", "-n", "127.0.0.1")))
+        assertThat(findProblem(sign(authority, key, "-h", "-I", "alpha", "-n", "127.0.0.1")))
                 .isEmpty();
-        assertThat(fault(signed(authority, key, "-I", "alpha", "-n", "127.0.0.1")))
+        assertThat(findProblem(sign(authority, key, "-I", "alpha", "-n", "127.0.0.1")))
                 .contains("it is a user certificate");
-        assertThat(fault(signed(authority, key, "-h", "-I", "alpha"))).contains("it lists no host names");
+        assertThat(findProblem(sign(authority, key, "-h", "-I", "alpha"))).contains("it lists no host names");
     }
 
-    private static Optional<String> fault(Path file) throws Exception {
+    private static Optional<String> findProblem(Path file) throws Exception {
         byte[] blob = Base64.getDecoder().decode(Files.readString(file).split(" ", -1)[1]);
-        return new HostCertificate((Certificate<?>) new Buffer.PlainBuffer(blob).readPublicKey()).fault();
+        return new HostCertificate((Certificate<?>) new Buffer.PlainBuffer(blob).readPublicKey()).findProblem();
     }
 
     @Test
     void rejects_a_host_certificate_from_a_revoked_ca() throws Exception {
-        server.showing(signed(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
-        Endpoint endpoint = knowing("@cert-authority", authority);
-        Path known = folder.resolve("known_hosts");
-        Files.writeString(known, Files.readString(known) + "@revoked * " + Files.readString(pub(authority)));
+        server.presentHostCertificate(sign(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
+        Endpoint endpoint = endpointTrusting("@cert-authority", authority);
+        Path knownHosts = directory.resolve("known_hosts");
+        Files.writeString(knownHosts, Files.readString(knownHosts) + "@revoked * " + Files.readString(publicKeyFile(authority)));
 
-        assertThat(refused(endpoint)).hasMessageContaining("is marked as revoked");
+        assertThat(connectFailure(endpoint)).hasMessageContaining("is marked as revoked");
     }
 
-    private Endpoint knowing(String mark, Path key) throws IOException {
-        Path known = folder.resolve("known_hosts");
+    private Endpoint endpointTrusting(String marker, Path key) throws IOException {
+        Path knownHosts = directory.resolve("known_hosts");
         Files.writeString(
-                known,
-                mark + " [127.0.0.1]:" + server.port() + " "
-                        + Files.readString(pub(key)).strip() + "\n");
-        return server.endpoint().with(new HostTrust.KnownHosts(known));
+                knownHosts,
+                marker + " [127.0.0.1]:" + server.port() + " "
+                        + Files.readString(publicKeyFile(key)).strip() + "\n");
+        return server.endpoint().with(new HostTrust.KnownHosts(knownHosts));
     }
 
-    private Endpoint with(Path key, Optional<Path> certificate) throws IOException {
+    private Endpoint endpointWith(Path key, Optional<Path> certificate) throws IOException {
         return server.endpoint()
                 .with(new Credentials(
                         Optional.of(key),
@@ -172,37 +172,37 @@ class CertificatesTest {
                         Optional.empty()));
     }
 
-    private String said(Endpoint endpoint) throws Exception {
+    private String runEcho(Endpoint endpoint) throws Exception {
         return connections
                 .connect("alpha", endpoint, Duration.ZERO)
-                .look(Command.reading("echo", "here"))
-                .out()
+                .look(Command.readOnly("echo", "here"))
+                .stdout()
                 .strip();
     }
 
-    private RemoteException refused(Endpoint endpoint) {
-        return catchThrowableOfType(RemoteException.class, () -> said(endpoint));
+    private RemoteException connectFailure(Endpoint endpoint) {
+        return catchThrowableOfType(RemoteException.class, () -> runEcho(endpoint));
     }
 
-    private Path key(String name, String type) {
-        Path file = folder.resolve(name);
-        Local.run("ssh-keygen", "-q", "-t", type, "-N", "", "-C", name, "-f", file.toString());
+    private Path generateKey(String name, String type) {
+        Path file = directory.resolve(name);
+        LocalCommands.run("ssh-keygen", "-q", "-t", type, "-N", "", "-C", name, "-f", file.toString());
         return file;
     }
 
-    private static Path pub(Path key) {
+    private static Path publicKeyFile(Path key) {
         return Path.of(key + ".pub");
     }
 
-    private static Path signed(Path authority, Path key, String... options) {
-        List<String> words = new ArrayList<>(List.of("ssh-keygen", "-q", "-s", authority.toString()));
-        words.addAll(List.of(options));
-        words.add(pub(key).toString());
-        Local.run(words);
+    private static Path sign(Path authority, Path key, String... options) {
+        List<String> args = new ArrayList<>(List.of("ssh-keygen", "-q", "-s", authority.toString()));
+        args.addAll(List.of(options));
+        args.add(publicKeyFile(key).toString());
+        LocalCommands.run(args);
         return Path.of(key + "-cert.pub");
     }
 
-    private static Path moved(Path file, Path to) throws IOException {
+    private static Path move(Path file, Path to) throws IOException {
         return Files.move(file, to);
     }
 }

@@ -26,7 +26,7 @@ class KnownHostsFileTest {
         "ALPHA, alpha, 22, true"
     })
     void matches_hosts_by_name_address_port_and_pattern(String names, String address, int port, boolean found) {
-        assertThat(KnownHostsFile.read(names + KEY).of(address, port)).hasSize(found ? 1 : 0);
+        assertThat(KnownHostsFile.read(names + KEY).linesFor(address, port)).hasSize(found ? 1 : 0);
     }
 
     @Test
@@ -34,16 +34,16 @@ class KnownHostsFileTest {
         KnownHostsFile file = KnownHostsFile.read("# comment\n\nalpha" + KEY
                 + "alpha ssh-rsa not~base64\n@cert-authority alpha" + KEY + "@revoked alpha" + KEY + "alpha\n");
 
-        assertThat(file.of("alpha", 22)).extracting(KnownHostsFile.Line::number).containsExactly(3, 5, 6);
-        assertThat(file.of("alpha", 22))
-                .extracting(KnownHostsFile.Line::mark)
-                .containsExactly(KnownHostsFile.Mark.HOST, KnownHostsFile.Mark.AUTHORITY, KnownHostsFile.Mark.REVOKED);
+        assertThat(file.linesFor("alpha", 22)).extracting(KnownHostsFile.Line::number).containsExactly(3, 5, 6);
+        assertThat(file.linesFor("alpha", 22))
+                .extracting(KnownHostsFile.Line::marker)
+                .containsExactly(KnownHostsFile.Marker.HOST, KnownHostsFile.Marker.AUTHORITY, KnownHostsFile.Marker.REVOKED);
     }
 
     @Test
     void fingerprints_compare_with_or_without_prefix_and_padding() {
-        assertThat(Fingerprint.same("SHA256:abc", "abc=")).isTrue();
-        assertThat(Fingerprint.same("SHA256:abc", "SHA256:abC")).isFalse();
+        assertThat(Fingerprint.matches("SHA256:abc", "abc=")).isTrue();
+        assertThat(Fingerprint.matches("SHA256:abc", "SHA256:abC")).isFalse();
         assertThat(Fingerprint.of(new byte[0])).isEqualTo("SHA256:47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU");
     }
 }

@@ -21,28 +21,28 @@ class ConnectFailuresTest {
 
     @Test
     void a_failure_after_waiting_is_not_retryable() throws IOException {
-        int closed = closedPort();
+        int port = closedPort();
 
-        assertThat(refused(closed, Duration.ZERO))
+        assertThat(connectFailure(port, Duration.ZERO))
                 .hasMessageContaining("connection refused")
                 .extracting(RemoteException::retryable)
                 .isEqualTo(true);
-        assertThat(refused(closed, Duration.ofMillis(1)))
-                .hasMessageContaining("cannot reach bravo (127.0.0.1:" + closed + "): connection refused")
+        assertThat(connectFailure(port, Duration.ofMillis(1)))
+                .hasMessageContaining("cannot reach bravo (127.0.0.1:" + port + "): connection refused")
                 .extracting(RemoteException::retryable)
                 .isEqualTo(false);
     }
 
     @Test
     void an_unknown_host_name_is_not_retryable_but_a_timeout_is() {
-        assertThat(ConnectFailures.because("bravo", new UnknownHostException("bravo"))
+        assertThat(ConnectFailures.toRemoteException("bravo", new UnknownHostException("bravo"))
                         .retryable())
                 .isFalse();
-        assertThat(ConnectFailures.because("bravo", new SocketTimeoutException()).retryable())
+        assertThat(ConnectFailures.toRemoteException("bravo", new SocketTimeoutException()).retryable())
                 .isTrue();
     }
 
-    private static RemoteException refused(int port, Duration patience) {
+    private static RemoteException connectFailure(int port, Duration timeout) {
         Endpoint endpoint = new Endpoint(
                 "127.0.0.1",
                 port,
@@ -50,7 +50,7 @@ class ConnectFailuresTest {
                 Optional.of(Path.of("key")),
                 new HostTrust.Fingerprint("SHA256:" + "a".repeat(43)));
         try (SshConnections connections = new SshConnections(Optional.empty())) {
-            return catchThrowableOfType(RemoteException.class, () -> connections.connect("bravo", endpoint, patience));
+            return catchThrowableOfType(RemoteException.class, () -> connections.connect("bravo", endpoint, timeout));
         }
     }
 

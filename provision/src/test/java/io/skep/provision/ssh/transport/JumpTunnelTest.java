@@ -9,7 +9,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
-import io.skep.provision.ssh.InnerServer;
+import io.skep.provision.ssh.EmbeddedSshServer;
 import io.skep.provision.ssh.SshConnections;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,21 +25,21 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class JumpTunnelTest {
 
-    private static final HostTrust NOBODY = new HostTrust.Fingerprint("SHA256:" + "a".repeat(43));
+    private static final HostTrust WRONG_FINGERPRINT = new HostTrust.Fingerprint("SHA256:" + "a".repeat(43));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final SshConnections connections = new SshConnections(Optional.empty());
-    private InnerServer bastion;
-    private InnerServer alpha;
-    private InnerServer beta;
+    private EmbeddedSshServer bastion;
+    private EmbeddedSshServer alpha;
+    private EmbeddedSshServer beta;
 
     @BeforeEach
     void start() throws IOException {
-        bastion = InnerServer.start(folder, "bastion");
-        alpha = InnerServer.start(folder, "alpha");
-        beta = InnerServer.start(folder, "beta");
+        bastion = EmbeddedSshServer.start(directory, "bastion");
+        alpha = EmbeddedSshServer.start(directory, "alpha");
+        beta = EmbeddedSshServer.start(directory, "beta");
     }
 
     @AfterEach
@@ -52,11 +52,11 @@ class JumpTunnelTest {
 
     @Test
     void hosts_behind_one_bastion_share_its_connection() throws Exception {
-        Connection one = connect("alpha", alpha.endpoint().through(bastion()));
-        Connection other = connect("beta", beta.endpoint().through(bastion()));
+        Connection toAlpha = connect("alpha", alpha.endpoint().through(bastion()));
+        Connection toBeta = connect("beta", beta.endpoint().through(bastion()));
 
-        assertThat(said(one)).isEqualTo("here");
-        assertThat(said(other)).isEqualTo("here");
+        assertThat(runEcho(toAlpha)).isEqualTo("here");
+        assertThat(runEcho(toBeta)).isEqualTo("here");
         assertThat(bastion.logins()).isEqualTo(1);
         assertThat(alpha.logins()).isEqualTo(1);
         assertThat(beta.logins()).isEqualTo(1);
@@ -66,7 +66,7 @@ class JumpTunnelTest {
     void connects_through_a_chain_of_bastions() throws Exception {
         Jump second = new Jump.Machine("alpha", alpha.endpoint().through(bastion()));
 
-        assertThat(said(connect("beta", beta.endpoint().through(second)))).isEqualTo("here");
+        assertThat(runEcho(connect("beta", beta.endpoint().through(second)))).isEqualTo("here");
         assertThat(bastion.logins()).isEqualTo(1);
         assertThat(alpha.logins()).isEqualTo(1);
     }
@@ -75,27 +75,27 @@ class JumpTunnelTest {
     void a_bastion_that_is_also_a_host_uses_one_connection() throws Exception {
         connect("bastion", bastion.endpoint());
 
-        assertThat(said(connect("alpha", alpha.endpoint().through(bastion())))).isEqualTo("here");
+        assertThat(runEcho(connect("alpha", alpha.endpoint().through(bastion())))).isEqualTo("here");
         assertThat(bastion.logins()).isEqualTo(1);
     }
 
     @Test
     void reconnects_to_a_lost_bastion() throws Exception {
         Connection host = connect("alpha", alpha.endpoint().through(bastion()));
-        assertThat(said(host)).isEqualTo("here");
+        assertThat(runEcho(host)).isEqualTo("here");
 
         bastion.breakConnections();
 
-        assertThat(said(host)).isEqualTo("here");
+        assertThat(runEcho(host)).isEqualTo("here");
         assertThat(bastion.logins()).isEqualTo(2);
     }
 
     @Test
     void verifies_the_host_key_of_each_hop() throws Exception {
-        Jump impostor = new Jump.Machine("bastion", bastion.endpoint().with(NOBODY));
+        Jump impostor = new Jump.Machine("bastion", bastion.endpoint().with(WRONG_FINGERPRINT));
 
-        RemoteException first = refused(alpha.endpoint().through(impostor));
-        RemoteException second = refused(alpha.endpoint().with(NOBODY).through(bastion()));
+        RemoteException first = connectFailure(alpha.endpoint().through(impostor));
+        RemoteException second = connectFailure(alpha.endpoint().with(WRONG_FINGERPRINT).through(bastion()));
 
         assertThat(first)
                 .hasMessageStartingWith("cannot reach alpha through bastion: the host key of bastion (127.0.0.1:"
@@ -108,15 +108,15 @@ class JumpTunnelTest {
 
     @Test
     void an_error_names_the_failing_hop() throws Exception {
-        Endpoint behind = alpha.endpoint().through(bastion());
+        Endpoint target = alpha.endpoint().through(bastion());
         alpha.close();
-        assertThat(refused(behind))
-                .hasMessageStartingWith("cannot reach alpha (127.0.0.1:" + behind.port() + ") through bastion (127.0.0.1:" + bastion.port() + "): bastion cannot connect to it")
+        assertThat(connectFailure(target))
+                .hasMessageStartingWith("cannot reach alpha (127.0.0.1:" + target.port() + ") through bastion (127.0.0.1:" + bastion.port() + "): bastion cannot connect to it")
                 .extracting(RemoteException::retryable)
                 .isEqualTo(true);
 
-        bastion.passingNothingOn();
-        assertThat(refused(beta.endpoint().through(bastion())))
+        bastion.disableForwarding();
+        assertThat(connectFailure(beta.endpoint().through(bastion())))
                 .hasMessageContaining("bastion does not allow TCP forwarding; set AllowTcpForwarding yes")
                 .extracting(RemoteException::retryable)
                 .isEqualTo(false);
@@ -124,16 +124,16 @@ class JumpTunnelTest {
         Jump closed = bastion();
         bastion.close();
         connections.close();
-        assertThat(refused(beta.endpoint().through(closed)))
+        assertThat(connectFailure(beta.endpoint().through(closed)))
                 .hasMessageStartingWith("cannot reach alpha through bastion: cannot reach bastion (127.0.0.1:")
                 .hasMessageContaining("connection refused");
     }
 
     @Test
     void attributes_a_rejected_login_to_the_bastion() throws Exception {
-        Endpoint stranger = bastion.endpoint().with(beta.endpoint().credentials());
+        Endpoint wrongCredentials = bastion.endpoint().with(beta.endpoint().credentials());
 
-        assertThat(refused(alpha.endpoint().through(new Jump.Machine("bastion", stranger))))
+        assertThat(connectFailure(alpha.endpoint().through(new Jump.Machine("bastion", wrongCredentials))))
                 .hasMessageStartingWith("cannot reach alpha through bastion: cannot log in to bastion")
                 .extracting(RemoteException::retryable)
                 .isEqualTo(false);
@@ -147,11 +147,11 @@ class JumpTunnelTest {
         return connections.connect(name, endpoint, Duration.ZERO);
     }
 
-    private RemoteException refused(Endpoint endpoint) {
+    private RemoteException connectFailure(Endpoint endpoint) {
         return catchThrowableOfType(RemoteException.class, () -> connect("alpha", endpoint));
     }
 
-    private static String said(Connection connection) throws Exception {
-        return connection.look(Command.reading("echo", "here")).out().strip();
+    private static String runEcho(Connection connection) throws Exception {
+        return connection.look(Command.readOnly("echo", "here")).stdout().strip();
     }
 }

@@ -9,7 +9,7 @@ import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Items;
 import io.skep.swarm.compose.yaml.YamlNode.Kind;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import io.skep.swarm.compose.yaml.YamlNode.Merging;
+import io.skep.swarm.compose.yaml.YamlNode.MergeTag;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,44 +31,44 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  */
 public final class ComposeYamlReader extends YamlComposer<YamlNode> {
 
-    private static final int DEEPEST = 100;
-    private static final int MOST_ALIASED = 100_000;
-    private static final Pattern NOTHING = Pattern.compile("null|Null|NULL|~|");
-    private static final Pattern TRUTH = Pattern.compile("true|True|TRUE|false|False|FALSE");
-    private static final Pattern TIMESTAMP =
+    private static final int MAX_DEPTH = 100;
+    private static final int MAX_EXPANDED_VALUES = 100_000;
+    private static final Pattern NULL_PATTERN = Pattern.compile("null|Null|NULL|~|");
+    private static final Pattern BOOLEAN_PATTERN = Pattern.compile("true|True|TRUE|false|False|FALSE");
+    private static final Pattern TIMESTAMP_PATTERN =
             Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ]\\d\\d?:\\d\\d?:\\d\\d?(\\.\\d+)?(Z|[-+]\\d\\d:\\d\\d)?)?");
-    private static final String STRING = "tag:yaml.org,2002:str";
+    private static final String STRING_TAG = "tag:yaml.org,2002:str";
 
     private final SourceFile source;
     private final CodePoints offsets;
     private final Diagnostics problems;
 
-    private ComposeYamlReader(SourceFile source, Diagnostics problems) {
-        super(source, problems, "Compose", DEEPEST);
+    private ComposeYamlReader(SourceFile source, Diagnostics diagnostics) {
+        super(source, diagnostics, "Compose", MAX_DEPTH);
         this.source = source;
         this.offsets = new CodePoints(source.text());
-        this.problems = problems;
+        this.problems = diagnostics;
     }
 
     /**
      * Returns the top-level mapping of a file. Reports an error and returns empty if the file is not a valid YAML
      * mapping.
      */
-    public static Optional<Mapping> read(SourceFile source, Diagnostics problems) {
+    public static Optional<Mapping> read(SourceFile source, Diagnostics diagnostics) {
         try {
-            YamlNode root = new ComposeYamlReader(source, problems).root();
+            YamlNode root = new ComposeYamlReader(source, diagnostics).readRoot();
             if (root instanceof Mapping mapping) {
                 return Optional.of(mapping);
             }
-            problems.error(
+            diagnostics.error(
                     "Invalid Compose file", "A Compose file must be a mapping with the key \"services\".", root.range());
-        } catch (MarkedYamlEngineException wrong) {
-            SourceRange place = wrong.getProblemMark()
+        } catch (MarkedYamlEngineException e) {
+            SourceRange location = e.getProblemMark()
                     .map(mark -> range(source, new CodePoints(source.text()), mark, mark))
                     .orElseGet(() -> source.range(0, 0));
-            problems.error("Invalid YAML", "Failed to parse the file: " + wrong.getProblem() + ".", place);
-        } catch (YamlEngineException wrong) {
-            problems.error("Invalid YAML", "Failed to parse the file: " + wrong.getMessage(), source.range(0, 0));
+            diagnostics.error("Invalid YAML", "Failed to parse the file: " + e.getProblem() + ".", location);
+        } catch (YamlEngineException e) {
+            diagnostics.error("Invalid YAML", "Failed to parse the file: " + e.getMessage(), source.range(0, 0));
         } catch (YamlRejectedException reported) {
             return Optional.empty();
         }
@@ -76,14 +76,14 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
     }
 
     /** Returns the only document with content. Empty documents after it, as a closing {@code ---} leaves, are ignored. */
-    private YamlNode root() {
+    private YamlNode readRoot() {
         Optional<YamlNode> root = nextDocument().map(this::readNode);
         for (Optional<Event> next = nextDocument(); next.isPresent(); next = nextDocument()) {
-            if (!YamlNode.nothing(readNode(next.get()))) {
+            if (!YamlNode.isNull(readNode(next.get()))) {
                 throw reject("Multiple YAML documents", "A Compose file must contain only one YAML document.", range(next.get()));
             }
         }
-        return root.filter(document -> !YamlNode.nothing(document))
+        return root.filter(document -> !YamlNode.isNull(document))
                 .orElseThrow(() -> reject(
                         "Empty Compose file",
                         source.name() + " has no content. Restore the file, or remove it from the stack.",
@@ -92,7 +92,7 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
 
     @Override
     protected void checkAliasLimit(int aliasedValues, int allValues, SourceRange range) {
-        if (allValues > MOST_ALIASED) {
+        if (allValues > MAX_EXPANDED_VALUES) {
             throw reject("Too many aliases", "The aliases in this file expand to too many values.", range);
         }
     }
@@ -109,19 +109,19 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
             throw reject("Invalid character", "A value must not contain the character NUL.", range);
         }
         String tag = scalar.getTag().orElse("");
-        Kind kind = !scalar.isPlain() || tag.equals(STRING) || tag.equals("!") ? Kind.TEXT : kind(text);
-        String spelled = kind == Kind.TRUTH ? text.toLowerCase(Locale.ROOT) : text;
-        return new Scalar(spelled, kind, range, merging(tag, scalar));
+        Kind kind = !scalar.isPlain() || tag.equals(STRING_TAG) || tag.equals("!") ? Kind.TEXT : resolveKind(text);
+        String normalized = kind == Kind.BOOLEAN ? text.toLowerCase(Locale.ROOT) : text;
+        return new Scalar(normalized, kind, range, mergeMode(tag, scalar));
     }
 
-    private static Kind kind(String text) {
-        if (NOTHING.matcher(text).matches()) {
-            return Kind.NOTHING;
+    private static Kind resolveKind(String text) {
+        if (NULL_PATTERN.matcher(text).matches()) {
+            return Kind.NULL;
         }
-        if (TRUTH.matcher(text).matches()) {
-            return Kind.TRUTH;
+        if (BOOLEAN_PATTERN.matcher(text).matches()) {
+            return Kind.BOOLEAN;
         }
-        if (TIMESTAMP.matcher(text).matches()) {
+        if (TIMESTAMP_PATTERN.matcher(text).matches()) {
             return Kind.TIMESTAMP;
         }
         return YamlNumber.parse(text).isPresent() ? Kind.NUMBER : Kind.TEXT;
@@ -129,52 +129,52 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
 
     @Override
     protected YamlNode sequence(CollectionStartEvent start, SourceRange range) {
-        Merging merging = merging(start.getTag().orElse(""), start);
+        MergeTag mergeMode = mergeMode(start.getTag().orElse(""), start);
         List<YamlNode> items = new ArrayList<>();
         readItems(items::add);
-        return new Items(items, range, merging);
+        return new Items(items, range, mergeMode);
     }
 
     @Override
     protected YamlNode mapping(CollectionStartEvent start, SourceRange range) {
-        Merging merging = merging(start.getTag().orElse(""), start);
-        SequencedMap<String, Entry> own = new LinkedHashMap<>();
+        MergeTag mergeMode = mergeMode(start.getTag().orElse(""), start);
+        SequencedMap<String, Entry> entries = new LinkedHashMap<>();
         List<Mapping> merged = new ArrayList<>();
         readEntries((key, keyNode, value) -> {
             if (isMergeKey(key)) {
-                merged.addAll(bases(value));
-            } else if (own.containsKey(key.getValue())) {
+                merged.addAll(mergeSources(value));
+            } else if (entries.containsKey(key.getValue())) {
                 problems.error(
                         "Duplicate key", "The key \"" + key.getValue() + "\" is already defined.", keyNode.range());
             } else {
-                own.put(key.getValue(), new Entry(keyNode.range(), value));
+                entries.put(key.getValue(), new Entry(keyNode.range(), value));
             }
         });
         // Explicit keys override merged keys, and earlier merged mappings override later ones.
-        merged.forEach(base -> base.entries().forEach(own::putIfAbsent));
-        return new Mapping(own, range, merging);
+        merged.forEach(base -> base.entries().forEach(entries::putIfAbsent));
+        return new Mapping(entries, range, mergeMode);
     }
 
-    private List<Mapping> bases(YamlNode value) {
-        List<Mapping> bases = new ArrayList<>();
+    private List<Mapping> mergeSources(YamlNode value) {
+        List<Mapping> sources = new ArrayList<>();
         for (YamlNode base : value instanceof Items list ? list.items() : List.of(value)) {
             if (!(base instanceof Mapping mapping)) {
                 throw reject("Invalid merge key", "\"<<\" takes a mapping or a list of mappings.", base.range());
             }
-            bases.add(mapping);
+            sources.add(mapping);
         }
-        return bases;
+        return sources;
     }
 
-    private Merging merging(String tag, Event event) {
+    private MergeTag mergeMode(String tag, Event event) {
         return switch (tag) {
-            case "!reset" -> Merging.RESET;
-            case "!override" -> Merging.OVERRIDE;
+            case "!reset" -> MergeTag.RESET;
+            case "!override" -> MergeTag.OVERRIDE;
             default -> {
                 if (!tag.isEmpty() && !tag.equals("!") && !tag.startsWith("tag:yaml.org,2002:")) {
                     problems.error("Unknown tag", "Compose supports only the tags !reset and !override.", range(event));
                 }
-                yield Merging.USUAL;
+                yield MergeTag.NONE;
             }
         };
     }
@@ -182,12 +182,12 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
     @Override
     protected SourceRange range(Event event) {
         Mark start = event.getStartMark().orElseThrow();
-        boolean whole = event instanceof ScalarEvent scalar && scalar.getValue().indexOf('\n') < 0;
-        return range(source, offsets, start, whole ? event.getEndMark().orElse(start) : start);
+        boolean singleLineScalar = event instanceof ScalarEvent scalar && scalar.getValue().indexOf('\n') < 0;
+        return range(source, offsets, start, singleLineScalar ? event.getEndMark().orElse(start) : start);
     }
 
     private static SourceRange range(SourceFile source, CodePoints offsets, Mark start, Mark end) {
-        int first = offsets.charOf(start.getIndex());
-        return source.range(first, Math.max(first, offsets.charOf(end.getIndex())));
+        int first = offsets.charOffset(start.getIndex());
+        return source.range(first, Math.max(first, offsets.charOffset(end.getIndex())));
     }
 }

@@ -18,12 +18,12 @@ public sealed interface YamlNode {
     SourceRange range();
 
     /** Returns how the value is merged with that of earlier files. */
-    Merging merging();
+    MergeTag mergeTag();
 
     /** The merge behavior that a Compose tag selects. */
-    enum Merging {
+    enum MergeTag {
         /** No tag: the key's merge rule applies. */
-        USUAL,
+        NONE,
         /** {@code !reset}: the value from earlier files is removed. */
         RESET,
         /** {@code !override}: the value replaces that of earlier files. */
@@ -35,28 +35,28 @@ public sealed interface YamlNode {
         TEXT,
         NUMBER,
         TIMESTAMP,
-        TRUTH,
-        NOTHING
+        BOOLEAN,
+        NULL
     }
 
     /** A YAML mapping. */
-    record Mapping(SequencedMap<String, Entry> entries, SourceRange range, Merging merging) implements YamlNode {
+    record Mapping(SequencedMap<String, Entry> entries, SourceRange range, MergeTag mergeTag) implements YamlNode {
         public Mapping {
             entries = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(entries));
         }
 
         public Mapping(Map<String, Entry> entries, SourceRange range) {
-            this(new LinkedHashMap<>(entries), range, Merging.USUAL);
+            this(new LinkedHashMap<>(entries), range, MergeTag.NONE);
         }
 
         /** Returns the value of a key, or empty if the key is absent or null. */
         public Optional<YamlNode> get(String key) {
-            return Optional.ofNullable(entries.get(key)).map(Entry::value).filter(value -> !nothing(value));
+            return Optional.ofNullable(entries.get(key)).map(Entry::value).filter(value -> !isNull(value));
         }
 
         /** Returns the mapping under a key, or an empty mapping if there is none. */
         public Mapping mapping(String key) {
-            return get(key).orElse(null) instanceof Mapping inner ? inner : new Mapping(Map.of(), range);
+            return get(key).orElse(null) instanceof Mapping nested ? nested : new Mapping(Map.of(), range);
         }
 
         /** Returns the text of the scalar under a key. */
@@ -65,53 +65,53 @@ public sealed interface YamlNode {
         }
 
         /** Returns the location of a key, or that of the mapping if the key is absent. */
-        public SourceRange place(String key) {
+        public SourceRange keyRange(String key) {
             Entry entry = entries.get(key);
-            return entry == null ? range : entry.place();
+            return entry == null ? range : entry.keyRange();
         }
 
         /** Returns a copy with the entry added or replaced. */
         public Mapping with(String key, Entry entry) {
-            SequencedMap<String, Entry> more = new LinkedHashMap<>(entries);
-            more.put(key, entry);
-            return new Mapping(more, range, merging);
+            SequencedMap<String, Entry> copy = new LinkedHashMap<>(entries);
+            copy.put(key, entry);
+            return new Mapping(copy, range, mergeTag);
         }
 
         /** Returns a copy with a new value for an existing key. */
         public Mapping with(String key, YamlNode value) {
-            return with(key, new Entry(place(key), value));
+            return with(key, new Entry(keyRange(key), value));
         }
 
         /** Returns a copy without the key. */
         public Mapping without(String key) {
-            SequencedMap<String, Entry> fewer = new LinkedHashMap<>(entries);
-            fewer.remove(key);
-            return new Mapping(fewer, range, merging);
+            SequencedMap<String, Entry> copy = new LinkedHashMap<>(entries);
+            copy.remove(key);
+            return new Mapping(copy, range, mergeTag);
         }
     }
 
     /**
      * The value of a mapping entry.
      *
-     * @param place the location of the key
+     * @param keyRange the location of the key
      */
-    record Entry(SourceRange place, YamlNode value) {}
+    record Entry(SourceRange keyRange, YamlNode value) {}
 
     /** A YAML sequence. */
-    record Items(List<YamlNode> items, SourceRange range, Merging merging) implements YamlNode {
+    record Items(List<YamlNode> items, SourceRange range, MergeTag mergeTag) implements YamlNode {
         public Items {
             items = List.copyOf(items);
         }
 
         public Items(List<YamlNode> items, SourceRange range) {
-            this(items, range, Merging.USUAL);
+            this(items, range, MergeTag.NONE);
         }
     }
 
     /** A YAML scalar. Its text is as written, with quotes and escapes resolved. */
-    record Scalar(String text, Kind kind, SourceRange range, Merging merging) implements YamlNode {
+    record Scalar(String text, Kind kind, SourceRange range, MergeTag mergeTag) implements YamlNode {
         public Scalar(String text, Kind kind, SourceRange range) {
-            this(text, kind, range, Merging.USUAL);
+            this(text, kind, range, MergeTag.NONE);
         }
     }
 
@@ -121,20 +121,20 @@ public sealed interface YamlNode {
     }
 
     /** Returns whether a value is YAML's null. */
-    static boolean nothing(YamlNode value) {
-        return value instanceof Scalar scalar && scalar.kind() == Kind.NOTHING;
+    static boolean isNull(YamlNode value) {
+        return value instanceof Scalar scalar && scalar.kind() == Kind.NULL;
     }
 
     /** Returns the text of a scalar, or empty for null, a mapping or a sequence. */
     static Optional<String> text(YamlNode value) {
-        return value instanceof Scalar scalar && scalar.kind() != Kind.NOTHING
+        return value instanceof Scalar scalar && scalar.kind() != Kind.NULL
                 ? Optional.of(scalar.text())
                 : Optional.empty();
     }
 
     /** Returns the items of a sequence. A single value is treated as a list of one, as many Compose keys allow. */
     static List<YamlNode> items(YamlNode value) {
-        return value instanceof Items list ? list.items() : nothing(value) ? List.of() : List.of(value);
+        return value instanceof Items list ? list.items() : isNull(value) ? List.of() : List.of(value);
     }
 
     /** Returns the strings of a sequence, or a scalar as a list of one. */

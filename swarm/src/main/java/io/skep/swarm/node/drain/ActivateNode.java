@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record ActivateNode(Address address) implements Step {
 
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
 
     @Override
     public Address target() {
@@ -31,15 +31,15 @@ public record ActivateNode(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        String id = NodeDocument.requiredId(world, address);
-        TaskEvacuation.leftBehind(world, id).fall(world);
-        TaskEvacuation.set(world, id, "active");
-        world.poll(
-                LIMIT,
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String id = NodeDocument.requiredId(context, address);
+        TaskEvacuation.leftoverSurge(context, id).scaleDown(context);
+        TaskEvacuation.setAvailability(context, id, "active");
+        context.poll(
+                READY_TIMEOUT,
                 address.label() + " is now active, but the managers did not report it as ready",
-                () -> Optional.of(Managers.once(world, manager -> manager.object(NodeDocument.route(id))))
+                () -> Optional.of(Managers.executeOnce(context, manager -> manager.getObject(NodeDocument.path(id))))
                         .filter(entry -> NodeDocument.state(entry).equals("ready")));
-        return PreDrainSnapshot.nothing().overlaidWith(ManualDrain.not());
+        return PreDrainSnapshot.cleared().overlaidWith(ManualDrain.cleared());
     }
 }

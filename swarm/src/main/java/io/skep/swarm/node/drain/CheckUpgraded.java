@@ -30,10 +30,10 @@ import tools.jackson.databind.node.ObjectNode;
 public record CheckUpgraded(Address address, String observe) implements Step {
 
     /** The engine output that explains why the engine was rolled back to its previous version. */
-    static final String HELD_BACK = "held_back";
+    static final String ROLLBACK_REASON_OUTPUT = "held_back";
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final String NEXT = ". The upgrade has stopped. Fix the problem, or revert the change in the" + " topology to roll back, then run `skep apply`";
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
+    private static final String ADVICE = ". The upgrade has stopped. Fix the problem, or revert the change in the" + " topology to roll back, then run `skep apply`";
 
     @Override
     public Address target() {
@@ -46,74 +46,74 @@ public record CheckUpgraded(Address address, String observe) implements Step {
     }
 
     @Override
-    public boolean interruptible() {
+    public boolean isInterruptible() {
         return true;
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        String why =
-                Values.textOf(world.outputs(address.as("engine")), HELD_BACK).orElse("");
-        if (!why.isEmpty()) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String reason =
+                Values.textOf(context.outputs(address.as("engine")), ROLLBACK_REASON_OUTPUT).orElse("");
+        if (!reason.isEmpty()) {
             throw new UserError(
-                    why + ". The node accepts tasks again. The upgrade has stopped. Fix the cause, or set the" + " previous version in the topology, then run `skep apply`");
+                    reason + ". The node accepts tasks again. The upgrade has stopped. Fix the cause, or set the" + " previous version in the topology, then run `skep apply`");
         }
-        String id = NodeDocument.requiredId(world, address);
-        settle(world, id);
+        String id = NodeDocument.requiredId(context, address);
+        awaitRecovery(context, id);
         if (!observe.isEmpty()) {
-            world.say("watching " + address.label() + " for " + observe);
-            world.pause(Durations.parse(observe));
-            settle(world, id);
+            context.progress("watching " + address.label() + " for " + observe);
+            context.sleep(Durations.parse(observe));
+            awaitRecovery(context, id);
         }
-        if (overlayCarried(world)) {
-            world.say(
-                    OverlayProbe.from(world, address) == OverlayProbe.Outcome.CARRIED
+        if (hadOverlayConnectivity(context)) {
+            context.progress(
+                    OverlayProbe.probeFrom(context, address) == OverlayProbe.Outcome.CONNECTED
                             ? "note: overlay traffic flows to and from " + address.label()
                             : "warning: no other node currently responds to " + address.label() + " over the overlay network");
         }
-        return PreDrainSnapshot.nothing();
+        return PreDrainSnapshot.cleared();
     }
 
-    private void settle(ApplyContext world, String id) throws RemoteException, InterruptedException {
+    private void awaitRecovery(ApplyContext context, String id) throws RemoteException, InterruptedException {
         try {
-            world.poll(
-                    LIMIT,
+            context.poll(
+                    RECOVERY_TIMEOUT,
                     address.label() + ": the services did not recover",
-                    () -> wrong(world, id).isEmpty() ? Optional.of(true) : Optional.empty());
-        } catch (RemoteException late) {
-            throw wrong(world, id)
-                    .map(wrong -> new RemoteException(
-                            "after the engine restart on " + address.label() + ", " + wrong + NEXT, false, late))
-                    .orElse(late);
+                    () -> findProblem(context, id).isEmpty() ? Optional.of(true) : Optional.empty());
+        } catch (RemoteException timeout) {
+            throw findProblem(context, id)
+                    .map(problem -> new RemoteException(
+                            "after the engine restart on " + address.label() + ", " + problem + ADVICE, false, timeout))
+                    .orElse(timeout);
         }
     }
 
-    private Optional<String> wrong(ApplyContext world, String id) throws RemoteException, InterruptedException {
-        List<ObjectNode> here =
-                Managers.once(world, manager -> manager.list(ApiPath.to("/tasks").filtered(Map.of("node", List.of(id)))));
-        Optional<PreDrainSnapshot> before = PreDrainSnapshot.in(world.outputs(address));
-        for (ObjectNode task : here) {
-            boolean meant = task.path("DesiredState").asString("").equals("running")
-                    && !lacked(before, task.path("ServiceID").asString(""));
-            if (meant && !ReplicaStatus.runs(task)) {
-                return Optional.of("a task on the node is " + ReplicaStatus.shown(task));
+    private Optional<String> findProblem(ApplyContext context, String id) throws RemoteException, InterruptedException {
+        List<ObjectNode> nodeTasks =
+                Managers.executeOnce(context, manager -> manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))));
+        Optional<PreDrainSnapshot> snapshot = PreDrainSnapshot.fromOutputs(context.outputs(address));
+        for (ObjectNode task : nodeTasks) {
+            boolean shouldRun = task.path("DesiredState").asString("").equals("running")
+                    && !wasDegraded(snapshot, task.path("ServiceID").asString(""));
+            if (shouldRun && !ReplicaStatus.isRunning(task)) {
+                return Optional.of("a task on the node is " + ReplicaStatus.describe(task));
             }
         }
-        if (overlayCarried(world) && OverlayProbe.from(world, address) == OverlayProbe.Outcome.CUT) {
+        if (hadOverlayConnectivity(context) && OverlayProbe.probeFrom(context, address) == OverlayProbe.Outcome.DISCONNECTED) {
             return Optional.of("no overlay traffic flows between it and the other nodes (run `skep doctor` to test their ports)");
         }
-        return ReplicaWaiter.now(world).stream()
-                .filter(ReplicaStatus::lacking)
-                .filter(each -> !lacked(before, each.id()))
+        return ReplicaWaiter.readStatuses(context).stream()
+                .filter(ReplicaStatus::isDegraded)
+                .filter(each -> !wasDegraded(snapshot, each.id()))
                 .findFirst()
-                .map(each -> "service " + each.shown());
+                .map(each -> "service " + each.describe());
     }
 
-    private boolean overlayCarried(ApplyContext world) {
-        return PreDrainSnapshot.in(world.outputs(address)).filter(PreDrainSnapshot::overlay).isPresent();
+    private boolean hadOverlayConnectivity(ApplyContext context) {
+        return PreDrainSnapshot.fromOutputs(context.outputs(address)).filter(PreDrainSnapshot::overlayConnected).isPresent();
     }
 
-    private static boolean lacked(Optional<PreDrainSnapshot> before, String service) {
-        return before.filter(noted -> noted.lacked(service)).isPresent();
+    private static boolean wasDegraded(Optional<PreDrainSnapshot> snapshot, String serviceId) {
+        return snapshot.filter(stored -> stored.wasDegraded(serviceId)).isPresent();
     }
 }

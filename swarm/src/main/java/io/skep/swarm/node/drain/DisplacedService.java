@@ -18,14 +18,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** A replicated service that has running tasks on nodes that are about to be drained. */
 record DisplacedService(ReplicaStatus status, JsonNode spec) {
 
-    static List<DisplacedService> from(EngineReader manager, ReadContext window, Collection<String> nodeIds)
+    static List<DisplacedService> from(EngineReader manager, ReadContext context, Collection<String> nodeIds)
             throws RemoteException, InterruptedException {
-        List<ReplicaStatus> statuses = ReplicaStatus.of(manager, window);
+        List<ReplicaStatus> statuses = ReplicaStatus.of(manager, context);
         List<DisplacedService> displaced = new ArrayList<>();
         for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
             statuses.stream()
                     .filter(status -> status.id().equals(service.path("ID").asString("")))
-                    .filter(status -> nodeIds.stream().anyMatch(node -> status.on(node) > 0))
+                    .filter(status -> nodeIds.stream().anyMatch(node -> status.runningOn(node) > 0))
                     .forEach(status -> displaced.add(new DisplacedService(status, service.path("Spec"))));
         }
         return displaced;
@@ -35,10 +35,10 @@ record DisplacedService(ReplicaStatus status, JsonNode spec) {
      * Returns why the service would lose tasks if only the given nodes remained, or empty if they have enough capacity.
      */
     Optional<String> refusal(List<ObjectNode> remaining) {
-        Placement placing = Placement.of(spec);
-        long capacity = placing.most(remaining);
-        return capacity < Math.min(status.total(), status.replicas())
-                ? Optional.of("service " + status.name() + " needs " + status.replicas() + " tasks, but the other nodes can run at most " + capacity + placing.shown())
+        Placement placement = Placement.of(spec);
+        long capacity = placement.maxTasks(remaining);
+        return capacity < Math.min(status.totalRunning(), status.replicas())
+                ? Optional.of("service " + status.name() + " needs " + status.replicas() + " tasks, but the other nodes can run at most " + capacity + placement.describe())
                 : Optional.empty();
     }
 
@@ -50,9 +50,9 @@ record DisplacedService(ReplicaStatus status, JsonNode spec) {
     /** Returns a warning if the service's tasks would move to one of the remaining nodes and leave data behind. */
     Optional<Diagnostic> warning(List<ObjectNode> remaining) {
         LocalVolumes volumes = LocalVolumes.of(spec);
-        return volumes.isEmpty() || Placement.of(spec).eligible(remaining).isEmpty()
+        return volumes.isEmpty() || Placement.of(spec).eligibleNodes(remaining).isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        volumes.leftBehind("The service " + status.name(), "Draining moves tasks to other nodes."));
+                        volumes.leftBehindWarning("The service " + status.name(), "Draining moves tasks to other nodes."));
     }
 }

@@ -35,45 +35,45 @@ public record DrainForUpgrade(Address address, String surge) implements Step {
     }
 
     @Override
-    public boolean disruptive() {
+    public boolean isDisruptive() {
         return true;
     }
 
     @Override
-    public boolean interruptible() {
+    public boolean isInterruptible() {
         return true;
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Optional<String> id = NodeDocument.recordedId(world, address);
-        if (id.isEmpty() || Managers.find(world) instanceof Managers.Found.Gone) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<String> id = NodeDocument.storedId(context, address);
+        if (id.isEmpty() || Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        Optional<ObjectNode> entry = Managers.act(world, manager -> manager.find(NodeDocument.route(id.get())));
+        Optional<ObjectNode> entry = Managers.execute(context, manager -> manager.find(NodeDocument.path(id.get())));
         if (entry.isEmpty()) {
             return Entries.NONE;
         }
-        if (NodeDocument.manager(entry.get())) {
-            Quorum.spared(world, address.label(), id.get());
+        if (NodeDocument.isManager(entry.get())) {
+            Quorum.awaitQuorumWithout(context, address.label(), id.get());
         }
-        List<ObjectNode> nodes = Managers.act(world, manager -> manager.list(ApiPath.to("/nodes")));
+        List<ObjectNode> nodes = Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes")));
         if (nodes.size() == 1) {
-            world.say(address.label() + " is the only node, so its tasks stop while its engine is changed");
+            context.progress(address.label() + " is the only node, so its tasks stop while its engine is changed");
             return Entries.NONE;
         }
-        List<String> losses = TaskEvacuation.losses(world, id.get());
+        List<String> losses = TaskEvacuation.losses(context, id.get());
         if (!losses.isEmpty()) {
             throw new RemoteException(
                     address.label() + " was not drained: " + String.join("; ", losses) + ". " + TaskEvacuation.LOSS_ADVICE,
                     false);
         }
         new TaskEvacuation(address, surge, DrainReason.ENGINE)
-                .make(world, id.get(), PreDrainSnapshot.required(world, address))
-                .forEach(each -> world.say("warning: service " + each.shown() + " until " + address.label() + " is back, because no other node can run its tasks"));
-        if (NodeDocument.manager(entry.get())) {
+                .evacuate(context, id.get(), PreDrainSnapshot.required(context, address))
+                .forEach(each -> context.progress("warning: service " + each.describe() + " until " + address.label() + " is back, because no other node can run its tasks"));
+        if (NodeDocument.isManager(entry.get())) {
             // Check again, because another manager may have become unreachable during the drain.
-            Quorum.spared(world, address.label(), id.get());
+            Quorum.awaitQuorumWithout(context, address.label(), id.get());
         }
         return Entries.NONE;
     }

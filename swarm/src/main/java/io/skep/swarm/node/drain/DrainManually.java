@@ -1,5 +1,6 @@
 package io.skep.swarm.node.drain;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.ConvergenceException;
@@ -24,9 +25,9 @@ import tools.jackson.databind.node.ObjectNode;
  * stored in the node's outputs, so that a plan can explain why the node is drained.
  *
  * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.cluster.UpgradePolicy}
- * @param homeless whether unschedulable tasks are {@link #REFUSED} or {@link #ACCEPTED}
+ * @param onUnschedulable whether unschedulable tasks are {@link #REFUSED} or {@link #ACCEPTED}
  */
-public record DrainManually(Address address, String surge, String homeless) implements Step {
+public record DrainManually(Address address, String surge, @JsonProperty("homeless") String onUnschedulable) implements Step {
 
     static final String REFUSED = "refused";
     static final String ACCEPTED = "accepted";
@@ -42,40 +43,40 @@ public record DrainManually(Address address, String surge, String homeless) impl
     }
 
     @Override
-    public boolean disruptive() {
+    public boolean isDisruptive() {
         return true;
     }
 
     @Override
-    public boolean interruptible() {
+    public boolean isInterruptible() {
         return true;
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        String id = NodeDocument.requiredId(world, address);
-        PreDrainSnapshot before = PreDrainSnapshot.required(world, address);
-        List<ObjectNode> nodes = Managers.act(world, manager -> manager.list(ApiPath.to("/nodes")));
-        Optional<String> alone = DrainOperations.alone(nodes, List.of(id));
-        if (alone.isPresent() && homeless.equals(REFUSED)) {
-            throw new ConvergenceException(address.label() + " was not drained: " + alone.get(), TaskEvacuation.REFUSED);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String id = NodeDocument.requiredId(context, address);
+        PreDrainSnapshot snapshot = PreDrainSnapshot.required(context, address);
+        List<ObjectNode> nodes = Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes")));
+        Optional<String> noOtherNode = DrainOperations.noOtherNodeReason(nodes, List.of(id));
+        if (noOtherNode.isPresent() && onUnschedulable.equals(REFUSED)) {
+            throw new ConvergenceException(address.label() + " was not drained: " + noOtherNode.get(), TaskEvacuation.REFUSED);
         }
-        List<String> losses = TaskEvacuation.losses(world, id);
-        if (!losses.isEmpty() && homeless.equals(REFUSED)) {
+        List<String> losses = TaskEvacuation.losses(context, id);
+        if (!losses.isEmpty() && onUnschedulable.equals(REFUSED)) {
             throw new ConvergenceException(
                     address.label() + " was not drained: " + String.join("; ", losses) + ". " + TaskEvacuation.LOSS_ADVICE,
                     TaskEvacuation.REFUSED);
         }
-        losses.forEach(loss -> world.say("warning: " + loss + ". Run `docker service update --force` to start them again"));
-        List<ReplicaStatus> lost = new TaskEvacuation(address, surge, DrainReason.DRAIN).make(world, id, before);
-        if (!lost.isEmpty() && homeless.equals(REFUSED)) {
-            TaskEvacuation.set(world, id, before.availability());
+        losses.forEach(loss -> context.progress("warning: " + loss + ". Run `docker service update --force` to start them again"));
+        List<ReplicaStatus> unschedulable = new TaskEvacuation(address, surge, DrainReason.DRAIN).evacuate(context, id, snapshot);
+        if (!unschedulable.isEmpty() && onUnschedulable.equals(REFUSED)) {
+            TaskEvacuation.setAvailability(context, id, snapshot.availability());
             throw new ConvergenceException(
-                    address.label() + " was restored to its previous availability, because no other node can run its tasks: " + lost.stream().map(each -> "service " + each.shown()).collect(Collectors.joining(", ")) + ". Add capacity for them, or run `skep drain` with -force to leave them pending",
+                    address.label() + " was restored to its previous availability, because no other node can run its tasks: " + unschedulable.stream().map(each -> "service " + each.describe()).collect(Collectors.joining(", ")) + ". Add capacity for them, or run `skep drain` with -force to leave them pending",
                     TaskEvacuation.REFUSED);
         }
-        lost.forEach(
-                each -> world.say("warning: service " + each.shown() + " while " + address.label() + " is drained"));
-        return PreDrainSnapshot.nothing().overlaidWith(ManualDrain.at(world.now()));
+        unschedulable.forEach(
+                each -> context.progress("warning: service " + each.describe() + " while " + address.label() + " is drained"));
+        return PreDrainSnapshot.cleared().overlaidWith(ManualDrain.at(context.now()));
     }
 }

@@ -22,8 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record DrainNode(Address address) implements Step {
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final Set<String> OVER =
+    private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(5);
+    private static final Set<String> INACTIVE_TASK_STATES =
             Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned", "new", "pending");
 
     @Override
@@ -37,51 +37,51 @@ public record DrainNode(Address address) implements Step {
     }
 
     @Override
-    public boolean disruptive() {
+    public boolean isDisruptive() {
         return true;
     }
 
     @Override
-    public boolean interruptible() {
+    public boolean isInterruptible() {
         return true;
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Optional<String> id = NodeDocument.recordedId(world, address);
-        if (id.isEmpty() || Managers.find(world) instanceof Managers.Found.Gone) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<String> id = NodeDocument.storedId(context, address);
+        if (id.isEmpty() || Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        boolean drained = Managers.act(world, manager -> drain(manager, id.get()));
+        boolean drained = Managers.execute(context, manager -> drain(manager, id.get()));
         if (drained) {
-            world.poll(
-                    LIMIT,
+            context.poll(
+                    DRAIN_TIMEOUT,
                     address.label() + ": the node's tasks did not stop",
-                    () -> Managers.once(world, manager -> idle(manager, id.get())));
+                    () -> Managers.executeOnce(context, manager -> pollIdle(manager, id.get())));
         }
         return Entries.NONE;
     }
 
     private static boolean drain(EngineApi manager, String id) throws RemoteException, InterruptedException {
-        Optional<ObjectNode> entry = manager.find(NodeDocument.route(id));
+        Optional<ObjectNode> entry = manager.find(NodeDocument.path(id));
         // Only a manager can be the last node. This saves thousands of workers from each listing all nodes.
         if (entry.isEmpty()
-                || (NodeDocument.manager(entry.get())
+                || (NodeDocument.isManager(entry.get())
                         && manager.list(ApiPath.to("/nodes")).size() == 1)) {
             return false;
         }
-        manager.revise(NodeDocument.route(id), NodeDocument.update(id), current -> current.put("Availability", "drain"));
+        manager.updateSpec(NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Availability", "drain"));
         return true;
     }
 
-    private static Optional<Boolean> idle(EngineApi manager, String id) throws RemoteException, InterruptedException {
-        Optional<ObjectNode> entry = manager.find(NodeDocument.route(id));
+    private static Optional<Boolean> pollIdle(EngineApi manager, String id) throws RemoteException, InterruptedException {
+        Optional<ObjectNode> entry = manager.find(NodeDocument.path(id));
         if (entry.isEmpty() || NodeDocument.state(entry.get()).equals("down")) {
             return Optional.of(true);
         }
-        boolean busy = manager.list(ApiPath.to("/tasks").filtered(Map.of("node", List.of(id)))).stream()
+        boolean busy = manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))).stream()
                 .anyMatch(
-                        task -> !OVER.contains(task.path("Status").path("State").asString("")));
+                        task -> !INACTIVE_TASK_STATES.contains(task.path("Status").path("State").asString("")));
         return busy ? Optional.empty() : Optional.of(true);
     }
 }

@@ -27,13 +27,13 @@ import tools.jackson.databind.node.ObjectNode;
  * Plans the operations that drain nodes and activate them again.
  *
  * @param nodes all nodes as the managers report them
- * @param chosen the IDs of the selected nodes, by their addresses of kind {@code node}
+ * @param selected the IDs of the selected nodes, by their addresses of kind {@code node}
  * @param refusals the reasons why draining all selected nodes would leave a service short of tasks; empty if it would
  *     not
  * @param warnings warnings about the data that tasks would leave behind on the selected nodes
  */
 public record DrainOperations(
-        List<ObjectNode> nodes, SortedMap<Address, String> chosen, List<String> refusals, List<Diagnostic> warnings) {
+        List<ObjectNode> nodes, SortedMap<Address, String> selected, List<String> refusals, List<Diagnostic> warnings) {
     public DrainOperations {
         nodes = List.copyOf(nodes);
         refusals = List.copyOf(refusals);
@@ -41,48 +41,48 @@ public record DrainOperations(
     }
 
     /** Reads the swarm to assess draining these hosts. Fails if no manager responds. */
-    public static DrainOperations of(ReadContext window, Collection<Address> hosts) throws RemoteException, InterruptedException {
-        EngineReader manager = switch (Managers.find(window)) {
-            case Managers.Found.Gone() -> throw new UserError("There is no swarm, so there is no node to drain.");
-            case Managers.Found.Silent(String why, var _) -> throw new RemoteException(why, true);
-            case Managers.Found.Reached reached -> reached.engine();
+    public static DrainOperations of(ReadContext context, Collection<Address> hosts) throws RemoteException, InterruptedException {
+        EngineReader manager = switch (Managers.find(context)) {
+            case Managers.SearchResult.NoSwarm() -> throw new UserError("There is no swarm, so there is no node to drain.");
+            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Reached reached -> reached.engine();
         };
-        TreeMap<Address, String> chosen = new TreeMap<>();
+        TreeMap<Address, String> selected = new TreeMap<>();
         for (Address host : hosts) {
-            chosen.put(
+            selected.put(
                     host.as("node"),
-                    NodeDocument.recordedId(window, host.as("node"))
+                    NodeDocument.storedId(context, host.as("node"))
                             .orElseThrow(() -> new UserError(host.label() + " is not a node of the swarm.")));
         }
         List<ObjectNode> nodes = manager.list(ApiPath.to("/nodes"));
-        List<DisplacedService> displaced = DisplacedService.from(manager, window, chosen.values());
-        List<ObjectNode> others = excluding(nodes, chosen.values());
-        List<String> refusals = alone(nodes, chosen.values())
+        List<DisplacedService> displaced = DisplacedService.from(manager, context, selected.values());
+        List<ObjectNode> remaining = excluding(nodes, selected.values());
+        List<String> refusals = noOtherNodeReason(nodes, selected.values())
                 .map(List::of)
                 .orElseGet(() -> displaced.stream()
-                        .flatMap(service -> service.refusal(others).or(() -> service.loss(chosen.values())).stream())
+                        .flatMap(service -> service.refusal(remaining).or(() -> service.loss(selected.values())).stream())
                         .toList());
         return new DrainOperations(
                 nodes,
-                chosen,
+                selected,
                 refusals,
                 displaced.stream()
-                        .flatMap(service -> service.warning(others).stream())
+                        .flatMap(service -> service.warning(remaining).stream())
                         .toList());
     }
 
     /** Returns which services start extra tasks during a drain, taken from the swarm's upgrade policy. */
-    public static String surge(Entries swarm) {
-        return UpgradePolicy.of(swarm).surge();
+    public static String surge(Entries swarmSpec) {
+        return UpgradePolicy.of(swarmSpec).surge();
     }
 
     /**
      * Returns the selected nodes that do not have the given availability ({@code active} or {@code drain}), or on which
      * an earlier run is unfinished.
      */
-    public List<Address> others(String availability, ReadContext window) {
-        return chosen.entrySet().stream()
-                .filter(each -> PreDrainSnapshot.in(window.outputs(each.getKey())).isPresent()
+    public List<Address> nodesToChange(String availability, ReadContext context) {
+        return selected.entrySet().stream()
+                .filter(each -> PreDrainSnapshot.fromOutputs(context.outputs(each.getKey())).isPresent()
                         || nodes.stream()
                                 .filter(node -> node.path("ID").asString("").equals(each.getValue()))
                                 .noneMatch(node -> node.path("Spec")
@@ -98,7 +98,7 @@ public record DrainOperations(
      *
      * @param force whether to drain even if services end up short of tasks
      */
-    public static List<Step> drain(List<Address> nodes, String surge, boolean force) {
+    public static List<Step> drainSteps(List<Address> nodes, String surge, boolean force) {
         List<Step> steps = new ArrayList<>();
         for (Address node : nodes) {
             steps.add(new SnapshotServices(node));
@@ -108,22 +108,22 @@ public record DrainOperations(
     }
 
     /** Returns the steps that make the nodes accept tasks again. */
-    public static List<Step> activate(List<Address> nodes) {
+    public static List<Step> activateSteps(List<Address> nodes) {
         return nodes.stream().<Step>map(ActivateNode::new).toList();
     }
 
     /**
      * Returns an error message if no task could run without the given nodes, or empty if another node accepts tasks.
      */
-    static Optional<String> alone(List<ObjectNode> nodes, Collection<String> without) {
-        return Placement.taking(excluding(nodes, without)).isEmpty()
+    static Optional<String> noOtherNodeReason(List<ObjectNode> nodes, Collection<String> excludedIds) {
+        return Placement.schedulableNodes(excluding(nodes, excludedIds)).isEmpty()
                 ? Optional.of("no other node accepts tasks. Activate one with `skep activate`, or add a node")
                 : Optional.empty();
     }
 
-    private static List<ObjectNode> excluding(List<ObjectNode> nodes, Collection<String> without) {
+    private static List<ObjectNode> excluding(List<ObjectNode> nodes, Collection<String> excludedIds) {
         return nodes.stream()
-                .filter(node -> !without.contains(node.path("ID").asString("")))
+                .filter(node -> !excludedIds.contains(node.path("ID").asString("")))
                 .toList();
     }
 }

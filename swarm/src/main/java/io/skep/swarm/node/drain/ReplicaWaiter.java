@@ -19,51 +19,51 @@ import java.util.stream.Collectors;
  */
 final class ReplicaWaiter {
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final Duration HOMELESS = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration UNSCHEDULABLE_GRACE_PERIOD = Duration.ofSeconds(15);
 
-    private final ApplyContext world;
-    private final DrainReason purpose;
-    private Optional<Instant> homelessSince = Optional.empty();
-    private List<ReplicaStatus> last = List.of();
+    private final ApplyContext context;
+    private final DrainReason drainReason;
+    private Optional<Instant> unschedulableSince = Optional.empty();
+    private List<ReplicaStatus> lastPending = List.of();
 
-    ReplicaWaiter(ApplyContext world, DrainReason purpose) {
-        this.world = world;
-        this.purpose = purpose;
+    ReplicaWaiter(ApplyContext context, DrainReason drainReason) {
+        this.context = context;
+        this.drainReason = drainReason;
     }
 
     /**
      * Waits until every service meets the condition, and returns those that do not because their tasks cannot be
      * scheduled. A timeout is not retryable, because an immediate retry would only wait just as long again.
      *
-     * @param late the timeout message, which says what did not happen and names the host
+     * @param timeoutMessage the timeout message, which says what did not happen and names the host
      */
-    List<ReplicaStatus> until(String late, Predicate<ReplicaStatus> well) throws RemoteException, InterruptedException {
+    List<ReplicaStatus> awaitAll(String timeoutMessage, Predicate<ReplicaStatus> condition) throws RemoteException, InterruptedException {
         try {
-            return world.poll(LIMIT, late, () -> once(well));
-        } catch (RemoteException over) {
-            throw over.retryable() ? new RemoteException(ErrorText.of(over) + named() + purpose.next(), false, over) : over;
+            return context.poll(TIMEOUT, timeoutMessage, () -> poll(condition));
+        } catch (RemoteException e) {
+            throw e.retryable() ? new RemoteException(ErrorText.of(e) + describePending() + drainReason.timeoutAdvice(), false, e) : e;
         }
     }
 
-    private Optional<List<ReplicaStatus>> once(Predicate<ReplicaStatus> well) throws RemoteException, InterruptedException {
-        List<ReplicaStatus> bad = now(world).stream().filter(well.negate()).toList();
-        last = bad;
-        boolean homeless =
-                !bad.isEmpty() && bad.stream().allMatch(each -> each.homeless().isPresent());
-        Instant now = world.now();
-        homelessSince = homeless ? Optional.of(homelessSince.orElse(now)) : Optional.empty();
-        boolean over = homelessSince
-                .filter(since -> since.plus(HOMELESS).isBefore(now))
+    private Optional<List<ReplicaStatus>> poll(Predicate<ReplicaStatus> condition) throws RemoteException, InterruptedException {
+        List<ReplicaStatus> pending = readStatuses(context).stream().filter(condition.negate()).toList();
+        lastPending = pending;
+        boolean unschedulable =
+                !pending.isEmpty() && pending.stream().allMatch(each -> each.schedulingError().isPresent());
+        Instant now = context.now();
+        unschedulableSince = unschedulable ? Optional.of(unschedulableSince.orElse(now)) : Optional.empty();
+        boolean gracePeriodOver = unschedulableSince
+                .filter(since -> since.plus(UNSCHEDULABLE_GRACE_PERIOD).isBefore(now))
                 .isPresent();
-        return bad.isEmpty() || over ? Optional.of(bad) : Optional.empty();
+        return pending.isEmpty() || gracePeriodOver ? Optional.of(pending) : Optional.empty();
     }
 
-    private String named() {
-        return last.stream().map(each -> "; service " + each.shown()).collect(Collectors.joining());
+    private String describePending() {
+        return lastPending.stream().map(each -> "; service " + each.describe()).collect(Collectors.joining());
     }
 
-    static List<ReplicaStatus> now(ApplyContext world) throws RemoteException, InterruptedException {
-        return Managers.once(world, manager -> ReplicaStatus.of(manager, world));
+    static List<ReplicaStatus> readStatuses(ApplyContext context) throws RemoteException, InterruptedException {
+        return Managers.executeOnce(context, manager -> ReplicaStatus.of(manager, context));
     }
 }

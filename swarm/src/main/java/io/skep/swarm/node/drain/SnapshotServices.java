@@ -30,7 +30,7 @@ public record SnapshotServices(Address address) implements Step {
      * The desired states of a task that is supposed to run. A replacement task stays ready during the restart delay
      * after a failure.
      */
-    private static final Set<String> MEANT = Set.of("running", "ready");
+    private static final Set<String> ACTIVE_DESIRED_STATES = Set.of("running", "ready");
 
     @Override
     public Address target() {
@@ -43,35 +43,35 @@ public record SnapshotServices(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Optional<String> id = NodeDocument.recordedId(world, address);
-        if (id.isEmpty() || Managers.find(world) instanceof Managers.Found.Gone) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<String> id = NodeDocument.storedId(context, address);
+        if (id.isEmpty() || Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        Optional<ObjectNode> entry = Managers.act(world, manager -> manager.find(NodeDocument.route(id.get())));
+        Optional<ObjectNode> entry = Managers.execute(context, manager -> manager.find(NodeDocument.path(id.get())));
         if (entry.isEmpty()) {
             return Entries.NONE;
         }
         String availability = entry.get().path("Spec").path("Availability").asString("");
-        boolean drained = !availability.equals("active")
-                && PreDrainSnapshot.in(world.outputs(address))
+        boolean leftDrained = !availability.equals("active")
+                && PreDrainSnapshot.fromOutputs(context.outputs(address))
                         .filter(earlier -> !earlier.availability().equals(availability))
                         .isPresent();
-        if (drained) {
-            world.say(address.label() + " was left drained by an earlier run. Services must return to their status before that drain");
+        if (leftDrained) {
+            context.progress(address.label() + " was left drained by an earlier run. Services must return to their status before that drain");
             return Entries.NONE;
         }
-        List<ReplicaStatus> services = Managers.act(world, manager -> ReplicaStatus.of(manager, world));
+        List<ReplicaStatus> services = Managers.execute(context, manager -> ReplicaStatus.of(manager, context));
         services.stream()
-                .filter(ReplicaStatus::lacking)
+                .filter(ReplicaStatus::isDegraded)
                 .forEach(each ->
-                        world.say("warning: service " + each.shown() + " even before " + address.label() + " is drained"));
+                        context.progress("warning: service " + each.describe() + " even before " + address.label() + " is drained"));
         return PreDrainSnapshot.of(
                         id.get(),
                         availability,
                         services,
-                        notRunningHere(world, id.get()),
-                        OverlayProbe.from(world, address) == OverlayProbe.Outcome.CARRIED)
+                        degradedServicesOn(context, id.get()),
+                        OverlayProbe.probeFrom(context, address) == OverlayProbe.Outcome.CONNECTED)
                 .outputs();
     }
 
@@ -79,23 +79,23 @@ public record SnapshotServices(Address address) implements Step {
      * Returns the IDs of services with a task on the node that should run but does not, or that is waiting to be
      * restarted. This is the only way to detect degraded global services.
      */
-    private SortedSet<String> notRunningHere(ApplyContext world, String id) throws RemoteException, InterruptedException {
+    private SortedSet<String> degradedServicesOn(ApplyContext context, String id) throws RemoteException, InterruptedException {
         TreeSet<String> services = new TreeSet<>();
         List<ObjectNode> tasks =
-                Managers.act(world, manager -> manager.list(ApiPath.to("/tasks").filtered(Map.of("node", List.of(id)))));
+                Managers.execute(context, manager -> manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))));
         for (ObjectNode task : tasks) {
-            if (MEANT.contains(task.path("DesiredState").asString("")) && !ReplicaStatus.runs(task)) {
+            if (ACTIVE_DESIRED_STATES.contains(task.path("DesiredState").asString("")) && !ReplicaStatus.isRunning(task)) {
                 String service = task.path("ServiceID").asString("");
                 if (services.add(service)) {
-                    world.say("warning: a task of " + name(world, service) + " on " + address.label() + " is " + ReplicaStatus.shown(task) + " even before the node is drained");
+                    context.progress("warning: a task of " + describeService(context, service) + " on " + address.label() + " is " + ReplicaStatus.describe(task) + " even before the node is drained");
                 }
             }
         }
         return services;
     }
 
-    private static String name(ApplyContext world, String service) throws RemoteException, InterruptedException {
-        return Managers.act(world, manager -> manager.find(ApiPath.to("/services", service)))
+    private static String describeService(ApplyContext context, String service) throws RemoteException, InterruptedException {
+        return Managers.execute(context, manager -> manager.find(ApiPath.to("/services", service)))
                 .map(found -> "service " + found.path("Spec").path("Name").asString(service))
                 .orElse("service " + service);
     }

@@ -27,64 +27,64 @@ record Surge(String nodeId, List<ReplicaStatus> services) {
      * Adds the extra replicas and records their number in a label. A service that already has the label is left
      * unchanged.
      */
-    void rise(ApplyContext world) throws RemoteException, InterruptedException {
+    void scaleUp(ApplyContext context) throws RemoteException, InterruptedException {
         for (ReplicaStatus each : services) {
-            long more = each.on(nodeId);
-            world.say("scaling up service " + each.name() + " by " + more + " before the node is drained");
-            revise(world, each, (replicas, labels) -> {
-                if (labels.has(mark())) {
+            long extra = each.runningOn(nodeId);
+            context.progress("scaling up service " + each.name() + " by " + extra + " before the node is drained");
+            updateReplicas(context, each, (replicas, labels) -> {
+                if (labels.has(labelKey())) {
                     return replicas;
                 }
-                labels.put(mark(), Long.toString(more));
-                return replicas + more;
+                labels.put(labelKey(), Long.toString(extra));
+                return replicas + extra;
             });
         }
     }
 
     /** Returns whether the service is part of this surge. */
-    boolean raises(ReplicaStatus now) {
-        return services.stream().anyMatch(each -> each.id().equals(now.id()));
+    boolean includes(ReplicaStatus service) {
+        return services.stream().anyMatch(each -> each.id().equals(service.id()));
     }
 
     /**
      * Removes the extra replicas that the labels record. When scaling down, Swarm first removes tasks that are not
      * running.
      */
-    void fall(ApplyContext world) throws RemoteException, InterruptedException {
+    void scaleDown(ApplyContext context) throws RemoteException, InterruptedException {
         for (ReplicaStatus each : services) {
-            revise(world, each, (replicas, labels) -> {
-                long more = labels.path(mark()).asLong(0);
-                labels.remove(mark());
-                return replicas - more;
+            updateReplicas(context, each, (replicas, labels) -> {
+                long extra = labels.path(labelKey()).asLong(0);
+                labels.remove(labelKey());
+                return replicas - extra;
             });
         }
     }
 
     /** Computes the new replica count from the current one. May also modify the labels. */
-    private interface Change {
-        long of(long replicas, ObjectNode labels);
+    private interface ReplicaUpdate {
+        long apply(long replicas, ObjectNode labels);
     }
 
-    private String mark() {
-        return OwnerLabels.SURGE + nodeId;
+    private String labelKey() {
+        return OwnerLabels.SURGE_PREFIX + nodeId;
     }
 
-    private static void revise(ApplyContext world, ReplicaStatus service, Change change)
+    private static void updateReplicas(ApplyContext context, ReplicaStatus service, ReplicaUpdate update)
             throws RemoteException, InterruptedException {
-        ApiPath route = ApiPath.to("/services", service.id());
-        Managers.act(world, manager -> {
-            if (manager.find(route).isPresent()) {
-                manager.revise(route, ApiPath.to("/services", service.id(), "update"), spec -> {
-                    ObjectNode replicated = DocumentWriter.inner(DocumentWriter.inner(spec, "Mode"), "Replicated");
-                    long before = replicated.path("Replicas").asLong(0);
-                    return with(spec, replicated, change.of(before, DocumentWriter.inner(spec, "Labels")));
+        ApiPath path = ApiPath.to("/services", service.id());
+        Managers.execute(context, manager -> {
+            if (manager.find(path).isPresent()) {
+                manager.updateSpec(path, ApiPath.to("/services", service.id(), "update"), spec -> {
+                    ObjectNode replicated = DocumentWriter.getOrCreateObject(DocumentWriter.getOrCreateObject(spec, "Mode"), "Replicated");
+                    long current = replicated.path("Replicas").asLong(0);
+                    return withReplicas(spec, replicated, update.apply(current, DocumentWriter.getOrCreateObject(spec, "Labels")));
                 });
             }
             return true;
         });
     }
 
-    private static ObjectNode with(ObjectNode spec, ObjectNode replicated, long replicas) {
+    private static ObjectNode withReplicas(ObjectNode spec, ObjectNode replicated, long replicas) {
         replicated.put("Replicas", replicas);
         return spec;
     }

@@ -20,7 +20,7 @@ import java.util.List;
  * @param address the address of the node
  * @param surge which services may start extra tasks, as defined by {@link UpgradePolicy}
  */
-public record TaskEvacuation(Address address, String surge, DrainReason purpose) {
+public record TaskEvacuation(Address address, String surge, DrainReason drainReason) {
 
     /** The outcome of a drain that is refused because a service would lose tasks without getting replacements. */
     static final String REFUSED = "refused";
@@ -29,80 +29,80 @@ public record TaskEvacuation(Address address, String surge, DrainReason purpose)
             "Change the restart policy and apply that first, or accept the loss with `skep drain -force HOST`";
 
     /** Drains the node, and returns the services whose tasks cannot be scheduled on another node. */
-    List<ReplicaStatus> make(ApplyContext world, String id, PreDrainSnapshot before) throws RemoteException, InterruptedException {
-        leftBehind(world, id).fall(world);
-        List<ReplicaStatus> here = Managers.act(world, manager -> ReplicaStatus.of(manager, world)).stream()
-                .filter(each -> each.on(id) > 0)
+    List<ReplicaStatus> evacuate(ApplyContext context, String nodeId, PreDrainSnapshot snapshot) throws RemoteException, InterruptedException {
+        leftoverSurge(context, nodeId).scaleDown(context);
+        List<ReplicaStatus> servicesOnNode = Managers.execute(context, manager -> ReplicaStatus.of(manager, context)).stream()
+                .filter(each -> each.runningOn(nodeId) > 0)
                 .toList();
-        Surge more = new Surge(id, here.stream().filter(this::mayRise).toList());
-        if (!more.services().isEmpty()) {
-            rise(world, id, more, before);
+        Surge extraTasks = new Surge(nodeId, servicesOnNode.stream().filter(this::maySurge).toList());
+        if (!extraTasks.services().isEmpty()) {
+            startSurge(context, nodeId, extraTasks, snapshot);
         }
-        set(world, id, "drain");
-        more.fall(world);
-        return new ReplicaWaiter(world, purpose)
-                .until(
+        setAvailability(context, nodeId, "drain");
+        extraTasks.scaleDown(context);
+        return new ReplicaWaiter(context, drainReason)
+                .awaitAll(
                         address.label() + ": the node's tasks did not move to other nodes",
-                        now -> now.on(id) == 0 && now.elsewhere(id) >= before.floor(now));
+                        status -> status.runningOn(nodeId) == 0 && status.runningElsewhere(nodeId) >= snapshot.requiredTasks(status));
     }
 
     /** Returns a message for each service that would permanently lose tasks if the node were drained. */
-    static List<String> losses(ApplyContext world, String id) throws RemoteException, InterruptedException {
-        return Managers.act(world, manager -> ReplicaStatus.of(manager, world)).stream()
-                .flatMap(service -> service.lossOn(id).stream())
+    static List<String> losses(ApplyContext context, String nodeId) throws RemoteException, InterruptedException {
+        return Managers.execute(context, manager -> ReplicaStatus.of(manager, context)).stream()
+                .flatMap(service -> service.lossOn(nodeId).stream())
                 .toList();
     }
 
     /** Returns the surge that an interrupted run started and did not undo. */
-    static Surge leftBehind(ApplyContext world, String id) throws RemoteException, InterruptedException {
-        List<ReplicaStatus> marked = Managers.act(world, manager -> ReplicaStatus.of(manager, world)).stream()
-                .filter(each -> each.surges().containsKey(id))
+    static Surge leftoverSurge(ApplyContext context, String nodeId) throws RemoteException, InterruptedException {
+        List<ReplicaStatus> labeled = Managers.execute(context, manager -> ReplicaStatus.of(manager, context)).stream()
+                .filter(each -> each.surges().containsKey(nodeId))
                 .toList();
-        return new Surge(id, marked);
+        return new Surge(nodeId, labeled);
     }
 
-    static void set(ApplyContext world, String id, String availability) throws RemoteException, InterruptedException {
-        Managers.act(
-                world,
-                manager -> manager.revise(
-                        NodeDocument.route(id),
-                        NodeDocument.update(id),
+    static void setAvailability(ApplyContext context, String nodeId, String availability) throws RemoteException, InterruptedException {
+        Managers.execute(
+                context,
+                manager -> manager.updateSpec(
+                        NodeDocument.path(nodeId),
+                        NodeDocument.updatePath(nodeId),
                         current -> current.put("Availability", availability)));
     }
 
-    private boolean mayRise(ReplicaStatus service) {
-        return service.ours()
+    private boolean maySurge(ReplicaStatus service) {
+        return service.managed()
                 && service.irreplaceable().isEmpty()
                 && switch (surge) {
                     case UpgradePolicy.ALL -> true;
-                    case UpgradePolicy.START_FIRST -> service.overlapping();
+                    case UpgradePolicy.START_FIRST -> service.startsFirst();
                     default -> false;
                 };
     }
 
-    private void rise(ApplyContext world, String id, Surge more, PreDrainSnapshot before) throws RemoteException, InterruptedException {
-        set(world, id, "pause");
-        more.rise(world);
+    private void startSurge(ApplyContext context, String nodeId, Surge extraTasks, PreDrainSnapshot snapshot) throws RemoteException, InterruptedException {
+        setAvailability(context, nodeId, "pause");
+        extraTasks.scaleUp(context);
         try {
-            List<ReplicaStatus> homeless = new ReplicaWaiter(world, purpose)
-                    .until(
+            List<ReplicaStatus> unschedulable = new ReplicaWaiter(context, drainReason)
+                    .awaitAll(
                             address.label() + ": the replacements for the node's tasks did not start",
-                            now -> !more.raises(now) || now.elsewhere(id) >= before.floor(now));
-            if (!homeless.isEmpty()) {
-                throw refused(homeless.getFirst());
+                            status -> !extraTasks.includes(status) || status.runningElsewhere(nodeId) >= snapshot.requiredTasks(status));
+            if (!unschedulable.isEmpty()) {
+                throw refusal(unschedulable.getFirst());
             }
-        } catch (RemoteException late) {
-            more.fall(world);
-            set(world, id, before.availability());
-            throw late;
+        } catch (RemoteException e) {
+            extraTasks.scaleDown(context);
+            setAvailability(context, nodeId, snapshot.availability());
+            throw e;
         }
     }
 
-    private RemoteException refused(ReplicaStatus first) {
-        String words = address.label() + " was not drained: service " + first.name() + " starts new tasks first, but no other node can run an extra task" + first.homeless().map(why -> " (" + why + ")").orElse("") + purpose.room();
-        return switch (purpose) {
-            case ENGINE -> new RemoteException(words, false);
-            case DRAIN -> new ConvergenceException(words, REFUSED);
+    private RemoteException refusal(ReplicaStatus service) {
+        String message = address.label() + " was not drained: service " + service.name() + " starts new tasks first, but no other node can run an extra task" + service.schedulingError().map(reason -> " (" + reason + ")").orElse("") + drainReason.capacityAdvice();
+        return switch (drainReason) {
+            case ENGINE -> new RemoteException(message, false);
+            case DRAIN -> new ConvergenceException(message, REFUSED);
         };
     }
 }

@@ -13,38 +13,38 @@ import java.util.List;
  */
 final class AddressRedirect {
 
-    private static final String MARK = "skep-detour";
+    private static final String RULE_COMMENT = "skep-detour";
     /** How many seconds iptables waits for other processes that are changing its tables. */
-    private static final String PATIENCE = "10";
+    private static final String LOCK_WAIT_SECONDS = "10";
 
     private AddressRedirect() {}
 
     /** Adds the rule unless it already exists. */
-    static void lay(Connection host, StaleAddress former) throws RemoteException, InterruptedException {
-        if (!host.look(rule("-C", former, false)).ok()) {
-            check(host.run(rule("-I", former, true)).ok(), former);
+    static void add(Connection host, StaleAddress stale) throws RemoteException, InterruptedException {
+        if (!host.look(ruleCommand("-C", stale, false)).isSuccess()) {
+            requireAdded(host.run(ruleCommand("-I", stale, true)).isSuccess(), stale);
         }
     }
 
     /** Removes all redirect rules from the host. */
-    static void end(Connection host) throws RemoteException, InterruptedException {
+    static void removeAll(Connection host) throws RemoteException, InterruptedException {
         for (String tool : List.of("iptables", "ip6tables")) {
             // If the kernel or the system has no such table, there is no rule to remove.
-            for (Command gone : ending(tool, host.look(list(tool)).out())) {
-                if (!host.run(gone).ok()) {
-                    throw new RemoteException("could not remove an iptables rule: " + gone.line(), true);
+            for (Command delete : deleteCommands(tool, host.look(listCommand(tool)).stdout())) {
+                if (!host.run(delete).isSuccess()) {
+                    throw new RemoteException("could not remove an iptables rule: " + delete.line(), true);
                 }
             }
         }
     }
 
-    static Command rule(String verb, StaleAddress former, boolean changes) {
-        boolean six = former.told().contains(":");
-        String to = six ? "[" + former.now() + "]:" + former.port() : former.now() + ":" + former.port();
-        List<String> words = List.of(
-                six ? "ip6tables" : "iptables",
+    static Command ruleCommand(String verb, StaleAddress stale, boolean mutating) {
+        boolean ipv6 = stale.advertised().contains(":");
+        String destination = ipv6 ? "[" + stale.current() + "]:" + stale.port() : stale.current() + ":" + stale.port();
+        List<String> args = List.of(
+                ipv6 ? "ip6tables" : "iptables",
                 "-w",
-                PATIENCE,
+                LOCK_WAIT_SECONDS,
                 "-t",
                 "nat",
                 verb,
@@ -52,50 +52,50 @@ final class AddressRedirect {
                 "-p",
                 "tcp",
                 "-d",
-                former.told(),
+                stale.advertised(),
                 "--dport",
-                former.port(),
+                stale.port(),
                 "-m",
                 "comment",
                 "--comment",
-                MARK,
+                RULE_COMMENT,
                 "-j",
                 "DNAT",
                 "--to-destination",
-                to);
-        return command(words, changes);
+                destination);
+        return command(args, mutating);
     }
 
-    static Command list(String tool) {
-        return command(List.of(tool, "-w", PATIENCE, "-t", "nat", "-S", "OUTPUT"), false);
+    static Command listCommand(String tool) {
+        return command(List.of(tool, "-w", LOCK_WAIT_SECONDS, "-t", "nat", "-S", "OUTPUT"), false);
     }
 
     /**
      * Returns the commands that delete skep's rules, given the output of {@code iptables -S}, which lists each rule as
      * the arguments that create it.
      */
-    static List<Command> ending(String tool, String listed) {
-        List<Command> ending = new ArrayList<>();
-        listed.lines().filter(line -> line.contains(MARK)).forEach(line -> {
-            List<String> words = new ArrayList<>(List.of(tool, "-w", PATIENCE, "-t", "nat", "-D"));
+    static List<Command> deleteCommands(String tool, String listing) {
+        List<Command> commands = new ArrayList<>();
+        listing.lines().filter(line -> line.contains(RULE_COMMENT)).forEach(line -> {
+            List<String> args = new ArrayList<>(List.of(tool, "-w", LOCK_WAIT_SECONDS, "-t", "nat", "-D"));
             // Each line is "-A OUTPUT ...". No argument in skep's rules contains a space.
-            words.addAll(List.of(line.strip().replace("\"", "").split("\\s+", -1)).stream()
+            args.addAll(List.of(line.strip().replace("\"", "").split("\\s+", -1)).stream()
                     .skip(1)
                     .toList());
-            ending.add(command(words, true));
+            commands.add(command(args, true));
         });
-        return ending;
+        return commands;
     }
 
-    private static Command command(List<String> words, boolean changes) {
-        String[] all = words.toArray(String[]::new);
-        return changes ? Command.changing(all) : Command.reading(all);
+    private static Command command(List<String> args, boolean mutating) {
+        String[] argv = args.toArray(String[]::new);
+        return mutating ? Command.mutating(argv) : Command.readOnly(argv);
     }
 
-    private static void check(boolean laid, StaleAddress former) throws RemoteException {
-        if (!laid) {
+    private static void requireAdded(boolean added, StaleAddress stale) throws RemoteException {
+        if (!added) {
             throw new RemoteException(
-                    "iptables could not redirect " + former.told() + " to the manager's current address " + former.now() + ". The host cannot join without this redirect",
+                    "iptables could not redirect " + stale.advertised() + " to the manager's current address " + stale.current() + ". The host cannot join without this redirect",
                     false);
         }
     }

@@ -1,5 +1,6 @@
 package io.skep.swarm.node.membership;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -19,11 +20,11 @@ import tools.jackson.databind.node.ObjectNode;
  * Sets a node's labels and availability through a manager, and keeps labels that skep does not manage. Promotes a
  * worker that should be a manager, but never demotes: {@link DemoteNode} does that, because it protects the quorum.
  *
- * @param dropped the labels to remove
+ * @param removedLabels the labels to remove
  */
-public record ApplyNodeSettings(Address address, Entries spec, Entries dropped) implements Step {
+public record ApplyNodeSettings(Address address, Entries spec, @JsonProperty("dropped") Entries removedLabels) implements Step {
 
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
 
     @Override
     public Address target() {
@@ -36,40 +37,40 @@ public record ApplyNodeSettings(Address address, Entries spec, Entries dropped) 
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        String id = NodeDocument.requiredId(world, address);
-        Entries wanted = world.resolve(spec);
-        Managers.act(
-                world,
-                manager -> manager.revise(
-                        NodeDocument.route(id), NodeDocument.update(id), current -> patch(current, wanted, dropped)));
-        return world.poll(
-                LIMIT,
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String id = NodeDocument.requiredId(context, address);
+        Entries desired = context.resolve(spec);
+        Managers.execute(
+                context,
+                manager -> manager.updateSpec(
+                        NodeDocument.path(id), NodeDocument.updatePath(id), current -> patch(current, desired, removedLabels)));
+        return context.poll(
+                READY_TIMEOUT,
                 address.label() + ": the managers did not report the node as ready",
-                () -> settled(Managers.once(world, manager -> manager.object(NodeDocument.route(id))), wanted)
-                        .map(outputs -> outputs.overlaidWith(ManualDrain.undone(world.outputs(address)))));
+                () -> outputsIfReady(Managers.executeOnce(context, manager -> manager.getObject(NodeDocument.path(id))), desired)
+                        .map(outputs -> outputs.overlaidWith(ManualDrain.clearIfSet(context.outputs(address)))));
     }
 
-    static ObjectNode patch(ObjectNode current, Entries wanted, Entries dropped) {
-        ObjectNode labels = DocumentWriter.inner(current, "Labels");
-        Values.textMapOf(wanted, "labels").forEach(labels::put);
-        OwnerLabels.drop(labels, dropped);
-        if (Values.boolOf(wanted, NodeDocument.EXCLUSIVE).orElse(false)) {
-            labels.retain(Values.textMapOf(wanted, "labels").keySet());
+    static ObjectNode patch(ObjectNode current, Entries desired, Entries removedLabels) {
+        ObjectNode labels = DocumentWriter.getOrCreateObject(current, "Labels");
+        Values.textMapOf(desired, "labels").forEach(labels::put);
+        OwnerLabels.remove(labels, removedLabels);
+        if (Values.boolOf(desired, NodeDocument.EXCLUSIVE).orElse(false)) {
+            labels.retain(Values.textMapOf(desired, "labels").keySet());
         }
-        new DocumentWriter(wanted, current).text("availability", "Availability");
-        if (Values.textOf(wanted, "role").filter(NodeDocument.MANAGER::equals).isPresent()) {
+        new DocumentWriter(desired, current).text("availability", "Availability");
+        if (Values.textOf(desired, "role").filter(NodeDocument.MANAGER::equals).isPresent()) {
             current.put("Role", NodeDocument.MANAGER);
         }
         return current;
     }
 
-    private static Optional<Entries> settled(ObjectNode entry, Entries wanted) {
+    private static Optional<Entries> outputsIfReady(ObjectNode entry, Entries desired) {
         boolean manager =
-                Values.textOf(wanted, "role").filter(NodeDocument.MANAGER::equals).isPresent();
+                Values.textOf(desired, "role").filter(NodeDocument.MANAGER::equals).isPresent();
         return Optional.of(entry)
-                .filter(found -> NodeDocument.state(found).equals("ready"))
-                .filter(found -> !manager || NodeDocument.reachable(found))
+                .filter(node -> NodeDocument.state(node).equals("ready"))
+                .filter(node -> !manager || NodeDocument.isReachable(node))
                 .map(NodeDocument::outputs);
     }
 }

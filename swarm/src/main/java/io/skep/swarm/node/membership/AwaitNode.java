@@ -23,12 +23,12 @@ public record AwaitNode(Address address) implements Step {
     }
 
     @Override
-    public boolean interruptible() {
+    public boolean isInterruptible() {
         return true;
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        return new UnlockNode(address).run(world);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        return new UnlockNode(address).run(context);
     }
 }

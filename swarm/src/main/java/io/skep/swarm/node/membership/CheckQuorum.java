@@ -25,8 +25,8 @@ public record CheckQuorum(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Quorum.spared(world, address.label(), NodeDocument.requiredId(world, address));
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Quorum.awaitQuorumWithout(context, address.label(), NodeDocument.requiredId(context, address));
         return Entries.NONE;
     }
 }

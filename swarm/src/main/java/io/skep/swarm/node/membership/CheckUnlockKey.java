@@ -29,20 +29,20 @@ public record CheckUnlockKey(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Optional<String> id = NodeDocument.recordedId(world, address);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<String> id = NodeDocument.storedId(context, address);
         if (id.isEmpty()
-                || Managers.find(world) instanceof Managers.Found.Gone
-                || !Quorum.read(world, id.get()).last()) {
+                || Managers.find(context) instanceof Managers.SearchResult.NoSwarm
+                || !Quorum.read(context, id.get()).isLastManager()) {
             return Entries.NONE;
         }
-        String key = Autolock.key(world);
-        Optional<String> kept = Autolock.kept(world);
-        if (key.isEmpty() || kept.equals(Optional.of(key))) {
+        String key = Autolock.fetchKey(context);
+        Optional<String> userKey = Autolock.userKey(context);
+        if (key.isEmpty() || userKey.equals(Optional.of(key))) {
             return Entries.NONE;
         }
         throw new RemoteException(
-                address.label() + " was not changed: it is the only manager and would be locked after a restart, and " + Autolock.VARIABLE + (kept.isEmpty() ? " is not set" : " is not the swarm's key") + ". Run `docker swarm unlock-key -q` on the host and store the key safely. Then set " + Autolock.VARIABLE + " to the key and run `skep apply`",
+                address.label() + " was not changed: it is the only manager and would be locked after a restart, and " + Autolock.KEY_VARIABLE + (userKey.isEmpty() ? " is not set" : " is not the swarm's key") + ". Run `docker swarm unlock-key -q` on the host and store the key safely. Then set " + Autolock.KEY_VARIABLE + " to the key and run `skep apply`",
                 false);
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.swarm.node.membership;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -16,10 +17,10 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Demotes a manager to a worker if the remaining managers keep a quorum, and waits until the demotion has taken effect.
  *
- * @param swarm {@link #SWARM_STAYS} or {@link #SWARM_ENDS}. Only if the swarm ends does the step accept the last
+ * @param swarmFate {@link #SWARM_STAYS} or {@link #SWARM_ENDS}. Only if the swarm ends does the step accept the last
  *     manager, which then leaves without being demoted.
  */
-public record DemoteNode(Address address, String swarm) implements Step {
+public record DemoteNode(Address address, @JsonProperty("swarm") String swarmFate) implements Step {
 
     /** The plan keeps the swarm. */
     public static final String SWARM_STAYS = "stays";
@@ -27,7 +28,7 @@ public record DemoteNode(Address address, String swarm) implements Step {
     /** The plan dissolves the swarm. */
     public static final String SWARM_ENDS = "ends";
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration DEMOTION_TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public Address target() {
@@ -40,46 +41,46 @@ public record DemoteNode(Address address, String swarm) implements Step {
     }
 
     @Override
-    public boolean disruptive() {
+    public boolean isDisruptive() {
         return true;
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        if (Managers.find(world) instanceof Managers.Found.Gone) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        String id = NodeDocument.requiredId(world, address);
-        Quorum quorum = Quorum.guard(world, address.label(), id);
-        if (quorum.last()) {
-            return last(world);
+        String id = NodeDocument.requiredId(context, address);
+        Quorum quorum = Quorum.checkRemoval(context, address.label(), id);
+        if (quorum.isLastManager()) {
+            return handleLastManager(context);
         }
         if (quorum.manager()) {
-            Managers.act(
-                    world,
-                    manager -> manager.revise(
-                            NodeDocument.route(id), NodeDocument.update(id), current -> current.put("Role", "worker")));
+            Managers.execute(
+                    context,
+                    manager -> manager.updateSpec(
+                            NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Role", "worker")));
         }
-        return world.poll(
-                LIMIT,
+        return context.poll(
+                DEMOTION_TIMEOUT,
                 address.label() + ": the demotion did not take effect",
-                () -> Managers.once(world, manager -> manager.find(NodeDocument.route(id)))
-                        .map(entry -> demoted(entry))
+                () -> Managers.executeOnce(context, manager -> manager.find(NodeDocument.path(id)))
+                        .map(entry -> outputsIfDemoted(entry))
                         .orElse(Optional.of(Entries.NONE)));
     }
 
-    private Entries last(ApplyContext world) throws RemoteException {
-        if (swarm.equals(SWARM_STAYS)) {
+    private Entries handleLastManager(ApplyContext context) throws RemoteException {
+        if (swarmFate.equals(SWARM_STAYS)) {
             throw new RemoteException(
                     "Cannot demote " + address.label() + ": it is the only manager of the swarm. Add another manager first",
                     false);
         }
-        world.say(address.label() + " is the last manager. The swarm is dissolved when it leaves");
+        context.progress(address.label() + " is the last manager. The swarm is dissolved when it leaves");
         return Entries.NONE;
     }
 
-    private static Optional<Entries> demoted(ObjectNode entry) {
-        boolean still = entry.has("ManagerStatus") || NodeDocument.manager(entry);
-        return still ? Optional.empty() : Optional.of(NodeDocument.outputs(entry).with("role", Values.text("worker")));
+    private static Optional<Entries> outputsIfDemoted(ObjectNode entry) {
+        boolean stillManager = entry.has("ManagerStatus") || NodeDocument.isManager(entry);
+        return stillManager ? Optional.empty() : Optional.of(NodeDocument.outputs(entry).with("role", Values.text("worker")));
     }
 }

@@ -28,13 +28,13 @@ public record IdentifyNode(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineApi engine = HostEngines.act(world, address);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, address);
         Membership membership = Membership.of(engine);
-        if (membership.locked() && NodeDocument.recordedId(world, address).isPresent()) {
+        if (membership.isLocked() && NodeDocument.storedId(context, address).isPresent()) {
             // A locked engine cannot report its node ID, but the ID is already in the state.
             return Entries.NONE;
         }
-        return NodeDocument.outputs(engine.object(NodeDocument.route(membership.nodeId())));
+        return NodeDocument.outputs(engine.getObject(NodeDocument.path(membership.nodeId())));
     }
 }

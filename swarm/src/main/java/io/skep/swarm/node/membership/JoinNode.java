@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record JoinNode(Address address, Entries spec) implements Step {
 
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(90);
 
     @Override
     public Address target() {
@@ -40,53 +40,53 @@ public record JoinNode(Address address, Entries spec) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        EngineApi engine = HostEngines.act(world, address);
-        Instant end = world.now().plus(LIMIT);
-        Membership before = world.poll(
-                LIMIT.plusSeconds(30),
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, address);
+        Instant deadline = context.now().plus(JOIN_TIMEOUT);
+        Membership before = context.poll(
+                JOIN_TIMEOUT.plusSeconds(30),
                 address.label() + ": the engine did not finish starting swarm mode",
                 // A join that is still pending in the background after the deadline has failed.
                 () -> Optional.of(Membership.of(engine))
-                        .filter(now -> !now.state().equals(Membership.PENDING)
-                                || (now.brokenOff() && world.now().isAfter(end))));
-        if (!before.inactive() && !member(world, engine, before)) {
+                        .filter(current -> !current.state().equals(Membership.PENDING)
+                                || (current.isJoinIncomplete() && context.now().isAfter(deadline))));
+        if (!before.isInactive() && !isMember(context, engine, before)) {
             engine.post(ApiPath.to("/swarm/leave").with("force", "true"));
-            before = before.left();
+            before = before.afterLeaving();
         }
-        List<StaleAddress> around = before.inactive() ? StaleAddress.all(world) : List.of();
-        for (StaleAddress former : around) {
-            world.say(former.node().label() + " advertises its previous address " + former.told() + ". Redirecting " + address.label() + " to " + former.now());
-            AddressRedirect.lay(world.connect(address.as("host")), former);
+        List<StaleAddress> staleAddresses = before.isInactive() ? StaleAddress.findAll(context) : List.of();
+        for (StaleAddress stale : staleAddresses) {
+            context.progress(stale.node().label() + " advertises its previous address " + stale.advertised() + ". Redirecting " + address.label() + " to " + stale.current());
+            AddressRedirect.add(context.connect(address.as("host")), stale);
         }
-        if (before.inactive()) {
-            join(world, engine);
+        if (before.isInactive()) {
+            join(context, engine);
         }
-        String id = world.poll(
-                LIMIT,
+        String id = context.poll(
+                JOIN_TIMEOUT,
                 address.label() + ": the host did not become a member of the swarm",
-                () -> joined(Membership.of(engine)));
+                () -> nodeIdIfJoined(Membership.of(engine)));
         Entries outputs =
-                world.poll(LIMIT, address.label() + ": the managers did not report the node as ready", () -> ready(world, id));
+                context.poll(JOIN_TIMEOUT, address.label() + ": the managers did not report the node as ready", () -> outputsIfReady(context, id));
         // Another joining node may have removed the redirects from all hosts before this one was added.
-        if (!around.isEmpty() && StaleAddress.all(world).isEmpty()) {
-            AddressRedirect.end(world.connect(address.as("host")));
+        if (!staleAddresses.isEmpty() && StaleAddress.findAll(context).isEmpty()) {
+            AddressRedirect.removeAll(context.connect(address.as("host")));
         }
         return outputs;
     }
 
-    private void join(ApplyContext world, EngineApi engine) throws RemoteException, InterruptedException {
+    private void join(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
         String role = Values.textOf(spec, "role").orElse("worker");
-        NodeAddresses addresses = NodeAddresses.of(world, address.as("host"), spec);
+        NodeAddresses addresses = NodeAddresses.of(context, address.as("host"), spec);
         String availability = Values.textOf(spec, "availability").orElse("active");
-        JoinParameters invitation = JoinParameters.fetch(world, role);
+        JoinParameters parameters = JoinParameters.fetch(context, role);
         try {
-            engine.post(ApiPath.to("/swarm/join"), invitation.document(addresses, availability));
-        } catch (EngineError error) {
+            engine.post(ApiPath.to("/swarm/join"), parameters.joinRequest(addresses, availability));
+        } catch (EngineError e) {
             // After its own 20-second timeout, the engine keeps trying in the background. The caller polls for the
             // result.
-            if (!error.words().contains("continue in the background")) {
-                throw error;
+            if (!e.engineMessage().contains("continue in the background")) {
+                throw e;
             }
         }
     }
@@ -95,58 +95,58 @@ public record JoinNode(Address address, Entries spec) implements Step {
      * Returns whether the host is an active member of the swarm. Returns false if it must leave and rejoin, because an
      * earlier join failed or the managers no longer know a node that skep joined.
      */
-    private boolean member(ApplyContext world, EngineApi engine, Membership membership)
+    private boolean isMember(ApplyContext context, EngineApi engine, Membership membership)
             throws RemoteException, InterruptedException {
-        if (membership.brokenOff()) {
-            world.say("An earlier join of " + address.label() + " failed. The host will leave and rejoin");
+        if (membership.isJoinIncomplete()) {
+            context.progress("An earlier join of " + address.label() + " failed. The host will leave and rejoin");
             return false;
         }
-        if (membership.locked() && NodeDocument.recordedId(world, address).isPresent()) {
+        if (membership.isLocked() && NodeDocument.storedId(context, address).isPresent()) {
             throw new RemoteException(
                     address.label() + ": the engine has restarted and is locked. Run `skep apply` to unlock it",
                     false);
         }
         String id = membership.nodeId();
         boolean known = !id.isEmpty()
-                && Managers.act(world, manager -> manager.find(NodeDocument.route(id)))
+                && Managers.execute(context, manager -> manager.find(NodeDocument.path(id)))
                         .isPresent();
-        if (known && membership.active()) {
+        if (known && membership.isActive()) {
             return true;
         }
-        boolean ours = !id.isEmpty()
-                && NodeDocument.recordedId(world, address).filter(id::equals).isPresent();
-        if (!known && (ours || leftover(world, membership))) {
-            world.say("The managers no longer know " + address.label() + ". The host will leave and rejoin");
+        boolean isStoredNode = !id.isEmpty()
+                && NodeDocument.storedId(context, address).filter(id::equals).isPresent();
+        if (!known && (isStoredNode || isStaleMember(context, membership))) {
+            context.progress("The managers no longer know " + address.label() + ". The host will leave and rejoin");
             return false;
         }
-        String trouble = membership.trouble().isEmpty() ? "" : ": " + membership.trouble();
-        String which = known ? "the host's swarm membership is broken" : "the host is in another swarm";
+        String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
+        String problem = known ? "the host's swarm membership is broken" : "the host is in another swarm";
         throw new RemoteException(
-                engine.host() + ": " + which + " (" + membership.state() + trouble + "). Run `docker swarm leave --force` on the host, then run `skep apply` again",
+                engine.host() + ": " + problem + " (" + membership.state() + detail + "). Run `docker swarm leave --force` on the host, then run `skep apply` again",
                 false);
     }
 
-    private static boolean leftover(ApplyContext world, Membership membership) throws InterruptedException {
-        Optional<String> swarm = Managers.find(world) instanceof Managers.Found.Reached reached
+    private static boolean isStaleMember(ApplyContext context, Membership membership) throws InterruptedException {
+        Optional<String> clusterId = Managers.find(context) instanceof Managers.SearchResult.Reached reached
                 ? Optional.of(reached.membership().clusterId())
                 : Optional.empty();
-        return StaleMember.is(world, membership, swarm);
+        return StaleMember.isStale(context, membership, clusterId);
     }
 
-    private Optional<String> joined(Membership membership) throws RemoteException {
+    private Optional<String> nodeIdIfJoined(Membership membership) throws RemoteException {
         if (membership.state().equals("error") || membership.state().equals("locked")) {
             throw new RemoteException(
                     address.label() + ": joining the swarm failed (" + membership.state() + "): "
-                            + membership.trouble(),
+                            + membership.error(),
                     false);
         }
-        return Optional.of(membership.nodeId()).filter(id -> membership.active() && !id.isEmpty());
+        return Optional.of(membership.nodeId()).filter(id -> membership.isActive() && !id.isEmpty());
     }
 
-    private Optional<Entries> ready(ApplyContext world, String id) throws RemoteException, InterruptedException {
-        Optional<ObjectNode> entry = Managers.once(world, manager -> manager.find(NodeDocument.route(id)));
-        return entry.filter(found -> NodeDocument.state(found).equals("ready"))
-                .filter(found -> !NodeDocument.manager(found) || NodeDocument.reachable(found))
+    private Optional<Entries> outputsIfReady(ApplyContext context, String id) throws RemoteException, InterruptedException {
+        Optional<ObjectNode> entry = Managers.executeOnce(context, manager -> manager.find(NodeDocument.path(id)));
+        return entry.filter(node -> NodeDocument.state(node).equals("ready"))
+                .filter(node -> !NodeDocument.isManager(node) || NodeDocument.isReachable(node))
                 .map(NodeDocument::outputs);
     }
 }

@@ -24,37 +24,37 @@ record JoinParameters(JoinToken token, List<String> managers) {
     }
 
     /** Fetches the join token for a role from a manager, and verifies that it belongs to the swarm in the state. */
-    static JoinParameters fetch(ApplyContext world, String role) throws RemoteException, InterruptedException {
-        return Managers.act(world, manager -> from(manager, world, role));
+    static JoinParameters fetch(ApplyContext context, String role) throws RemoteException, InterruptedException {
+        return Managers.execute(context, manager -> readFrom(manager, context, role));
     }
 
-    private static JoinParameters from(EngineApi manager, ApplyContext world, String role)
+    private static JoinParameters readFrom(EngineApi manager, ApplyContext context, String role)
             throws RemoteException, InterruptedException {
-        JsonNode tokens = manager.object(ApiPath.to("/swarm")).path("JoinTokens");
+        JsonNode tokens = manager.getObject(ApiPath.to("/swarm")).path("JoinTokens");
         JoinToken token;
         try {
             token = JoinToken.parse(tokens.path(role.equals(NodeDocument.MANAGER) ? "Manager" : "Worker")
                     .asString(""));
-        } catch (IllegalArgumentException broken) {
-            throw new RemoteException(manager.host() + ": " + broken.getMessage(), false);
+        } catch (IllegalArgumentException e) {
+            throw new RemoteException(manager.host() + ": " + e.getMessage(), false);
         }
-        check(manager, world, token);
+        verifyCa(manager, context, token);
         List<String> managers = new ArrayList<>();
         // List only the managers: a swarm may have thousands of nodes, and each of them makes this request.
-        ApiPath route = ApiPath.to("/nodes").filtered(Map.of("role", List.of(NodeDocument.MANAGER)));
-        for (ObjectNode entry : manager.list(route)) {
-            if (NodeDocument.reachable(entry)) {
+        ApiPath path = ApiPath.to("/nodes").withFilters(Map.of("role", List.of(NodeDocument.MANAGER)));
+        for (ObjectNode entry : manager.list(path)) {
+            if (NodeDocument.isReachable(entry)) {
                 managers.add(entry.path("ManagerStatus").path("Addr").asString(""));
             }
         }
         return new JoinParameters(token, managers);
     }
 
-    private static void check(EngineApi manager, ApplyContext world, JoinToken token)
+    private static void verifyCa(EngineApi manager, ApplyContext context, JoinToken token)
             throws RemoteException, InterruptedException {
         Membership membership = Membership.ofManager(manager);
         String root = membership.cluster().path("TLSInfo").path("TrustRoot").asString("");
-        String expected = Cluster.caDigest(world).orElseGet(() -> Cluster.digest(root));
+        String expected = Cluster.caDigest(context).orElseGet(() -> Cluster.digest(root));
         if (!token.digest().equals(expected) || !Cluster.digest(root).equals(expected)) {
             throw new RemoteException(
                     manager.host() + ": the join token belongs to another certificate authority (" + token.digest() + ") than the swarm's (" + expected + "). The CA may have just been rotated. Run `skep plan` again to read the new one",
@@ -63,7 +63,7 @@ record JoinParameters(JoinToken token, List<String> managers) {
     }
 
     /** Returns the body of {@code POST /swarm/join}. */
-    ObjectNode document(NodeAddresses addresses, String availability) {
+    ObjectNode joinRequest(NodeAddresses addresses, String availability) {
         ObjectNode document = addresses.document();
         DocumentWriter.list(document, "RemoteAddrs", managers);
         document.put("JoinToken", token.reveal());

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** A swarm join token, fetched just before it is used. It is never stored, and {@code toString} does not reveal it. */
 final class JoinToken {
 
-    private static final Pattern FORM = Pattern.compile("SWMTKN-[12]-(?:\\d-)?([0-9a-z]{50})-([0-9a-z]+)");
+    private static final Pattern FORMAT = Pattern.compile("SWMTKN-[12]-(?:\\d-)?([0-9a-z]{50})-([0-9a-z]+)");
 
     private final String text;
     private final String digest;
@@ -22,7 +22,7 @@ final class JoinToken {
      * @throws IllegalArgumentException if the text is not a join token; the message does not include the text
      */
     static JoinToken parse(String text) {
-        Matcher matcher = FORM.matcher(text);
+        Matcher matcher = FORMAT.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException("the manager returned an invalid join token");
         }

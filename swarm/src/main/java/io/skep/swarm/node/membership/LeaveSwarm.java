@@ -1,5 +1,6 @@
 package io.skep.swarm.node.membership;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -25,11 +26,11 @@ import tools.jackson.databind.node.ObjectNode;
  * the swarm is dissolved, the last manager is forced to leave, unless the swarm still runs services that skep neither
  * created nor imported.
  *
- * @param swarm whether the swarm stays or ends, as in {@link DemoteNode}
+ * @param swarmFate whether the swarm stays or ends, as in {@link DemoteNode}
  */
-public record LeaveSwarm(Address address, String swarm) implements Step {
+public record LeaveSwarm(Address address, @JsonProperty("swarm") String swarmFate) implements Step {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration DEMOTION_TIMEOUT = Duration.ofSeconds(60);
 
     @Override
     public Address target() {
@@ -42,30 +43,30 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Optional<Membership> before = LeaveCheck.membership(world, target());
-        if (before.isEmpty() || before.get().inactive()) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<Membership> before = LeaveCheck.readMembership(context, target());
+        if (before.isEmpty() || before.get().isInactive()) {
             return Entries.NONE;
         }
-        Optional<String> recorded = NodeDocument.recordedId(world, address);
-        boolean another = recorded.filter(before.get().nodeId()::equals).isEmpty();
-        boolean unaware = before.get().unaware() && recorded.isPresent() && unheard(world, recorded.get());
-        if (another && !unaware) {
-            world.say(address.label() + " is now a different node, so it is left unchanged");
+        Optional<String> storedId = NodeDocument.storedId(context, address);
+        boolean idDiffers = storedId.filter(before.get().nodeId()::equals).isEmpty();
+        boolean mayBeSameNode = before.get().isNodeIdUnknown() && storedId.isPresent() && isOutOfContact(context, storedId.get());
+        if (idDiffers && !mayBeSameNode) {
+            context.progress(address.label() + " is now a different node, so it is left unchanged");
             return Entries.NONE;
         }
-        EngineApi engine = HostEngines.act(world, address);
-        Membership now = before.get();
-        if (now.manager() && demoted(world, recorded.get())) {
-            now = world.poll(
-                    LIMIT,
+        EngineApi engine = HostEngines.api(context, address);
+        Membership membership = before.get();
+        if (membership.manager() && isDemoted(context, storedId.get())) {
+            membership = context.poll(
+                    DEMOTION_TIMEOUT,
                     address.label() + ": the demoted node did not stop acting as a manager",
-                    () -> Optional.of(Membership.of(engine)).filter(own -> !own.manager()));
+                    () -> Optional.of(Membership.of(engine)).filter(current -> !current.manager()));
         }
-        if (now.manager()) {
-            last(world, engine, recorded.get());
+        if (membership.manager()) {
+            checkLastManagerMayLeave(context, engine, storedId.get());
         }
-        boolean force = now.manager() || !now.active();
+        boolean force = membership.manager() || !membership.isActive();
         engine.post(ApiPath.to("/swarm/leave").with("force", Boolean.toString(force)));
         return Entries.NONE;
     }
@@ -74,9 +75,9 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
      * Returns whether the managers have lost contact with the node, in which case a host that cannot report its node ID
      * may be that node.
      */
-    private static boolean unheard(ApplyContext world, String id) throws RemoteException, InterruptedException {
-        return Managers.find(world) instanceof Managers.Found.Gone
-                || Managers.act(world, manager -> manager.find(NodeDocument.route(id)))
+    private static boolean isOutOfContact(ApplyContext context, String id) throws RemoteException, InterruptedException {
+        return Managers.find(context) instanceof Managers.SearchResult.NoSwarm
+                || Managers.execute(context, manager -> manager.find(NodeDocument.path(id)))
                         .filter(entry -> NodeDocument.state(entry).equals("ready"))
                         .isEmpty();
     }
@@ -85,27 +86,27 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
      * Returns whether the managers list the node as a worker. The node itself learns of its demotion a few seconds
      * later.
      */
-    private static boolean demoted(ApplyContext world, String id) throws RemoteException, InterruptedException {
-        return Managers.act(world, manager -> manager.find(NodeDocument.route(id)))
-                .filter(entry -> !entry.has("ManagerStatus") && !NodeDocument.manager(entry))
+    private static boolean isDemoted(ApplyContext context, String id) throws RemoteException, InterruptedException {
+        return Managers.execute(context, manager -> manager.find(NodeDocument.path(id)))
+                .filter(entry -> !entry.has("ManagerStatus") && !NodeDocument.isManager(entry))
                 .isPresent();
     }
 
-    private void last(ApplyContext world, EngineApi engine, String id) throws RemoteException, InterruptedException {
+    private void checkLastManagerMayLeave(ApplyContext context, EngineApi engine, String id) throws RemoteException, InterruptedException {
         Quorum quorum = Quorum.of(engine.list(ApiPath.to("/nodes")), id);
-        if (swarm.equals(DemoteNode.SWARM_STAYS) || quorum.left() > 0) {
+        if (swarmFate.equals(DemoteNode.SWARM_STAYS) || quorum.remaining() > 0) {
             throw new RemoteException(
                     "The manager " + address.label() + " cannot leave the swarm before it is demoted", false);
         }
-        List<String> foreign = new ArrayList<>();
+        List<String> unmanaged = new ArrayList<>();
         for (ObjectNode service : engine.list(ApiPath.to("/services"))) {
-            if (!ServiceType.ours(world, service)) {
-                foreign.add(service.path("Spec").path("Name").asString("?"));
+            if (!ServiceType.listOwned(context, service)) {
+                unmanaged.add(service.path("Spec").path("Name").asString("?"));
             }
         }
-        if (!foreign.isEmpty()) {
+        if (!unmanaged.isEmpty()) {
             throw new RemoteException(
-                    "Cannot dissolve the swarm on " + address.label() + ": it runs services that skep does not manage: " + String.join(", ", foreign) + ". Remove them first with `docker service rm`",
+                    "Cannot dissolve the swarm on " + address.label() + ": it runs services that skep does not manage: " + String.join(", ", unmanaged) + ". Remove them first with `docker service rm`",
                     false);
         }
     }

@@ -21,17 +21,17 @@ import java.util.stream.Collectors;
 public final class OverlayProbe {
     private static final String NAMESPACE = "--net=/var/run/docker/netns/ingress_sbox";
     private static final Pattern INET = Pattern.compile("inet ([0-9.]+)/");
-    private static final int PEERS = 3;
+    private static final int MAX_PEERS = 3;
 
     /**
      * Prints the addresses in the ingress namespace. The node's own address comes before the virtual IPs of services.
      */
-    public static final Command ADDRESS = Command.reading("nsenter", NAMESPACE, "ip", "-4", "-o", "addr", "show", "eth0");
+    public static final Command SHOW_ADDRESSES = Command.readOnly("nsenter", NAMESPACE, "ip", "-4", "-o", "addr", "show", "eth0");
 
     private OverlayProbe() {}
 
-    public static Command knock(String address) {
-        return Command.reading(
+    public static Command connectCommand(String address) {
+        return Command.readOnly(
                 "timeout",
                 "3",
                 "nsenter",
@@ -45,49 +45,49 @@ public final class OverlayProbe {
 
     /** The result of a probe. */
     public enum Outcome {
-        CARRIED,
-        CUT,
+        CONNECTED,
+        DISCONNECTED,
         /** No peer has an address to probe, because there is no other node or no routing mesh. */
-        UNTRIED
+        NOT_TESTED
     }
 
     /** Probes a few other ready nodes until one responds. */
-    public static Outcome from(ApplyContext world, Address node) throws RemoteException, InterruptedException {
-        Outcome outcome = Outcome.UNTRIED;
-        for (Address peer : peers(world, node)) {
-            Optional<String> address = addressOf(world, peer);
+    public static Outcome probeFrom(ApplyContext context, Address node) throws RemoteException, InterruptedException {
+        Outcome outcome = Outcome.NOT_TESTED;
+        for (Address peer : peers(context, node)) {
+            Optional<String> address = addressOf(context, peer);
             if (address.isPresent()) {
-                if (world.look(node.as("host")).look(knock(address.get())).err().contains("refused")) {
-                    return Outcome.CARRIED;
+                if (context.connectReadOnly(node.as("host")).look(connectCommand(address.get())).stderr().contains("refused")) {
+                    return Outcome.CONNECTED;
                 }
-                outcome = Outcome.CUT;
+                outcome = Outcome.DISCONNECTED;
             }
         }
         return outcome;
     }
 
-    private static List<Address> peers(ApplyContext world, Address node) throws RemoteException, InterruptedException {
-        Set<String> ready = Managers.act(world, manager -> manager.list(ApiPath.to("/nodes"))).stream()
+    private static List<Address> peers(ApplyContext context, Address node) throws RemoteException, InterruptedException {
+        Set<String> readyIds = Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes"))).stream()
                 .filter(each -> each.path("Status").path("State").asString("").equals("ready"))
                 .map(each -> each.path("ID").asString(""))
                 .collect(Collectors.toSet());
-        return world.outputs("node").keySet().stream()
+        return context.outputs("node").keySet().stream()
                 .filter(peer -> !peer.equals(node))
-                .filter(peer -> NodeDocument.recordedId(world, peer)
-                        .filter(ready::contains)
+                .filter(peer -> NodeDocument.storedId(context, peer)
+                        .filter(readyIds::contains)
                         .isPresent())
-                .limit(PEERS)
+                .limit(MAX_PEERS)
                 .toList();
     }
 
-    private static Optional<String> addressOf(ApplyContext world, Address node) throws InterruptedException {
+    private static Optional<String> addressOf(ApplyContext context, Address node) throws InterruptedException {
         try {
-            return INET.matcher(world.look(node.as("host")).look(ADDRESS).out())
+            return INET.matcher(context.connectReadOnly(node.as("host")).look(SHOW_ADDRESSES).stdout())
                     .results()
-                    .map(found -> found.group(1))
+                    .map(match -> match.group(1))
                     .findFirst();
-        } catch (RemoteException silent) {
-            world.say("cannot test overlay connectivity with " + node.label() + ": " + silent.getMessage());
+        } catch (RemoteException e) {
+            context.progress("cannot test overlay connectivity with " + node.label() + ": " + e.getMessage());
             return Optional.empty();
         }
     }

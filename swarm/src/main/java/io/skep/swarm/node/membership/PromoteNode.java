@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Promotes a ready worker to a manager, and waits until the other managers report it as reachable. */
 public record PromoteNode(Address address) implements Step {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration PROMOTION_TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public Address target() {
@@ -26,22 +26,22 @@ public record PromoteNode(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        String id = NodeDocument.requiredId(world, address);
-        Managers.act(world, manager -> {
-            if (!NodeDocument.state(manager.object(NodeDocument.route(id))).equals("ready")) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String id = NodeDocument.requiredId(context, address);
+        Managers.execute(context, manager -> {
+            if (!NodeDocument.state(manager.getObject(NodeDocument.path(id))).equals("ready")) {
                 throw new RemoteException(
                         address.label() + " is down. If it were promoted now, it would count as an unreachable manager",
                         true);
             }
-            return manager.revise(
-                    NodeDocument.route(id), NodeDocument.update(id), current -> current.put("Role", NodeDocument.MANAGER));
+            return manager.updateSpec(
+                    NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Role", NodeDocument.MANAGER));
         });
-        return world.poll(
-                LIMIT,
+        return context.poll(
+                PROMOTION_TIMEOUT,
                 address.label() + ": the promoted node did not become reachable as a manager",
-                () -> Optional.of(Managers.once(world, manager -> manager.object(NodeDocument.route(id))))
-                        .filter(NodeDocument::reachable)
+                () -> Optional.of(Managers.executeOnce(context, manager -> manager.getObject(NodeDocument.path(id))))
+                        .filter(NodeDocument::isReachable)
                         .map(NodeDocument::outputs));
     }
 }

@@ -39,29 +39,29 @@ public record RemoveBrokenJoin(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        if (Managers.find(world) instanceof Managers.Found.Gone) {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        String own = world.seen(address.as("host")) instanceof Observed.Absent
+        String currentNodeId = context.observed(address.as("host")) instanceof Observed.Absent
                 ? ""
-                : Membership.of(HostEngines.look(world, address)).nodeId();
-        return Managers.act(world, manager -> removed(manager, left(manager, world, address, own)));
+                : Membership.of(HostEngines.reader(context, address)).nodeId();
+        return Managers.execute(context, manager -> removeEntries(manager, findOrphans(manager, context, address, currentNodeId)));
     }
 
-    private Entries removed(EngineApi manager, List<ObjectNode> left) throws RemoteException, InterruptedException {
-        if (!left.stream().map(NodeDocument::state).allMatch("down"::equals)) {
+    private Entries removeEntries(EngineApi manager, List<ObjectNode> orphans) throws RemoteException, InterruptedException {
+        if (!orphans.stream().map(NodeDocument::state).allMatch("down"::equals)) {
             throw new RemoteException(
                     "the managers do not know yet whether a previous node of " + address.label() + " is down", true);
         }
-        for (ObjectNode entry : left) {
+        for (ObjectNode entry : orphans) {
             String id = entry.path("ID").asString("");
-            if (NodeDocument.manager(entry)) {
+            if (NodeDocument.isManager(entry)) {
                 // A Raft member must be demoted before it is removed. This one is down, so the quorum does not depend
                 // on it.
-                manager.revise(NodeDocument.route(id), NodeDocument.update(id), current -> current.put("Role", "worker"));
+                manager.updateSpec(NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Role", "worker"));
             }
-            manager.delete(NodeDocument.route(id).with("force", "true"));
+            manager.delete(NodeDocument.path(id).with("force", "true"));
         }
         return Entries.NONE;
     }
@@ -70,16 +70,16 @@ public record RemoveBrokenJoin(Address address) implements Step {
      * Returns the entries that earlier joins of the node's host left behind, including those that may still turn out to
      * be ready.
      *
-     * @param own the host's current node ID; empty if the host is not a node
+     * @param currentNodeId the host's current node ID; empty if the host is not a node
      */
-    public static List<ObjectNode> left(EngineReader manager, ReadContext window, Address node, String own)
+    public static List<ObjectNode> findOrphans(EngineReader manager, ReadContext context, Address node, String currentNodeId)
             throws RemoteException, InterruptedException {
-        String host = Values.textOf(window.outputs(node.as("host")), "name").orElseGet(() -> node.label());
-        Set<String> known = new TreeSet<>(Set.of(own));
-        window.outputs("node").forEach((_, outputs) -> NodeDocument.id(outputs).ifPresent(known::add));
+        String host = Values.textOf(context.outputs(node.as("host")), "name").orElseGet(() -> node.label());
+        Set<String> knownIds = new TreeSet<>(Set.of(currentNodeId));
+        context.outputs("node").forEach((_, outputs) -> NodeDocument.id(outputs).ifPresent(knownIds::add));
         return manager.list(ApiPath.to("/nodes")).stream()
                 .filter(entry ->
-                        isOrphanOf(entry, host) && !known.contains(entry.path("ID").asString("")))
+                        isOrphanOf(entry, host) && !knownIds.contains(entry.path("ID").asString("")))
                 .toList();
     }
 

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record RemoveNode(Address address) implements Step {
 
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(90);
 
     @Override
     public Address target() {
@@ -32,24 +32,24 @@ public record RemoveNode(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Optional<String> id = NodeDocument.recordedId(world, address);
-        if (id.isPresent() && !(Managers.find(world) instanceof Managers.Found.Gone)) {
-            world.poll(
-                    LIMIT,
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<String> id = NodeDocument.storedId(context, address);
+        if (id.isPresent() && !(Managers.find(context) instanceof Managers.SearchResult.NoSwarm)) {
+            context.poll(
+                    REMOVAL_TIMEOUT,
                     address.label() + ": the managers did not remove the node",
-                    () -> Managers.once(world, manager -> removed(manager, id.get())));
+                    () -> Managers.executeOnce(context, manager -> removeEntry(manager, id.get())));
         }
         return Entries.NONE;
     }
 
-    private static Optional<Boolean> removed(EngineApi manager, String id)
+    private static Optional<Boolean> removeEntry(EngineApi manager, String id)
             throws RemoteException, InterruptedException {
-        Optional<ObjectNode> entry = manager.find(NodeDocument.route(id));
+        Optional<ObjectNode> entry = manager.find(NodeDocument.path(id));
         if (entry.isEmpty()) {
             return Optional.of(true);
         }
-        manager.delete(NodeDocument.route(id).with("force", "true"));
+        manager.delete(NodeDocument.path(id).with("force", "true"));
         return Optional.of(true);
     }
 }

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record RenewAddresses(Address address) implements Step {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration ROLE_CHANGE_TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public Address target() {
@@ -40,74 +40,74 @@ public record RenewAddresses(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        for (StaleAddress former : StaleAddress.all(world)) {
-            world.say(former.node().label() + " advertises " + former.told() + ", but its address is " + former.now());
-            renew(world, former);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        for (StaleAddress stale : StaleAddress.findAll(context)) {
+            context.progress(stale.node().label() + " advertises " + stale.advertised() + ", but its address is " + stale.current());
+            renew(context, stale);
         }
-        endDetours(world);
-        return world.outputs(address);
+        removeRedirects(context);
+        return context.outputs(address);
     }
 
     /**
      * Demotes and promotes one manager. Requests go directly to the two engines involved, because the set of managers
      * changes along the way.
      */
-    private void renew(ApplyContext world, StaleAddress former) throws RemoteException, InterruptedException {
-        EngineApi beside = HostEngines.act(world, address);
-        EngineApi there = HostEngines.act(world, former.node());
-        String helper = NodeDocument.requiredId(world, address);
-        String id = NodeDocument.requiredId(world, former.node());
-        boolean lent = !NodeDocument.manager(there.object(NodeDocument.route(helper)));
-        if (lent) {
-            ask(there, helper, NodeDocument.MANAGER);
-            await(world, address, () -> asked(there, helper, NodeDocument::reachable));
+    private void renew(ApplyContext context, StaleAddress stale) throws RemoteException, InterruptedException {
+        EngineApi standIn = HostEngines.api(context, address);
+        EngineApi staleManager = HostEngines.api(context, stale.node());
+        String standInId = NodeDocument.requiredId(context, address);
+        String id = NodeDocument.requiredId(context, stale.node());
+        boolean promoteStandIn = !NodeDocument.isManager(staleManager.getObject(NodeDocument.path(standInId)));
+        if (promoteStandIn) {
+            setRole(staleManager, standInId, NodeDocument.MANAGER);
+            await(context, address, () -> nodeIfMatches(staleManager, standInId, NodeDocument::isReachable));
         }
-        guard(beside, former, id);
-        ask(beside, id, "worker");
-        await(world, former.node(), () -> asked(beside, id, entry -> !entry.has("ManagerStatus")));
-        await(world, former.node(), () -> Optional.of(Membership.of(there)).filter(own -> !own.manager()));
-        ask(beside, id, NodeDocument.MANAGER);
-        await(world, former.node(), () -> asked(beside, id, NodeDocument::reachable));
-        if (lent) {
-            ask(there, helper, "worker");
-            await(world, address, () -> asked(there, helper, entry -> !entry.has("ManagerStatus")));
+        requireQuorum(standIn, stale, id);
+        setRole(standIn, id, "worker");
+        await(context, stale.node(), () -> nodeIfMatches(standIn, id, entry -> !entry.has("ManagerStatus")));
+        await(context, stale.node(), () -> Optional.of(Membership.of(staleManager)).filter(membership -> !membership.manager()));
+        setRole(standIn, id, NodeDocument.MANAGER);
+        await(context, stale.node(), () -> nodeIfMatches(standIn, id, NodeDocument::isReachable));
+        if (promoteStandIn) {
+            setRole(staleManager, standInId, "worker");
+            await(context, address, () -> nodeIfMatches(staleManager, standInId, entry -> !entry.has("ManagerStatus")));
         }
     }
 
-    private static void guard(EngineApi beside, StaleAddress former, String id)
+    private static void requireQuorum(EngineApi standIn, StaleAddress stale, String id)
             throws RemoteException, InterruptedException {
-        if (!Quorum.of(beside.list(ApiPath.to("/nodes")), id).holds()) {
+        if (!Quorum.of(standIn.list(ApiPath.to("/nodes")), id).hasQuorum()) {
             throw new RemoteException(
-                    "Cannot demote and promote " + former.node().label() + " to update its address: the other managers have no quorum without it. Bring them back online first",
+                    "Cannot demote and promote " + stale.node().label() + " to update its address: the other managers have no quorum without it. Bring them back online first",
                     false);
         }
     }
 
-    private static void ask(EngineApi manager, String id, String role) throws RemoteException, InterruptedException {
-        manager.revise(NodeDocument.route(id), NodeDocument.update(id), current -> current.put("Role", role));
+    private static void setRole(EngineApi manager, String id, String role) throws RemoteException, InterruptedException {
+        manager.updateSpec(NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Role", role));
     }
 
-    private static Optional<ObjectNode> asked(EngineApi manager, String id, Predicate<ObjectNode> holds)
+    private static Optional<ObjectNode> nodeIfMatches(EngineApi manager, String id, Predicate<ObjectNode> condition)
             throws RemoteException, InterruptedException {
-        return Optional.of(manager.object(NodeDocument.route(id))).filter(holds);
+        return Optional.of(manager.getObject(NodeDocument.path(id))).filter(condition);
     }
 
-    private static <T> void await(ApplyContext world, Address node, RetryPolicy.Probe<Optional<T>, RemoteException> question)
+    private static <T> void await(ApplyContext context, Address node, RetryPolicy.Probe<Optional<T>, RemoteException> probe)
             throws RemoteException, InterruptedException {
-        world.poll(LIMIT, node.label() + ": the node did not change its role", question);
+        context.poll(ROLE_CHANGE_TIMEOUT, node.label() + ": the node did not change its role", probe);
     }
 
     /**
      * Removes the redirects from all hosts. An unreachable host keeps a redirect for an address that is no longer used,
      * until it reboots.
      */
-    private static void endDetours(ApplyContext world) throws RemoteException, InterruptedException {
-        for (Address host : world.outputs("host").keySet()) {
+    private static void removeRedirects(ApplyContext context) throws RemoteException, InterruptedException {
+        for (Address host : context.outputs("host").keySet()) {
             try {
-                AddressRedirect.end(world.connect(host));
-            } catch (RemoteException silent) {
-                world.say(host.label() + ": an iptables redirect for a manager's previous address may remain: " + ErrorText.of(silent));
+                AddressRedirect.removeAll(context.connect(host));
+            } catch (RemoteException e) {
+                context.progress(host.label() + ": an iptables redirect for a manager's previous address may remain: " + ErrorText.of(e));
             }
         }
     }

@@ -22,10 +22,10 @@ public record RotateJoinTokens(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         ApiPath update =
                 ApiPath.to("/swarm/update").with("rotateWorkerToken", "true").with("rotateManagerToken", "true");
-        Managers.act(world, manager -> manager.revise(ApiPath.to("/swarm"), update, (_, spec) -> spec, _ -> true));
+        Managers.execute(context, manager -> manager.updateSpec(ApiPath.to("/swarm"), update, (_, spec) -> spec, _ -> true));
         return Entries.NONE;
     }
 }

@@ -22,48 +22,48 @@ import tools.jackson.databind.node.ObjectNode;
  * the node is demoted and promoted again.
  *
  * @param node the manager
- * @param told the address in the Raft log, which uses {@code port}
- * @param now the address that the manager should advertise
+ * @param advertised the address in the Raft log, which uses {@code port}
+ * @param current the address that the manager should advertise
  */
-public record StaleAddress(Address node, String told, String port, String now) {
+public record StaleAddress(Address node, String advertised, String port, String current) {
 
     /**
      * Returns the Raft address in a node entry if it differs from the address that the node's engine reports, or empty
      * if they match.
      */
-    public static Optional<String> of(JsonNode entry, Membership own) {
-        String told = host(raft(entry));
-        boolean comparable = !told.isEmpty() && own.active() && !own.address().isEmpty();
-        return comparable && !told.equals(own.address()) ? Optional.of(told) : Optional.empty();
+    public static Optional<String> of(JsonNode entry, Membership membership) {
+        String advertised = host(raftAddress(entry));
+        boolean comparable = !advertised.isEmpty() && membership.isActive() && !membership.address().isEmpty();
+        return comparable && !advertised.equals(membership.address()) ? Optional.of(advertised) : Optional.empty();
     }
 
     /** Returns the stale addresses of all managers in the state that respond. */
-    static List<StaleAddress> all(ApplyContext world) throws RemoteException, InterruptedException {
-        ApiPath managers = ApiPath.to("/nodes").filtered(Map.of("role", List.of(NodeDocument.MANAGER)));
+    static List<StaleAddress> findAll(ApplyContext context) throws RemoteException, InterruptedException {
+        ApiPath managersPath = ApiPath.to("/nodes").withFilters(Map.of("role", List.of(NodeDocument.MANAGER)));
         List<StaleAddress> found = new ArrayList<>();
-        for (ObjectNode entry : Managers.act(world, manager -> manager.list(managers))) {
-            String seenFrom = entry.path("Status").path("Addr").asString("");
-            if (!host(raft(entry)).equals(seenFrom)) {
-                of(world, entry).ifPresent(found::add);
+        for (ObjectNode entry : Managers.execute(context, manager -> manager.list(managersPath))) {
+            String observedAddress = entry.path("Status").path("Addr").asString("");
+            if (!host(raftAddress(entry)).equals(observedAddress)) {
+                of(context, entry).ifPresent(found::add);
             }
         }
         return found;
     }
 
-    private static Optional<StaleAddress> of(ApplyContext world, JsonNode entry)
+    private static Optional<StaleAddress> of(ApplyContext context, JsonNode entry)
             throws RemoteException, InterruptedException {
         String id = entry.path("ID").asString("");
-        for (Map.Entry<Address, Entries> node : world.outputs("node").entrySet()) {
+        for (Map.Entry<Address, Entries> node : context.outputs("node").entrySet()) {
             if (NodeDocument.id(node.getValue()).filter(id::equals).isPresent()) {
-                Membership own = Membership.of(HostEngines.look(world, node.getKey()));
-                return of(entry, own)
-                        .map(told -> new StaleAddress(node.getKey(), told, port(raft(entry)), own.address()));
+                Membership membership = Membership.of(HostEngines.reader(context, node.getKey()));
+                return of(entry, membership)
+                        .map(advertised -> new StaleAddress(node.getKey(), advertised, port(raftAddress(entry)), membership.address()));
             }
         }
         return Optional.empty();
     }
 
-    private static String raft(JsonNode entry) {
+    private static String raftAddress(JsonNode entry) {
         return entry.path("ManagerStatus").path("Addr").asString("");
     }
 

@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public record UnlockNode(Address address) implements Step {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public Address target() {
@@ -37,48 +37,48 @@ public record UnlockNode(Address address) implements Step {
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        String id = NodeDocument.requiredId(world, address);
-        EngineApi engine = HostEngines.act(world, address);
-        Membership before = world.poll(
-                LIMIT,
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String id = NodeDocument.requiredId(context, address);
+        EngineApi engine = HostEngines.api(context, address);
+        Membership before = context.poll(
+                TIMEOUT,
                 address.label() + ": the engine did not finish starting swarm mode",
                 () -> Optional.of(Membership.of(engine))
-                        .filter(now -> !now.state().equals(Membership.PENDING)));
-        if (before.locked()) {
-            unlock(world, engine);
+                        .filter(current -> !current.state().equals(Membership.PENDING)));
+        if (before.isLocked()) {
+            unlock(context, engine);
         }
-        return world.poll(
-                LIMIT,
+        return context.poll(
+                TIMEOUT,
                 address.label() + ": the node did not become reachable as a manager",
-                () -> Managers.once(world, manager -> manager.find(NodeDocument.route(id)))
+                () -> Managers.executeOnce(context, manager -> manager.find(NodeDocument.path(id)))
                         .filter(entry -> NodeDocument.state(entry).equals("ready"))
-                        .filter(entry -> !NodeDocument.manager(entry) || NodeDocument.reachable(entry))
+                        .filter(entry -> !NodeDocument.isManager(entry) || NodeDocument.isReachable(entry))
                         .map(NodeDocument::outputs));
     }
 
-    private void unlock(ApplyContext world, EngineApi engine) throws RemoteException, InterruptedException {
-        Optional<String> kept = Autolock.kept(world);
-        if (kept.isPresent() && refusal(engine, kept.get()).isEmpty()) {
+    private void unlock(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
+        Optional<String> userKey = Autolock.userKey(context);
+        if (userKey.isPresent() && tryUnlock(engine, userKey.get()).isEmpty()) {
             return;
         }
-        Optional<EngineError> refused = refusal(engine, Autolock.key(world));
-        if (refused.isPresent()) {
+        Optional<EngineError> rejection = tryUnlock(engine, Autolock.fetchKey(context));
+        if (rejection.isPresent()) {
             throw new RemoteException(
-                    address.label() + ": the swarm's unlock key was rejected (" + refused.get().words() + "). The key was rotated while the node was down. Set " + Autolock.VARIABLE + " to the previous key and run `skep apply`. To make the node leave and rejoin instead, run:" + " skep apply -replace='" + address + "'",
+                    address.label() + ": the swarm's unlock key was rejected (" + rejection.get().engineMessage() + "). The key was rotated while the node was down. Set " + Autolock.KEY_VARIABLE + " to the previous key and run `skep apply`. To make the node leave and rejoin instead, run:" + " skep apply -replace='" + address + "'",
                     false,
-                    refused.get());
+                    rejection.get());
         }
     }
 
     /** Tries a key. Returns the engine's error if it rejected the key, or empty if the key may have worked. */
-    private static Optional<EngineError> refusal(EngineApi engine, String key)
+    private static Optional<EngineError> tryUnlock(EngineApi engine, String key)
             throws RemoteException, InterruptedException {
         try {
             engine.post(ApiPath.to("/swarm/unlock"), EngineJson.object().put("UnlockKey", key));
             return Optional.empty();
-        } catch (EngineError refused) {
-            return refused.retryable() || Membership.of(engine).active() ? Optional.empty() : Optional.of(refused);
+        } catch (EngineError rejection) {
+            return rejection.retryable() || Membership.of(engine).isActive() ? Optional.empty() : Optional.of(rejection);
         }
     }
 }

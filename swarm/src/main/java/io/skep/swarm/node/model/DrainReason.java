@@ -11,21 +11,21 @@ public enum DrainReason {
             ". Fix the problem and run `skep drain` again, or run `skep activate` to put the node back in service",
             ". Add capacity for an extra task, or run `skep drain` with -surge=none to stop the node's tasks first");
 
-    private final String next;
-    private final String room;
+    private final String timeoutAdvice;
+    private final String capacityAdvice;
 
-    DrainReason(String next, String room) {
-        this.next = next;
-        this.room = room;
+    DrainReason(String timeoutAdvice, String capacityAdvice) {
+        this.timeoutAdvice = timeoutAdvice;
+        this.capacityAdvice = capacityAdvice;
     }
 
     /** Returns the advice to append to a message when tasks do not start on other nodes. */
-    public String next() {
-        return next;
+    public String timeoutAdvice() {
+        return timeoutAdvice;
     }
 
     /** Returns the advice to append to a message when no node can run an extra task. */
-    public String room() {
-        return room;
+    public String capacityAdvice() {
+        return capacityAdvice;
     }
 }

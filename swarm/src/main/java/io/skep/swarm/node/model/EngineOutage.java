@@ -21,10 +21,10 @@ public final class EngineOutage {
     public static final String HOST = "host";
 
     /** The engine attributes whose change replaces the engine's binaries. */
-    private static final Set<String> PROGRAMS = Set.of("version", "source", "archive.sha256", "bundle.sha256");
+    private static final Set<String> BINARY_ATTRIBUTES = Set.of("version", "source", "archive.sha256", "bundle.sha256");
 
     /** The settings that can change while the engine runs. Any other setting is assumed to restart it. */
-    private static final List<String> WHILE_IT_RUNS = List.of(
+    private static final List<String> LIVE_SETTINGS = List.of(
             "labels",
             "registry_mirrors",
             "insecure_registries",
@@ -37,20 +37,20 @@ public final class EngineOutage {
     /** The observed attribute of a running host that lists the settings whose change makes its driver reboot it. */
     private static final String RESTARTED_BY = "restarted_by";
 
-    private static final String RESTARTS = "which restarts (the node is drained first and checked afterward)";
+    private static final String RESTART_DESCRIPTION = "which restarts (the node is drained first and checked afterward)";
 
     private EngineOutage() {}
 
     /** Returns whether the plan interrupts the node's engine. */
-    public static boolean comes(PlanContext planned, Address node) {
-        return of(planned.change(node.as(ENGINE))).isPresent()
-                || of(planned.change(node.as(HOST))).isPresent();
+    public static boolean isPlanned(PlanContext context, Address node) {
+        return describe(context.change(node.as(ENGINE))).isPresent()
+                || describe(context.change(node.as(HOST))).isPresent();
     }
 
     /** Returns whether the change updates a running engine. */
-    public static boolean runs(Change need) {
-        return need.address().kind().equals(ENGINE)
-                && need instanceof Change.Update engine
+    public static boolean updatesRunningEngine(Change dependency) {
+        return dependency.address().kind().equals(ENGINE)
+                && dependency instanceof Change.Update engine
                 && !Values.boolOf(engine.before(), "running").equals(Optional.of(false));
     }
 
@@ -58,31 +58,31 @@ public final class EngineOutage {
      * Describes the outage that a change to one of a node's dependencies causes, as the end of a sentence. Returns
      * empty if the engine keeps running.
      */
-    public static Optional<String> of(Change need) {
-        if (!(need instanceof Change.Update update)) {
+    public static Optional<String> describe(Change dependency) {
+        if (!(dependency instanceof Change.Update update)) {
             return Optional.empty();
         }
-        return switch (need.address().kind()) {
-            case ENGINE -> ofEngine(update);
-            case HOST -> restartsHost(update) ? Optional.of(RESTARTS) : Optional.empty();
+        return switch (dependency.address().kind()) {
+            case ENGINE -> describeEngineUpdate(update);
+            case HOST -> restartsHost(update) ? Optional.of(RESTART_DESCRIPTION) : Optional.empty();
             default -> Optional.empty();
         };
     }
 
-    private static Optional<String> ofEngine(Change.Update engine) {
+    private static Optional<String> describeEngineUpdate(Change.Update engine) {
         List<String> paths = engine.differences().stream().map(Difference::path).toList();
-        if (paths.stream().anyMatch(PROGRAMS::contains)) {
+        if (paths.stream().anyMatch(BINARY_ATTRIBUTES::contains)) {
             return Optional.of("which changes version (the node is drained first and checked afterward)");
         }
         boolean restarts = paths.stream()
-                .anyMatch(path -> WHILE_IT_RUNS.stream().noneMatch(setting -> IgnoreChanges.under(path, setting)));
-        return runs(engine) && restarts ? Optional.of(RESTARTS) : Optional.empty();
+                .anyMatch(path -> LIVE_SETTINGS.stream().noneMatch(setting -> IgnoreChanges.isWithin(path, setting)));
+        return updatesRunningEngine(engine) && restarts ? Optional.of(RESTART_DESCRIPTION) : Optional.empty();
     }
 
     private static boolean restartsHost(Change.Update host) {
-        boolean runs = !Values.boolOf(host.before(), "ready").equals(Optional.of(false));
+        boolean running = !Values.boolOf(host.before(), "ready").equals(Optional.of(false));
         List<String> settings = Values.textsOf(host.before(), RESTARTED_BY);
-        return runs
+        return running
                 && host.differences().stream()
                         .anyMatch(each -> settings.stream()
                                 .anyMatch(setting -> each.path().endsWith("[\"" + setting + "\"]")));

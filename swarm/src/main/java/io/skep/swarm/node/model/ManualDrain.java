@@ -13,42 +13,42 @@ import tools.jackson.databind.JsonNode;
  */
 public final class ManualDrain {
 
-    private static final String NAME = "drained";
+    private static final String OUTPUT = "drained";
 
     private static final String DRAIN = "drain";
 
     private ManualDrain() {}
 
     /** Returns the output that records a drain at the given time. */
-    public static Entries at(Instant moment) {
+    public static Entries at(Instant time) {
         return Entries.NONE.with(
-                NAME, Values.text(moment.truncatedTo(ChronoUnit.SECONDS).toString()));
+                OUTPUT, Values.text(time.truncatedTo(ChronoUnit.SECONDS).toString()));
     }
 
     /** Returns the output of a node that is not manually drained. */
-    public static Entries not() {
-        return Entries.NONE.with(NAME, Values.text(""));
+    public static Entries cleared() {
+        return Entries.NONE.with(OUTPUT, Values.text(""));
     }
 
     /**
      * Returns the outputs that clear the manual drain, if there is one, after a step has set the node's availability
      * regardless of it.
      */
-    public static Entries undone(Entries recorded) {
-        return since(recorded).isPresent() ? not() : Entries.NONE;
+    public static Entries clearIfSet(Entries stored) {
+        return drainedAt(stored).isPresent() ? cleared() : Entries.NONE;
     }
 
     /** Adds the stored manual drain to a node's refreshed outputs if the node is still drained. */
-    public static Entries kept(Entries recorded, JsonNode entry, Entries outputs) {
-        return since(recorded).isPresent() && drained(entry) ? outputs.with(NAME, recorded.get(NAME)) : outputs;
+    public static Entries carryOver(Entries stored, JsonNode entry, Entries outputs) {
+        return drainedAt(stored).isPresent() && isDrained(entry) ? outputs.with(OUTPUT, stored.get(OUTPUT)) : outputs;
     }
 
     /** Returns when a command drained the node with these outputs, or empty if none did. */
-    public static Optional<String> since(Entries outputs) {
-        return Values.textOf(outputs, NAME).filter(text -> !text.isEmpty());
+    public static Optional<String> drainedAt(Entries outputs) {
+        return Values.textOf(outputs, OUTPUT).filter(text -> !text.isEmpty());
     }
 
-    private static boolean drained(JsonNode entry) {
+    private static boolean isDrained(JsonNode entry) {
         return entry.path("Spec").path("Availability").asString("").equals(DRAIN);
     }
 }

@@ -36,8 +36,8 @@ public final class NodeDocument {
     private NodeDocument() {}
 
     /** Returns a node's ID from the state. */
-    public static Optional<String> recordedId(ReadContext window, Address node) {
-        return id(window.outputs(node));
+    public static Optional<String> storedId(ReadContext context, Address node) {
+        return id(context.outputs(node));
     }
 
     public static Optional<String> id(Entries outputs) {
@@ -45,45 +45,45 @@ public final class NodeDocument {
     }
 
     /** Returns whether the text is the ID or the host name of the node with these outputs. */
-    public static boolean called(Entries outputs, String text) {
+    public static boolean hasIdOrHostname(Entries outputs, String text) {
         return Values.textOf(outputs, NODE_ID).filter(text::equals).isPresent()
                 || Values.textOf(outputs, "hostname").filter(text::equals).isPresent();
     }
 
     /** Returns a node's ID from the state, or throws an error that names the node. */
-    public static String requiredId(ReadContext window, Address node) throws RemoteException {
-        return recordedId(window, node)
-                .orElseThrow(() -> new RemoteException(ObjectNames.shown(node) + ": the node ID is not known yet", false));
+    public static String requiredId(ReadContext context, Address node) throws RemoteException {
+        return storedId(context, node)
+                .orElseThrow(() -> new RemoteException(ObjectNames.displayName(node) + ": the node ID is not known yet", false));
     }
 
     /** Returns the API path of the node. */
-    public static ApiPath route(String id) {
+    public static ApiPath path(String id) {
         return ApiPath.to("/nodes", id);
     }
 
-    public static ApiPath update(String id) {
+    public static ApiPath updatePath(String id) {
         return ApiPath.to("/nodes", id, "update");
     }
 
     /** Returns the node's attributes under their names in the spec. */
-    public static Entries seen(JsonNode entry, boolean joined, boolean locked, RefreshTarget target) {
+    public static Entries observedValues(JsonNode entry, boolean joined, boolean locked, RefreshTarget target) {
         JsonNode spec = entry.path("Spec");
-        Entries like = target.spec();
-        ObservedValues seeing = new ObservedValues();
-        if (locked || target.wanted().filter(NodeDocument::mayBeLocked).isPresent()) {
-            seeing.put(LOCKED, Values.bool(locked));
+        Entries reference = target.spec();
+        ObservedValues values = new ObservedValues();
+        if (locked || target.desired().filter(NodeDocument::mayBeLocked).isPresent()) {
+            values.put(LOCKED, Values.bool(locked));
         }
-        if (Values.boolOf(target.wanted().orElse(like), EXCLUSIVE).orElse(false)) {
-            seeing.put(OTHER_LABELS, Values.texts(others(spec.path("Labels"), target)));
+        if (Values.boolOf(target.desired().orElse(reference), EXCLUSIVE).orElse(false)) {
+            values.put(OTHER_LABELS, Values.texts(unmanagedLabels(spec.path("Labels"), target)));
         }
-        return seeing.text("role", spec.path("Role"))
+        return values.text("role", spec.path("Role"))
                 .text("availability", spec.path("Availability"))
-                .put("labels", OwnerLabels.seen(spec.path("Labels")))
+                .put("labels", OwnerLabels.userLabels(spec.path("Labels")))
                 // The API does not report these. They matter only when the node joins.
-                .put("advertise_addr", like.get("advertise_addr"))
-                .put("listen_addr", like.get("listen_addr"))
-                .put("data_path_addr", like.get("data_path_addr"))
-                .put(EXCLUSIVE, like.get(EXCLUSIVE))
+                .put("advertise_addr", reference.get("advertise_addr"))
+                .put("listen_addr", reference.get("listen_addr"))
+                .put("data_path_addr", reference.get("data_path_addr"))
+                .put(EXCLUSIVE, reference.get(EXCLUSIVE))
                 .put(JOINED, Values.bool(joined))
                 .entries();
     }
@@ -94,23 +94,23 @@ public final class NodeDocument {
     }
 
     /** Returns the keys of the labels that are in neither the desired nor the stored spec. */
-    private static List<String> others(JsonNode labels, RefreshTarget target) {
-        TreeSet<String> others = new TreeSet<>(OwnerLabels.seen(labels).entries().keySet());
-        target.wanted()
-                .ifPresent(wanted ->
-                        others.removeAll(Values.textMapOf(wanted, "labels").keySet()));
-        target.recorded()
-                .ifPresent(recorded ->
-                        others.removeAll(Values.textMapOf(recorded, "labels").keySet()));
-        return List.copyOf(others);
+    private static List<String> unmanagedLabels(JsonNode labels, RefreshTarget target) {
+        TreeSet<String> keys = new TreeSet<>(OwnerLabels.userLabels(labels).entries().keySet());
+        target.desired()
+                .ifPresent(desired ->
+                        keys.removeAll(Values.textMapOf(desired, "labels").keySet()));
+        target.stored()
+                .ifPresent(stored ->
+                        keys.removeAll(Values.textMapOf(stored, "labels").keySet()));
+        return List.copyOf(keys);
     }
 
     /** Returns the outputs to store for a node. */
     public static Entries outputs(JsonNode entry) {
-        String seenFrom = entry.path("Status").path("Addr").asString("");
-        String manager = entry.path("ManagerStatus").path("Addr").asString("");
+        String observedAddress = entry.path("Status").path("Addr").asString("");
+        String raftAddress = entry.path("ManagerStatus").path("Addr").asString("");
         // A leader may report its own address as 0.0.0.0. The other nodes use its Raft address.
-        String address = seenFrom.isEmpty() || seenFrom.equals("0.0.0.0") ? host(manager) : seenFrom;
+        String address = observedAddress.isEmpty() || observedAddress.equals("0.0.0.0") ? host(raftAddress) : observedAddress;
         return new ObservedValues()
                 .text(NODE_ID, entry.path("ID"))
                 .text("role", entry.path("Spec").path("Role"))
@@ -124,11 +124,11 @@ public final class NodeDocument {
         return entry.path("Status").path("State").asString("unknown");
     }
 
-    public static boolean manager(JsonNode entry) {
+    public static boolean isManager(JsonNode entry) {
         return entry.path("Spec").path("Role").asString("").equals(MANAGER);
     }
 
-    public static boolean reachable(JsonNode entry) {
+    public static boolean isReachable(JsonNode entry) {
         return entry.path("ManagerStatus").path("Reachability").asString("").equals("reachable");
     }
 

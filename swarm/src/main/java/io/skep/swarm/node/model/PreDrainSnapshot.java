@@ -19,10 +19,10 @@ import java.util.TreeSet;
  *
  * @param availability the node's availability
  * @param running the number of tasks that were running as desired, by service ID
- * @param lacking the IDs of services that had fewer tasks than desired, or whose tasks on the node were not running
- * @param overlay whether overlay traffic flowed between the node and its peers
+ * @param degraded the IDs of services that had fewer tasks than desired, or whose tasks on the node were not running
+ * @param overlayConnected whether overlay traffic flowed between the node and its peers
  */
-public record PreDrainSnapshot(String availability, SortedMap<String, Long> running, List<String> lacking, boolean overlay) {
+public record PreDrainSnapshot(String availability, SortedMap<String, Long> running, List<String> degraded, boolean overlayConnected) {
 
     private static final String OUTPUT = "before_upgrade";
     private static final String AVAILABILITY = "availability";
@@ -31,72 +31,72 @@ public record PreDrainSnapshot(String availability, SortedMap<String, Long> runn
     private static final String OVERLAY = "overlay";
 
     public PreDrainSnapshot {
-        lacking = List.copyOf(lacking);
+        degraded = List.copyOf(degraded);
     }
 
     public static PreDrainSnapshot of(
             String nodeId,
             String availability,
             List<ReplicaStatus> services,
-            Collection<String> notRunningHere,
-            boolean overlay) {
+            Collection<String> degradedOnNode,
+            boolean overlayConnected) {
         TreeMap<String, Long> running = new TreeMap<>();
         // Waiting for a task that Swarm will not replace would never end.
         services.forEach(each ->
-                running.put(each.id(), each.lossOn(nodeId).isPresent() ? each.elsewhere(nodeId) : each.total()));
-        TreeSet<String> lacking = new TreeSet<>(notRunningHere);
+                running.put(each.id(), each.lossOn(nodeId).isPresent() ? each.runningElsewhere(nodeId) : each.totalRunning()));
+        TreeSet<String> degraded = new TreeSet<>(degradedOnNode);
         services.stream()
-                .filter(each -> each.lacking() || each.lossOn(nodeId).isPresent())
+                .filter(each -> each.isDegraded() || each.lossOn(nodeId).isPresent())
                 .map(ReplicaStatus::id)
-                .forEach(lacking::add);
-        return new PreDrainSnapshot(availability, running, List.copyOf(lacking), overlay);
+                .forEach(degraded::add);
+        return new PreDrainSnapshot(availability, running, List.copyOf(degraded), overlayConnected);
     }
 
     /** Returns the snapshot in a node's outputs, or empty if there is none. */
-    public static Optional<PreDrainSnapshot> in(Entries outputs) {
-        Entries noted = Values.entriesOf(outputs, OUTPUT);
-        if (noted.entries().isEmpty()) {
+    public static Optional<PreDrainSnapshot> fromOutputs(Entries outputs) {
+        Entries snapshot = Values.entriesOf(outputs, OUTPUT);
+        if (snapshot.entries().isEmpty()) {
             return Optional.empty();
         }
-        Entries running = Values.entriesOf(noted, RUNNING);
-        TreeMap<String, Long> all = new TreeMap<>();
+        Entries running = Values.entriesOf(snapshot, RUNNING);
+        TreeMap<String, Long> counts = new TreeMap<>();
         running.entries()
                 .keySet()
-                .forEach(id -> all.put(id, Values.longOf(running, id).orElse(0L)));
+                .forEach(id -> counts.put(id, Values.longOf(running, id).orElse(0L)));
         return Optional.of(new PreDrainSnapshot(
-                Values.textOf(noted, AVAILABILITY).orElse(""),
-                all,
-                Values.textsOf(noted, LACKING),
-                Values.boolOf(noted, OVERLAY).orElse(false)));
+                Values.textOf(snapshot, AVAILABILITY).orElse(""),
+                counts,
+                Values.textsOf(snapshot, LACKING),
+                Values.boolOf(snapshot, OVERLAY).orElse(false)));
     }
 
     /** Returns a node's snapshot, or throws an error that names the node. */
-    public static PreDrainSnapshot required(ReadContext window, Address node) throws RemoteException {
-        return in(window.outputs(node))
+    public static PreDrainSnapshot required(ReadContext context, Address node) throws RemoteException {
+        return fromOutputs(context.outputs(node))
                 .orElseThrow(() -> new RemoteException(
                         node.label() + ": the status of the services before the drain was not recorded. Run `skep plan` again", false));
     }
 
     /** Returns the snapshot as node outputs. */
     public Entries outputs() {
-        TreeMap<String, Value> all = new TreeMap<>();
-        running.forEach((id, tasks) -> all.put(id, Values.number(tasks)));
+        TreeMap<String, Value> counts = new TreeMap<>();
+        running.forEach((id, tasks) -> counts.put(id, Values.number(tasks)));
         return Entries.NONE.with(
                 OUTPUT,
                 Entries.NONE
                         .with(AVAILABILITY, Values.text(availability))
-                        .with(RUNNING, new Entries(all))
-                        .with(OVERLAY, Values.bool(overlay))
-                        .with(LACKING, Values.texts(lacking)));
+                        .with(RUNNING, new Entries(counts))
+                        .with(OVERLAY, Values.bool(overlayConnected))
+                        .with(LACKING, Values.texts(degraded)));
     }
 
     /** Adds the stored snapshot, if there is one, to a node's refreshed outputs. */
-    public static Entries kept(Entries recorded, Entries outputs) {
-        return in(recorded).isPresent() ? outputs.with(OUTPUT, recorded.get(OUTPUT)) : outputs;
+    public static Entries carryOver(Entries stored, Entries outputs) {
+        return fromOutputs(stored).isPresent() ? outputs.with(OUTPUT, stored.get(OUTPUT)) : outputs;
     }
 
     /** Returns the outputs that clear a node's snapshot. */
-    public static Entries nothing() {
+    public static Entries cleared() {
         return Entries.NONE.with(OUTPUT, Entries.NONE);
     }
 
@@ -104,12 +104,12 @@ public record PreDrainSnapshot(String availability, SortedMap<String, Long> runn
      * Returns how many tasks of a service must run without the node: as many as ran before, but no more than its
      * current replica count.
      */
-    public long floor(ReplicaStatus now) {
-        return Math.min(running.getOrDefault(now.id(), 0L), now.replicas());
+    public long requiredTasks(ReplicaStatus status) {
+        return Math.min(running.getOrDefault(status.id(), 0L), status.replicas());
     }
 
     /** Returns whether the service was already degraded before the drain. */
-    public boolean lacked(String service) {
-        return lacking.contains(service);
+    public boolean wasDegraded(String serviceId) {
+        return degraded.contains(serviceId);
     }
 }

@@ -12,23 +12,23 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The managers that would remain without one node, according to a single read of the node list.
  *
- * @param left the number of remaining managers
+ * @param remaining the number of remaining managers
  * @param reachable the number of remaining managers that are reachable
  * @param manager whether the departing node is a manager
  */
-public record Quorum(int left, int reachable, boolean manager) {
+public record Quorum(int remaining, int reachable, boolean manager) {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Duration BETWEEN = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration REREAD_DELAY = Duration.ofSeconds(1);
 
     /** Returns whether a majority of the remaining managers is reachable. */
-    public boolean holds() {
-        return reachable > left / 2;
+    public boolean hasQuorum() {
+        return reachable > remaining / 2;
     }
 
     /** Returns whether the departing node is the only manager. */
-    public boolean last() {
-        return manager && left == 0;
+    public boolean isLastManager() {
+        return manager && remaining == 0;
     }
 
     /**
@@ -36,14 +36,14 @@ public record Quorum(int left, int reachable, boolean manager) {
      * because a single read just after a leader change may be wrong. The caller decides what to do about the last
      * manager.
      */
-    public static Quorum guard(ApplyContext world, String name, String id) throws RemoteException, InterruptedException {
-        Quorum first = read(world, id);
-        world.pause(BETWEEN);
-        Quorum second = read(world, id);
+    public static Quorum checkRemoval(ApplyContext context, String name, String id) throws RemoteException, InterruptedException {
+        Quorum first = read(context, id);
+        context.sleep(REREAD_DELAY);
+        Quorum second = read(context, id);
         for (Quorum reading : List.of(first, second)) {
-            if (reading.manager() && !reading.last() && !reading.holds()) {
+            if (reading.manager() && !reading.isLastManager() && !reading.hasQuorum()) {
                 throw new RemoteException(
-                        "Cannot remove the manager " + name + ": only " + reading.reachable() + " of the " + reading.left() + " remaining managers would be reachable, which is not a quorum." + " Bring the other managers back online first",
+                        "Cannot remove the manager " + name + ": only " + reading.reachable() + " of the " + reading.remaining() + " remaining managers would be reachable, which is not a quorum." + " Bring the other managers back online first",
                         false);
             }
         }
@@ -54,46 +54,46 @@ public record Quorum(int left, int reachable, boolean manager) {
      * Waits until the other reachable managers would have a quorum while this one is unavailable. Does not wait if the
      * node is a worker or the only manager.
      */
-    public static void spared(ApplyContext world, String name, String id) throws RemoteException, InterruptedException {
-        world.poll(
-                LIMIT,
+    public static void awaitQuorumWithout(ApplyContext context, String name, String id) throws RemoteException, InterruptedException {
+        context.poll(
+                TIMEOUT,
                 name + " was not changed: the other managers have no quorum without it. Bring them back online and run" + " `skep apply`. The quorum was not restored",
                 () -> {
-                    Quorum now = read(world, id);
-                    return !now.manager() || now.last() || now.reachable() > (now.left() + 1) / 2
-                            ? Optional.of(now)
+                    Quorum current = read(context, id);
+                    return !current.manager() || current.isLastManager() || current.reachable() > (current.remaining() + 1) / 2
+                            ? Optional.of(current)
                             : Optional.empty();
                 });
     }
 
     public static Quorum of(List<ObjectNode> entries, String id) {
-        int left = 0;
+        int remaining = 0;
         int reachable = 0;
         boolean manager = false;
         for (ObjectNode entry : entries) {
             boolean leaving = entry.path("ID").asString("").equals(id);
-            boolean one = NodeDocument.manager(entry) || entry.has("ManagerStatus");
-            manager |= leaving && one;
-            left += one && !leaving ? 1 : 0;
-            reachable += one && !leaving && NodeDocument.reachable(entry) ? 1 : 0;
+            boolean isManager = NodeDocument.isManager(entry) || entry.has("ManagerStatus");
+            manager |= leaving && isManager;
+            remaining += isManager && !leaving ? 1 : 0;
+            reachable += isManager && !leaving && NodeDocument.isReachable(entry) ? 1 : 0;
         }
-        return new Quorum(left, reachable, manager);
+        return new Quorum(remaining, reachable, manager);
     }
 
     /**
      * Reads the quorum. After a leader change, every node's status is unknown for a few seconds, so this method waits
      * for that to pass.
      */
-    public static Quorum read(ApplyContext world, String id) throws RemoteException, InterruptedException {
-        return world.poll(LIMIT, "the managers did not determine the status of the nodes", () -> {
-            List<ObjectNode> entries = Managers.once(world, manager -> manager.list(ApiPath.to("/nodes")));
-            boolean unknown = entries.stream()
-                    .anyMatch(entry -> NodeDocument.manager(entry)
+    public static Quorum read(ApplyContext context, String id) throws RemoteException, InterruptedException {
+        return context.poll(TIMEOUT, "the managers did not determine the status of the nodes", () -> {
+            List<ObjectNode> entries = Managers.executeOnce(context, manager -> manager.list(ApiPath.to("/nodes")));
+            boolean anyUnknown = entries.stream()
+                    .anyMatch(entry -> NodeDocument.isManager(entry)
                             && NodeDocument.state(entry).equals("unknown"));
-            boolean leader = entries.stream()
+            boolean hasLeader = entries.stream()
                     .anyMatch(
                             entry -> entry.path("ManagerStatus").path("Leader").asBoolean(false));
-            return unknown || !leader ? Optional.empty() : Optional.of(of(entries, id));
+            return anyUnknown || !hasLeader ? Optional.empty() : Optional.of(of(entries, id));
         });
     }
 }

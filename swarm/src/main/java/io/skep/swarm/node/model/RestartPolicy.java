@@ -17,7 +17,7 @@ final class RestartPolicy {
      *
      * @param tasks all tasks of the service, including its history
      */
-    static Optional<String> forbidsReplacing(JsonNode task, List<ObjectNode> tasks) {
+    static Optional<String> noReplacementReason(JsonNode task, List<ObjectNode> tasks) {
         JsonNode policy = task.path("Spec").path("RestartPolicy");
         if (policy.path("Condition").asString("").equals("none")) {
             return Optional.of("its restart condition is \"none\"");

@@ -12,20 +12,20 @@ import tools.jackson.databind.node.ObjectNode;
  * A placement constraint such as {@code node.role==worker}, evaluated the way the swarm's scheduler does. Has no side
  * effects.
  */
-public record Constraint(String key, boolean same, String wanted) {
+public record Constraint(String key, boolean mustEqual, String expected) {
 
-    private static final Pattern FORM = Pattern.compile("\\s*(.+?)\\s*(==|!=)\\s*(.*?)\\s*");
+    private static final Pattern PATTERN = Pattern.compile("\\s*(.+?)\\s*(==|!=)\\s*(.*?)\\s*");
 
     /** Parses a constraint, or returns empty if the text is not one. */
     public static Optional<Constraint> parse(String text) {
-        Matcher matcher = FORM.matcher(text);
+        Matcher matcher = PATTERN.matcher(text);
         return matcher.matches()
                 ? Optional.of(new Constraint(matcher.group(1), matcher.group(2).equals("=="), matcher.group(3)))
                 : Optional.empty();
     }
 
     /** Returns the ready, active nodes that satisfy all the constraints. */
-    static List<ObjectNode> eligible(List<ObjectNode> nodes, List<String> constraints) {
+    static List<ObjectNode> eligibleNodes(List<ObjectNode> nodes, List<String> constraints) {
         return nodes.stream()
                 .filter(node -> node.path("Status").path("State").asString("").equals("ready"))
                 .filter(node ->
@@ -33,16 +33,16 @@ public record Constraint(String key, boolean same, String wanted) {
                 .filter(node -> constraints.stream()
                         .map(Constraint::parse)
                         .flatMap(Optional::stream)
-                        .allMatch(constraint -> constraint.fits(node)))
+                        .allMatch(constraint -> constraint.matches(node)))
                 .toList();
     }
 
-    boolean fits(JsonNode node) {
-        return same == value(node).equalsIgnoreCase(wanted);
+    boolean matches(JsonNode node) {
+        return mustEqual == nodeValue(node).equalsIgnoreCase(expected);
     }
 
     /** Returns the node's value for the key, or an empty string if it has none. */
-    String value(JsonNode node) {
+    String nodeValue(JsonNode node) {
         JsonNode description = node.path("Description");
         JsonNode value = switch (key.toLowerCase(Locale.ROOT)) {
             case "node.id" -> node.path("ID");

@@ -51,7 +51,7 @@ public record LocalVolumes(List<String> names) {
     }
 
     /** Returns the warning for a task that moves. {@code cause} is a sentence that explains why it moves. */
-    public Diagnostic leftBehind(String service, String cause) {
+    public Diagnostic leftBehindWarning(String service, String cause) {
         return Diagnostic.warning(
                         "Local volume data will be left behind",
                         cause + " " + service + " uses " + this

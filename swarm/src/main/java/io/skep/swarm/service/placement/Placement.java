@@ -12,9 +12,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param constraints the constraints that a node must satisfy
  * @param platforms the platforms that the image supports, or an empty list for any platform
- * @param limit the maximum number of tasks per node, or 0 for no limit
+ * @param maxPerNode the maximum number of tasks per node, or 0 for no limit
  */
-public record Placement(List<String> constraints, List<Platform> platforms, long limit) {
+public record Placement(List<String> constraints, List<Platform> platforms, long maxPerNode) {
     public Placement {
         constraints = List.copyOf(constraints);
         platforms = List.copyOf(platforms);
@@ -24,21 +24,21 @@ public record Placement(List<String> constraints, List<Platform> platforms, long
     public static Placement of(JsonNode spec) {
         JsonNode placement = spec.path("TaskTemplate").path("Placement");
         List<String> constraints = new ArrayList<>();
-        placement.path("Constraints").forEach(each -> constraints.add(each.asString("")));
+        placement.path("Constraints").forEach(entry -> constraints.add(entry.asString("")));
         List<Platform> platforms = new ArrayList<>();
-        placement.path("Platforms").forEach(each -> platforms.add(Platform.of(each)));
+        placement.path("Platforms").forEach(entry -> platforms.add(Platform.of(entry)));
         return new Placement(constraints, platforms, placement.path("MaxReplicas").asLong(0));
     }
 
     /** Returns the nodes that are ready and active, and so accept tasks. */
-    public static List<ObjectNode> taking(List<ObjectNode> nodes) {
-        return Constraint.eligible(nodes, List.of());
+    public static List<ObjectNode> schedulableNodes(List<ObjectNode> nodes) {
+        return Constraint.eligibleNodes(nodes, List.of());
     }
 
     /** Returns the nodes that can run a task of the service. */
-    public List<ObjectNode> eligible(List<ObjectNode> nodes) {
-        return Constraint.eligible(nodes, constraints).stream()
-                .filter(node -> fits(Platform.of(node.path("Description").path("Platform"))))
+    public List<ObjectNode> eligibleNodes(List<ObjectNode> nodes) {
+        return Constraint.eligibleNodes(nodes, constraints).stream()
+                .filter(node -> supportsPlatform(Platform.of(node.path("Description").path("Platform"))))
                 .toList();
     }
 
@@ -50,34 +50,34 @@ public record Placement(List<String> constraints, List<Platform> platforms, long
         return constraints.stream()
                 .flatMap(text -> Constraint.parse(text).stream())
                 .filter(constraint -> !constraint.key().startsWith("node.platform.")
-                        || !constraint.value(node).isEmpty())
-                .allMatch(constraint -> constraint.fits(node));
+                        || !constraint.nodeValue(node).isEmpty())
+                .allMatch(constraint -> constraint.matches(node));
     }
 
     /** Returns the maximum number of the service's tasks that these nodes can run. */
-    public long most(List<ObjectNode> nodes) {
-        long eligible = eligible(nodes).size();
-        return limit == 0 && eligible > 0 ? Long.MAX_VALUE : eligible * limit;
+    public long maxTasks(List<ObjectNode> nodes) {
+        long eligible = eligibleNodes(nodes).size();
+        return maxPerNode == 0 && eligible > 0 ? Long.MAX_VALUE : eligible * maxPerNode;
     }
 
     /**
      * Returns the restrictions as a suffix for messages, such as {@code  (node.role==worker)}, or an empty string if
      * there are none.
      */
-    public String shown() {
-        List<String> words = new ArrayList<>(constraints);
+    public String describe() {
+        List<String> restrictions = new ArrayList<>(constraints);
         if (!platforms.isEmpty()) {
-            words.add(platforms.stream().map(Platform::toString).distinct().collect(Collectors.joining(" or ")));
+            restrictions.add(platforms.stream().map(Platform::toString).distinct().collect(Collectors.joining(" or ")));
         }
-        if (limit > 0) {
-            words.add("at most " + limit + " per node");
+        if (maxPerNode > 0) {
+            restrictions.add("at most " + maxPerNode + " per node");
         }
-        return words.isEmpty() ? "" : " (" + String.join(", ", words) + ")";
+        return restrictions.isEmpty() ? "" : " (" + String.join(", ", restrictions) + ")";
     }
 
-    private boolean fits(Platform node) {
+    private boolean supportsPlatform(Platform node) {
         return platforms.isEmpty()
-                || !node.known()
-                || platforms.stream().anyMatch(each -> !each.known() || each.equals(node));
+                || !node.isKnown()
+                || platforms.stream().anyMatch(entry -> !entry.isKnown() || entry.equals(node));
     }
 }

@@ -28,29 +28,29 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
     /** Computes the spread of a service from all nodes and tasks in its swarm. */
     public static TaskSpread of(ObjectNode service, List<ObjectNode> nodes, List<ObjectNode> tasks) {
         JsonNode spec = service.path("Spec");
-        Placement placing = Placement.of(spec);
-        NodeCapacity room = NodeCapacity.of(spec, tasks);
+        Placement placement = Placement.of(spec);
+        NodeCapacity capacity = NodeCapacity.of(spec, tasks);
         String id = service.path("ID").asString("");
         SortedMap<String, Long> counts = new TreeMap<>();
-        SortedMap<String, Boolean> takes = new TreeMap<>();
-        List<ObjectNode> eligible = placing.eligible(nodes);
+        SortedMap<String, Boolean> hasCapacity = new TreeMap<>();
+        List<ObjectNode> eligible = placement.eligibleNodes(nodes);
         for (ObjectNode node : eligible) {
             String nodeId = node.path("ID").asString("");
             long count = tasks.stream()
                     .filter(task -> task.path("ServiceID").asString("").equals(id))
                     .filter(task ->
-                            NodeCapacity.meant(task) && task.path("NodeID").asString("").equals(nodeId))
+                            NodeCapacity.isAssigned(task) && task.path("NodeID").asString("").equals(nodeId))
                     .count();
             counts.put(nodeId, count);
-            takes.put(nodeId, (placing.limit() == 0 || count < placing.limit()) && room.on(node));
+            hasCapacity.put(nodeId, (placement.maxPerNode() == 0 || count < placement.maxPerNode()) && capacity.fitsOn(node));
         }
-        List<String> over = new ArrayList<>();
+        List<String> preferences = new ArrayList<>();
         spec.path("TaskTemplate")
                 .path("Placement")
                 .path("Preferences")
-                .forEach(each ->
-                        over.add(each.path("Spread").path("SpreadDescriptor").asString("")));
-        return new TaskSpread(counts, even(eligible, counts, takes, over));
+                .forEach(preference ->
+                        preferences.add(preference.path("Spread").path("SpreadDescriptor").asString("")));
+        return new TaskSpread(counts, even(eligible, counts, hasCapacity, preferences));
     }
 
     /** Returns a string that is equal for equal task counts on the same nodes. */
@@ -59,26 +59,26 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
     }
 
     private static boolean even(
-            List<ObjectNode> nodes, Map<String, Long> counts, Map<String, Boolean> takes, List<String> over) {
+            List<ObjectNode> nodes, Map<String, Long> counts, Map<String, Boolean> hasCapacity, List<String> preferences) {
         Map<String, List<ObjectNode>> groups = new HashMap<>();
         for (ObjectNode node : nodes) {
-            String group = over.isEmpty()
+            String group = preferences.isEmpty()
                     ? node.path("ID").asString("")
-                    : new Constraint(over.getFirst(), true, "").value(node);
+                    : new Constraint(preferences.getFirst(), true, "").nodeValue(node);
             groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(node);
         }
-        long most = groups.values().stream()
+        long maxCount = groups.values().stream()
                 .mapToLong(group -> sum(group, counts))
                 .max()
                 .orElse(0);
-        boolean here = groups.values().stream()
+        boolean evenAtThisLevel = groups.values().stream()
                 .filter(group -> group.stream()
-                        .anyMatch(node -> takes.getOrDefault(node.path("ID").asString(""), false)))
-                .allMatch(group -> most - sum(group, counts) < 2);
-        return here
-                && (over.isEmpty()
+                        .anyMatch(node -> hasCapacity.getOrDefault(node.path("ID").asString(""), false)))
+                .allMatch(group -> maxCount - sum(group, counts) < 2);
+        return evenAtThisLevel
+                && (preferences.isEmpty()
                         || groups.values().stream()
-                                .allMatch(group -> even(group, counts, takes, over.subList(1, over.size()))));
+                                .allMatch(group -> even(group, counts, hasCapacity, preferences.subList(1, preferences.size()))));
     }
 
     private static long sum(List<ObjectNode> group, Map<String, Long> counts) {

@@ -23,8 +23,8 @@ import java.util.TreeSet;
  */
 final class ConnectivityCheck {
 
-    private static final Duration LIMIT = Duration.ofSeconds(15);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private ConnectivityCheck() {}
 
@@ -32,116 +32,116 @@ final class ConnectivityCheck {
      * Fails if the routing mesh cannot serve a published port, and warns if a port, name or virtual IP does not
      * respond.
      */
-    static void check(ApplyContext world, Address service, Entries spec, RolloutSnapshot reading)
+    static void check(ApplyContext context, Address service, Entries spec, RolloutSnapshot snapshot)
             throws RemoteException, InterruptedException {
-        if (reading.running().isEmpty()) {
+        if (snapshot.runningTasks().isEmpty()) {
             return;
         }
-        String name = ObjectNames.docker(service);
-        List<Entries> ports = EndpointMapper.sorted(Values.itemsOf(spec, "port"));
-        List<Entries> ingress =
+        String name = ObjectNames.dockerName(service);
+        List<Entries> ports = EndpointMapper.sortPorts(Values.itemsOf(spec, "port"));
+        List<Entries> ingressPorts =
                 ports.stream().filter(port -> mode(port).equals("ingress")).toList();
-        boolean vip = Values.textOf(spec, "endpoint_mode").orElse("vip").equals("vip")
+        boolean usesVirtualIp = Values.textOf(spec, "endpoint_mode").orElse("vip").equals("vip")
                 && !Values.textsOf(spec, "networks").isEmpty();
-        if (!ingress.isEmpty()) {
-            mesh(world, name, ingress);
+        if (!ingressPorts.isEmpty()) {
+            checkRoutingMesh(context, name, ingressPorts);
         }
-        SortedSet<Address> hosts = hostsOf(world, reading);
-        if (vip) {
-            warnOfVirtualAddress(world, name, hosts);
+        SortedSet<Address> hosts = hostsOf(context, snapshot);
+        if (usesVirtualIp) {
+            warnIfVirtualIpUnsupported(context, name, hosts);
         }
         if (!Values.textsOf(spec, "networks").isEmpty()) {
-            DnsProbe.check(world, name, reading);
+            DnsProbe.check(context, name, snapshot);
         }
         for (Entries port : ports) {
             if (mode(port).equals("host")) {
                 for (Address host : hosts) {
-                    warnOfSilence(world, name, host, port);
+                    warnIfPortUnreachable(context, name, host, port);
                 }
             }
         }
     }
 
-    private static void mesh(ApplyContext world, String name, List<Entries> ports)
+    private static void checkRoutingMesh(ApplyContext context, String name, List<Entries> ports)
             throws RemoteException, InterruptedException {
-        if (!(Managers.find(world) instanceof Managers.Found.Reached reached)) {
+        if (!(Managers.find(context) instanceof Managers.SearchResult.Reached reached)) {
             return;
         }
         Address host = reached.host();
-        if (!balances(world, host)) {
+        if (!hasIpvs(context, host)) {
             throw new RemoteException(
-                    "Service " + name + " publishes port " + published(ports.getFirst()) + " through the routing mesh, but the kernel of " + ObjectNames.shown(host) + " has no ip_vs. The tasks are running but unreachable." + " Set mode = \"host\" in the port block, or load the ip_vs module",
+                    "Service " + name + " publishes port " + formatPublishedPort(ports.getFirst()) + " through the routing mesh, but the kernel of " + ObjectNames.displayName(host) + " has no ip_vs. The tasks are running but unreachable." + " Set mode = \"host\" in the port block, or load the ip_vs module",
                     false);
         }
         for (Entries port : ports) {
-            warnOfSilence(world, name, host, port);
+            warnIfPortUnreachable(context, name, host, port);
         }
     }
 
-    private static void warnOfVirtualAddress(ApplyContext world, String name, SortedSet<Address> hosts)
+    private static void warnIfVirtualIpUnsupported(ApplyContext context, String name, SortedSet<Address> hosts)
             throws InterruptedException {
         for (Address host : hosts) {
             try {
-                if (!balances(world, host)) {
-                    world.say(
-                            "warning: service " + name + " has a virtual IP on its network, but the kernel of " + ObjectNames.shown(host) + " has no ip_vs. The service name resolves, but connections fail." + " Set endpoint_mode = \"dnsrr\", or load the ip_vs module");
+                if (!hasIpvs(context, host)) {
+                    context.progress(
+                            "warning: service " + name + " has a virtual IP on its network, but the kernel of " + ObjectNames.displayName(host) + " has no ip_vs. The service name resolves, but connections fail." + " Set endpoint_mode = \"dnsrr\", or load the ip_vs module");
                     return;
                 }
-            } catch (RemoteException silent) {
-                world.say("warning: could not check whether " + ObjectNames.shown(host) + " has ip_vs: " + ErrorText.of(silent));
+            } catch (RemoteException e) {
+                context.progress("warning: could not check whether " + ObjectNames.displayName(host) + " has ip_vs: " + ErrorText.of(e));
             }
         }
     }
 
-    private static void warnOfSilence(ApplyContext world, String name, Address host, Entries port)
+    private static void warnIfPortUnreachable(ApplyContext context, String name, Address host, Entries port)
             throws InterruptedException {
-        Optional<String> address = Values.textOf(world.outputs(host.as("node")), "address");
+        Optional<String> address = Values.textOf(context.outputs(host.as("node")), "address");
         Optional<Long> published = Values.longOf(port, "published");
         if (address.isEmpty()
                 || published.isEmpty()
                 || !Values.textOf(port, "protocol").orElse("tcp").equals("tcp")) {
             return;
         }
-        Command knock = knock(address.get(), published.get());
-        Backoff backoff = world.backoff(LIMIT, PAUSE);
+        Command probe = tcpProbeCommand(address.get(), published.get());
+        Backoff backoff = context.backoff(TIMEOUT, POLL_INTERVAL);
         try {
-            while (!world.look(host).look(knock).ok()) {
+            while (!context.connectReadOnly(host).look(probe).isSuccess()) {
                 if (!backoff.awaitNext()) {
-                    world.say("warning: service " + name + " converged, but port " + published(port) + " does not respond on " + ObjectNames.shown(host) + ". Check that the application listens on port " + Values.longOf(port, "target").orElse(0L));
+                    context.progress("warning: service " + name + " converged, but port " + formatPublishedPort(port) + " does not respond on " + ObjectNames.displayName(host) + ". Check that the application listens on port " + Values.longOf(port, "target").orElse(0L));
                     return;
                 }
             }
-        } catch (RemoteException silent) {
-            world.say("warning: could not check port " + published(port) + " on " + ObjectNames.shown(host) + ": " + ErrorText.of(silent));
+        } catch (RemoteException e) {
+            context.progress("warning: could not check port " + formatPublishedPort(port) + " on " + ObjectNames.displayName(host) + ": " + ErrorText.of(e));
         }
     }
 
     /** Returns a command that opens a TCP connection and closes it. */
-    static Command knock(String address, long port) {
-        return Command.reading("timeout", "3", "bash", "-c", "exec 3<>/dev/tcp/" + address + "/" + port);
+    static Command tcpProbeCommand(String address, long port) {
+        return Command.readOnly("timeout", "3", "bash", "-c", "exec 3<>/dev/tcp/" + address + "/" + port);
     }
 
     /**
      * Returns a command that succeeds if the kernel has ip_vs. The result is meaningful only after the engine has had a
      * reason to load the module.
      */
-    static Command balancing() {
-        return Command.reading("test", "-e", "/proc/net/ip_vs").or(Command.reading("test", "-d", "/sys/module/ip_vs"));
+    static Command ipvsCheckCommand() {
+        return Command.readOnly("test", "-e", "/proc/net/ip_vs").or(Command.readOnly("test", "-d", "/sys/module/ip_vs"));
     }
 
-    private static boolean balances(ApplyContext world, Address host) throws RemoteException, InterruptedException {
-        return world.look(host).look(balancing()).ok();
+    private static boolean hasIpvs(ApplyContext context, Address host) throws RemoteException, InterruptedException {
+        return context.connectReadOnly(host).look(ipvsCheckCommand()).isSuccess();
     }
 
-    private static SortedSet<Address> hostsOf(ApplyContext world, RolloutSnapshot reading) {
+    private static SortedSet<Address> hostsOf(ApplyContext context, RolloutSnapshot snapshot) {
         TreeSet<Address> hosts = new TreeSet<>();
-        reading.running().forEach(task -> hostOf(world, task.nodeId()).ifPresent(hosts::add));
+        snapshot.runningTasks().forEach(task -> hostOf(context, task.nodeId()).ifPresent(hosts::add));
         return hosts;
     }
 
     /** Returns the host of the node with the given ID, or empty if the node is not in the state. */
-    static Optional<Address> hostOf(ApplyContext world, String nodeId) {
-        return world.outputs("node").entrySet().stream()
+    static Optional<Address> hostOf(ApplyContext context, String nodeId) {
+        return context.outputs("node").entrySet().stream()
                 .filter(node -> Values.textOf(node.getValue(), "node_id")
                         .filter(nodeId::equals)
                         .isPresent())
@@ -153,7 +153,7 @@ final class ConnectivityCheck {
         return Values.textOf(port, "mode").orElse("ingress");
     }
 
-    private static String published(Entries port) {
+    private static String formatPublishedPort(Entries port) {
         return Values.longOf(port, "published").map(String::valueOf).orElse("(any)");
     }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 /** Waits until a service runs as desired, reporting the progress of each task, and then checks its connectivity. */
 public record ConvergeService(Address address, Entries spec) implements Step {
 
-    private static final Duration PAUSE = Duration.ofMillis(700);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(700);
 
     @Override
     public Address target() {
@@ -25,49 +25,49 @@ public record ConvergeService(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Wait for service " + ObjectNames.docker(address) + " to converge";
+        return "Wait for service " + ObjectNames.dockerName(address) + " to converge";
     }
 
     @Override
-    public boolean interruptible() {
+    public boolean isInterruptible() {
         return true;
     }
 
     @Override
-    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        Entries wanted = world.resolve(spec);
-        RolloutMonitor watch = new RolloutMonitor(ObjectNames.docker(address), wanted, broken(world), world.now(), world::say);
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Entries desired = context.resolve(spec);
+        RolloutMonitor monitor = new RolloutMonitor(ObjectNames.dockerName(address), desired, previouslyFailedTasks(context), context.now(), context::progress);
         while (true) {
-            RolloutSnapshot reading = read(world, wanted);
-            switch (watch.judge(reading, world.now())) {
+            RolloutSnapshot snapshot = readSnapshot(context, desired);
+            switch (monitor.evaluate(snapshot, context.now())) {
                 case RolloutStatus.Converged() -> {
-                    watch.crashes().ifPresent(crashes -> world.say("warning: " + crashes));
-                    ConnectivityCheck.check(world, address, wanted, reading);
+                    monitor.crashWarning().ifPresent(crashes -> context.progress("warning: " + crashes));
+                    ConnectivityCheck.check(context, address, desired, snapshot);
                     return Entries.NONE;
                 }
-                case RolloutStatus.Failed failed -> throw RolloutFailure.of(world, ObjectNames.docker(address), failed);
-                case RolloutStatus.Underway() -> world.pause(PAUSE);
+                case RolloutStatus.Failed failed -> throw RolloutFailure.of(context, ObjectNames.dockerName(address), failed);
+                case RolloutStatus.InProgress() -> context.sleep(POLL_INTERVAL);
             }
         }
     }
 
-    private RolloutSnapshot read(ApplyContext world, Entries wanted) throws RemoteException, InterruptedException {
-        return Managers.act(
-                world,
+    private RolloutSnapshot readSnapshot(ApplyContext context, Entries desired) throws RemoteException, InterruptedException {
+        return Managers.execute(
+                context,
                 manager -> RolloutSnapshot.of(
                         manager,
-                        Services.find(manager, ObjectNames.docker(address))
+                        Services.find(manager, ObjectNames.dockerName(address))
                                 .orElseThrow(() -> new RemoteException(
-                                        "Service " + ObjectNames.docker(address) + " was removed while skep was waiting for it to converge",
+                                        "Service " + ObjectNames.dockerName(address) + " was removed while skep was waiting for it to converge",
                                         false)),
-                        wanted));
+                        desired));
     }
 
     /** Returns the IDs of the current spec's tasks that failed in an earlier run, before this wait began. */
-    private Set<String> broken(ApplyContext world) throws RemoteException, InterruptedException {
+    private Set<String> previouslyFailedTasks(ApplyContext context) throws RemoteException, InterruptedException {
         Set<String> ids = new HashSet<>();
-        Entries wanted = world.resolve(spec);
-        read(world, wanted).tasks().stream().filter(TaskSnapshot::broken).forEach(task -> ids.add(task.id()));
+        Entries desired = context.resolve(spec);
+        readSnapshot(context, desired).tasks().stream().filter(TaskSnapshot::hasFailed).forEach(task -> ids.add(task.id()));
         return ids;
     }
 }

@@ -18,48 +18,48 @@ import java.util.Optional;
  */
 final class DnsProbe {
 
-    private static final Duration LIMIT = Duration.ofSeconds(15);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private DnsProbe() {}
 
     /** Queries the service name, retrying until the timeout, and reports the result. */
-    static void check(ApplyContext world, String name, RolloutSnapshot reading) throws InterruptedException {
-        for (TaskSnapshot task : reading.running()) {
-            Optional<Address> host = ConnectivityCheck.hostOf(world, task.nodeId());
-            if (host.isPresent() && task.process() > 0) {
-                world.say(asked(world, name, task.process(), host.get()));
+    static void check(ApplyContext context, String name, RolloutSnapshot snapshot) throws InterruptedException {
+        for (TaskSnapshot task : snapshot.runningTasks()) {
+            Optional<Address> host = ConnectivityCheck.hostOf(context, task.nodeId());
+            if (host.isPresent() && task.pid() > 0) {
+                context.progress(probe(context, name, task.pid(), host.get()));
                 return;
             }
         }
     }
 
-    private static String asked(ApplyContext world, String name, long process, Address host) throws InterruptedException {
-        String place = ObjectNames.shown(host);
-        Backoff backoff = world.backoff(LIMIT, PAUSE);
+    private static String probe(ApplyContext context, String name, long pid, Address host) throws InterruptedException {
+        String hostName = ObjectNames.displayName(host);
+        Backoff backoff = context.backoff(TIMEOUT, POLL_INTERVAL);
         try {
             while (true) {
-                CommandResult output = world.look(host).look(DnsQuery.to(process, name));
-                Optional<DnsQuery.Reply> reply = DnsQuery.reply(output.out());
-                if (reply.isPresent() && reply.get().answers() > 0) {
-                    return "the name " + name + " resolves in its task on " + place;
+                CommandResult output = context.connectReadOnly(host).look(DnsQuery.command(pid, name));
+                Optional<DnsQuery.Reply> reply = DnsQuery.parseReply(output.stdout());
+                if (reply.isPresent() && reply.get().answerCount() > 0) {
+                    return "the name " + name + " resolves in its task on " + hostName;
                 }
                 if (!backoff.awaitNext()) {
-                    return "warning: service " + name + " is running, but its name does not resolve in its task on " + place + ": " + why(output, reply) + ". As a workaround, publish a port with mode = \"host\" and use the host's address";
+                    return "warning: service " + name + " is running, but its name does not resolve in its task on " + hostName + ": " + describeFailure(output, reply) + ". As a workaround, publish a port with mode = \"host\" and use the host's address";
                 }
             }
-        } catch (RemoteException silent) {
-            return "warning: could not check DNS resolution of " + name + " on " + place + ": " + ErrorText.of(silent);
+        } catch (RemoteException e) {
+            return "warning: could not check DNS resolution of " + name + " on " + hostName + ": " + ErrorText.of(e);
         }
     }
 
-    private static String why(CommandResult output, Optional<DnsQuery.Reply> reply) {
+    private static String describeFailure(CommandResult output, Optional<DnsQuery.Reply> reply) {
         if (reply.isPresent()) {
             return reply.get().code() == 2
                     ? "the engine's DNS server failed"
                     : "the engine has no DNS record for it on the task's networks; the hosts must reach each other on port 7946, TCP and UDP";
         }
-        String said = output.err().lines().findFirst().orElse("").strip();
-        return "the engine's DNS server at 127.0.0.11 does not respond" + (said.isEmpty() ? "" : " (" + said + ")") + "; the kernel may not support NAT in network namespaces (iptable_nat)";
+        String errorLine = output.stderr().lines().findFirst().orElse("").strip();
+        return "the engine's DNS server at 127.0.0.11 does not respond" + (errorLine.isEmpty() ? "" : " (" + errorLine + ")") + "; the kernel may not support NAT in network namespaces (iptable_nat)";
     }
 }

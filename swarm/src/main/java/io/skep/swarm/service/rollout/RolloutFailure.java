@@ -21,29 +21,29 @@ import tools.jackson.databind.node.ObjectNode;
 final class RolloutFailure {
     private RolloutFailure() {}
 
-    static ConvergenceException of(ApplyContext world, String name, RolloutStatus.Failed verdict) throws InterruptedException {
+    static ConvergenceException of(ApplyContext context, String name, RolloutStatus.Failed status) throws InterruptedException {
         List<String> output;
         try {
-            output = Managers.once(world, manager -> output(manager, name));
+            output = Managers.executeOnce(context, manager -> lastFailedTaskOutput(manager, name));
         } catch (RemoteException failure) {
             output = List.of("warning: the logs of " + name + " could not be read: " + ErrorText.of(failure));
         }
-        String advice = output.isEmpty() ? "" : ". For the full logs, run: skep logs " + name;
-        return new ConvergenceException(verdict.why() + advice, verdict.ending(), output);
+        String hint = output.isEmpty() ? "" : ". For the full logs, run: skep logs " + name;
+        return new ConvergenceException(status.reason() + hint, status.outcome(), output);
     }
 
     /**
      * Returns the output of the task that failed last. All tasks are considered, because after a rollback that task no
      * longer has the current spec.
      */
-    private static List<String> output(EngineReader manager, String name) throws RemoteException, InterruptedException {
+    private static List<String> lastFailedTaskOutput(EngineReader manager, String name) throws RemoteException, InterruptedException {
         Optional<ObjectNode> service = Services.find(manager, name);
         if (service.isEmpty()) {
             return List.of();
         }
         Optional<ObjectNode> failed = manager
                 .list(ApiPath.to("/tasks")
-                        .filtered(Map.of(
+                        .withFilters(Map.of(
                                 "service", List.of(service.get().path("ID").asString("")))))
                 .stream()
                 .filter(task -> TaskSnapshot.of(task).state().equals("failed"))

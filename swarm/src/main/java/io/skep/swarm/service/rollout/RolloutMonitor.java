@@ -24,77 +24,77 @@ import java.util.stream.Collectors;
  * thread-safe.
  *
  * <p>The rollout fails when the tasks of one slot fail three times for the same reason, because waiting longer would
- * not help. A program may crash right after it starts, so running tasks count as stable only after {@link #STEADY}. The
+ * not help. A program may crash right after it starts, so running tasks count as stable only after {@link #STABILITY_PERIOD}. The
  * engine monitors a new task for the same period.
  */
 final class RolloutMonitor {
 
-    static final Duration STEADY = Duration.ofSeconds(5);
-    private static final Duration HOMELESS = Duration.ofSeconds(30);
-    private static final int STRIKES = 3;
-    private static final int SHOWN = 5;
+    static final Duration STABILITY_PERIOD = Duration.ofSeconds(5);
+    private static final Duration SCHEDULING_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_FAILURES = 3;
+    private static final int MAX_REASONS = 5;
 
     private final String service;
-    private final Duration patience;
-    private final Duration homelessFor;
+    private final Duration progressTimeout;
+    private final Duration schedulingTimeout;
     private final boolean job;
-    private final boolean endsByItself;
-    private final boolean triedOnce;
-    private final Set<String> old;
-    private final Consumer<String> say;
+    private final boolean mayComplete;
+    private final boolean neverRestarts;
+    private final Set<String> ignoredTaskIds;
+    private final Consumer<String> progressListener;
 
     private final Map<String, String> states = new HashMap<>();
-    private final TreeMap<String, Set<String>> strikes = new TreeMap<>();
-    private final Map<String, String> shown = new HashMap<>();
-    private final TreeMap<String, Instant> homeless = new TreeMap<>();
-    private Set<String> standing = Set.of();
-    private Instant standingSince = Instant.MIN;
-    private Instant progress;
-    private long best = -1;
+    private final TreeMap<String, Set<String>> failedTasksByCause = new TreeMap<>();
+    private final Map<String, String> failureMessages = new HashMap<>();
+    private final TreeMap<String, Instant> unschedulableSince = new TreeMap<>();
+    private Set<String> stableTaskIds = Set.of();
+    private Instant stableSince = Instant.MIN;
+    private Instant lastProgress;
+    private long maxReadyCount = -1;
 
     /**
      * Creates a monitor.
      *
-     * @param old the IDs of tasks that failed before this rollout, which are ignored
-     * @param say receives a progress message when a task changes state
+     * @param ignoredTaskIds the IDs of tasks that failed before this rollout, which are ignored
+     * @param progressListener receives a progress message when a task changes state
      */
-    RolloutMonitor(String service, Entries spec, Set<String> old, Instant now, Consumer<String> say) {
+    RolloutMonitor(String service, Entries spec, Set<String> ignoredTaskIds, Instant now, Consumer<String> progressListener) {
         this.service = service;
-        this.patience = Durations.parse(Values.textOf(spec, "wait").orElse("5m"));
+        this.progressTimeout = Durations.parse(Values.textOf(spec, "wait").orElse("5m"));
         // A task that is stopping holds its port and its reservations until it has ended.
-        this.homelessFor = HOMELESS.plus(
+        this.schedulingTimeout = SCHEDULING_TIMEOUT.plus(
                 Durations.parse(Values.textOf(spec, "stop_grace_period").orElse("0s")));
-        this.job = ModeMapper.job(spec);
-        String again =
+        this.job = ModeMapper.isJob(spec);
+        String restartCondition =
                 Values.textOf(Values.entriesOf(spec, "restart"), "condition").orElse("any");
-        this.endsByItself = !again.equals("any");
-        this.triedOnce = again.equals("none");
-        this.old = Set.copyOf(old);
-        this.say = say;
-        this.progress = now;
+        this.mayComplete = !restartCondition.equals("any");
+        this.neverRestarts = restartCondition.equals("none");
+        this.ignoredTaskIds = Set.copyOf(ignoredTaskIds);
+        this.progressListener = progressListener;
+        this.lastProgress = now;
     }
 
     /** Evaluates the next snapshot, taken at {@code now}. */
-    RolloutStatus judge(RolloutSnapshot reading, Instant now) {
-        reading.tasks().forEach(task -> note(reading, task, now));
-        homeless.keySet()
-                .retainAll(reading.tasks().stream()
-                        .filter(TaskSnapshot::homeless)
-                        .map(task -> reading.called(service, task) + ": " + task.error())
+    RolloutStatus evaluate(RolloutSnapshot snapshot, Instant now) {
+        snapshot.tasks().forEach(task -> recordTask(snapshot, task, now));
+        unschedulableSince.keySet()
+                .retainAll(snapshot.tasks().stream()
+                        .filter(TaskSnapshot::isUnschedulable)
+                        .map(task -> snapshot.describeTask(service, task) + ": " + task.error())
                         .collect(Collectors.toSet()));
-        return switch (reading.update()) {
+        return switch (snapshot.updateState()) {
             // The swarm still reports "paused" even if the tasks started later.
             case "paused" ->
-                standing(reading)
-                        ? settled(reading, now)
-                        : failed(reading, "paused", "the update ended in state paused (" + reading.message() + ")");
+                hasEnoughTasks(snapshot)
+                        ? checkStability(snapshot, now)
+                        : failure(snapshot, "paused", "the update ended in state paused (" + snapshot.updateMessage() + ")");
             case "rollback_paused", "rollback_completed" ->
-                failed(
-                        reading,
-                        reading.update().equals("rollback_paused") ? "paused" : "rolled-back",
-                        "the update ended in state " + reading.update() + " (" + reading.message() + ")");
-            case "updating", "rollback_started" -> underway(reading, now);
-            default -> settled(reading, now);
+                failure(
+                        snapshot,
+                        snapshot.updateState().equals("rollback_paused") ? "paused" : "rolled-back",
+                        "the update ended in state " + snapshot.updateState() + " (" + snapshot.updateMessage() + ")");
+            case "updating", "rollback_started" -> checkProgress(snapshot, now);
+            default -> checkStability(snapshot, now);
         };
     }
 
@@ -102,118 +102,118 @@ final class RolloutMonitor {
      * Returns a warning about the tasks that failed during the rollout, or empty if none did. A service that converged
      * anyway may fail again.
      */
-    Optional<String> crashes() {
-        long count = strikes.values().stream().mapToLong(Set::size).sum();
+    Optional<String> crashWarning() {
+        long count = failedTasksByCause.values().stream().mapToLong(Set::size).sum();
         return count == 0
                 ? Optional.empty()
-                : Optional.of("service " + service + " converged, but " + count + (count == 1 ? " new task" : " new tasks") + " failed during the rollout (" + shown.get(strikes.firstKey()) + "). Run: skep logs " + service);
+                : Optional.of("service " + service + " converged, but " + count + (count == 1 ? " new task" : " new tasks") + " failed during the rollout (" + failureMessages.get(failedTasksByCause.firstKey()) + "). Run: skep logs " + service);
     }
 
-    private RolloutStatus settled(RolloutSnapshot reading, Instant now) {
-        List<TaskSnapshot> running = reading.running();
-        if (!standing(reading)) {
-            standing = Set.of();
-            return underway(reading, now);
+    private RolloutStatus checkStability(RolloutSnapshot snapshot, Instant now) {
+        List<TaskSnapshot> running = snapshot.runningTasks();
+        if (!hasEnoughTasks(snapshot)) {
+            stableTaskIds = Set.of();
+            return checkProgress(snapshot, now);
         }
         Set<String> ids = running.stream().map(TaskSnapshot::id).collect(Collectors.toSet());
-        if (!ids.equals(standing) || standingSince.equals(Instant.MIN)) {
-            standing = ids;
-            standingSince = now;
+        if (!ids.equals(stableTaskIds) || stableSince.equals(Instant.MIN)) {
+            stableTaskIds = ids;
+            stableSince = now;
         }
-        if (forward(reading) > best) {
-            best = forward(reading);
-            progress = now;
+        if (readyCount(snapshot) > maxReadyCount) {
+            maxReadyCount = readyCount(snapshot);
+            lastProgress = now;
         }
         boolean done = job
-                || (reading.wanted() == 0 && reading.tasks().isEmpty())
-                || reading.update().equals("completed");
-        boolean steady = !now.isBefore(standingSince.plus(STEADY));
-        if (done || steady) {
+                || (snapshot.desiredCount() == 0 && snapshot.tasks().isEmpty())
+                || snapshot.updateState().equals("completed");
+        boolean stable = !now.isBefore(stableSince.plus(STABILITY_PERIOD));
+        if (done || stable) {
             return new RolloutStatus.Converged();
         }
-        boolean flapping = strikesOut() || now.isAfter(progress.plus(patience).plus(STEADY));
+        boolean flapping = hasRepeatedFailures() || now.isAfter(lastProgress.plus(progressTimeout).plus(STABILITY_PERIOD));
         return flapping
-                ? failed(reading, usual(), "its tasks do not stay running for " + Durations.text(STEADY.toNanos()))
-                : new RolloutStatus.Underway();
+                ? failure(snapshot, defaultOutcome(), "its tasks do not stay running for " + Durations.format(STABILITY_PERIOD.toNanos()))
+                : new RolloutStatus.InProgress();
     }
 
-    private boolean standing(RolloutSnapshot reading) {
-        return job ? reading.completed() >= reading.wanted() : forward(reading) >= reading.wanted();
+    private boolean hasEnoughTasks(RolloutSnapshot snapshot) {
+        return job ? snapshot.completedCount() >= snapshot.desiredCount() : readyCount(snapshot) >= snapshot.desiredCount();
     }
 
     /** Returns the number of tasks that have reached their desired state. */
-    private long forward(RolloutSnapshot reading) {
-        return reading.running().size() + (endsByItself ? reading.completed() : 0);
+    private long readyCount(RolloutSnapshot snapshot) {
+        return snapshot.runningTasks().size() + (mayComplete ? snapshot.completedCount() : 0);
     }
 
-    private RolloutStatus underway(RolloutSnapshot reading, Instant now) {
-        if (forward(reading) > best) {
-            best = forward(reading);
-            progress = now;
+    private RolloutStatus checkProgress(RolloutSnapshot snapshot, Instant now) {
+        if (readyCount(snapshot) > maxReadyCount) {
+            maxReadyCount = readyCount(snapshot);
+            lastProgress = now;
         }
-        boolean stuck = strikesOut()
-                || (triedOnce && !strikes.isEmpty() && reading.running().isEmpty());
-        boolean nowhere = homeless.values().stream().anyMatch(since -> now.isAfter(since.plus(homelessFor)));
-        if (stuck || nowhere) {
+        boolean stuck = hasRepeatedFailures()
+                || (neverRestarts && !failedTasksByCause.isEmpty() && snapshot.runningTasks().isEmpty());
+        boolean unschedulable = unschedulableSince.values().stream().anyMatch(since -> now.isAfter(since.plus(schedulingTimeout)));
+        if (stuck || unschedulable) {
             return stuck
-                    ? failed(reading, usual(), "the same task keeps failing")
-                    : failed(reading, "no-node", "no node can run its tasks");
+                    ? failure(snapshot, defaultOutcome(), "the same task keeps failing")
+                    : failure(snapshot, "no-node", "no node can run its tasks");
         }
-        return now.isAfter(progress.plus(patience))
-                ? failed(reading, usual(), "it made no progress for " + Durations.text(patience.toNanos()))
-                : new RolloutStatus.Underway();
+        return now.isAfter(lastProgress.plus(progressTimeout))
+                ? failure(snapshot, defaultOutcome(), "it made no progress for " + Durations.format(progressTimeout.toNanos()))
+                : new RolloutStatus.InProgress();
     }
 
-    private boolean strikesOut() {
-        return strikes.values().stream().anyMatch(tasks -> tasks.size() >= STRIKES);
+    private boolean hasRepeatedFailures() {
+        return failedTasksByCause.values().stream().anyMatch(tasks -> tasks.size() >= MAX_FAILURES);
     }
 
-    private void note(RolloutSnapshot reading, TaskSnapshot task, Instant now) {
-        if (old.contains(task.id())) {
+    private void recordTask(RolloutSnapshot snapshot, TaskSnapshot task, Instant now) {
+        if (ignoredTaskIds.contains(task.id())) {
             return;
         }
-        String called = reading.called(service, task);
-        String news = task.error().isEmpty() ? task.state() : task.state() + ": " + task.error();
-        boolean worthTelling = task.running() || task.broken() || task.state().equals("complete");
-        if (!news.equals(states.put(task.id(), news)) && worthTelling) {
-            say.accept(called + " " + news);
+        String taskName = snapshot.describeTask(service, task);
+        String status = task.error().isEmpty() ? task.state() : task.state() + ": " + task.error();
+        boolean reportable = task.isRunning() || task.hasFailed() || task.state().equals("complete");
+        if (!status.equals(states.put(task.id(), status)) && reportable) {
+            progressListener.accept(taskName + " " + status);
         }
-        if (task.broken()) {
+        if (task.hasFailed()) {
             // The key omits the node and any IDs, because a slot may move and IDs would make every failure look
             // different.
             String reason = task.error().replaceAll("[0-9a-f]{12,}", "...");
             String key = task.slot() + ": " + task.state() + ": " + reason;
-            strikes.computeIfAbsent(key, _ -> new HashSet<>()).add(task.id());
-            shown.put(key, called + ": " + task.state() + ": " + task.error());
+            failedTasksByCause.computeIfAbsent(key, _ -> new HashSet<>()).add(task.id());
+            failureMessages.put(key, taskName + ": " + task.state() + ": " + task.error());
         }
-        if (task.homeless()) {
-            homeless.putIfAbsent(called + ": " + task.error(), now);
+        if (task.isUnschedulable()) {
+            unschedulableSince.putIfAbsent(taskName + ": " + task.error(), now);
         }
     }
 
-    private String usual() {
+    private String defaultOutcome() {
         return job ? "job-failed" : "not-converged";
     }
 
-    private RolloutStatus failed(RolloutSnapshot reading, String ending, String what) {
+    private RolloutStatus failure(RolloutSnapshot snapshot, String outcome, String cause) {
         List<String> reasons = new ArrayList<>();
-        strikes.forEach((key, tasks) -> {
+        failedTasksByCause.forEach((key, tasks) -> {
             String times = tasks.size() > 1 ? " (" + tasks.size() + " times)" : "";
-            reasons.add(shown.getOrDefault(key, key) + times);
+            reasons.add(failureMessages.getOrDefault(key, key) + times);
         });
-        reasons.addAll(homeless.keySet());
+        reasons.addAll(unschedulableSince.keySet());
         if (reasons.isEmpty()) {
             TreeSet<String> states = new TreeSet<>();
-            reading.tasks().stream()
-                    .filter(task -> !task.running() && !task.desired().equals("shutdown"))
-                    .forEach(task -> states.add(reading.called(service, task) + ": " + task.state()));
+            snapshot.tasks().stream()
+                    .filter(task -> !task.isRunning() && !task.desiredState().equals("shutdown"))
+                    .forEach(task -> states.add(snapshot.describeTask(service, task) + ": " + task.state()));
             reasons.addAll(states);
         }
-        String more = reasons.size() > SHOWN ? " and " + (reasons.size() - SHOWN) + " more" : "";
-        String told = reasons.stream().limit(SHOWN).collect(Collectors.joining("; "));
-        String amount = job
-                ? "Job " + service + " did not finish because " + what + ": " + reading.completed() + " of " + reading.wanted() + " tasks are complete"
-                : "Service " + service + " did not converge because " + what + ": " + reading.running().size() + " of " + reading.wanted() + (reading.outdated() == 0 ? " tasks are running" : " updated tasks are running, plus " + reading.outdated() + " of the previous version");
-        return new RolloutStatus.Failed(amount + (told.isEmpty() ? "" : ". " + told + more), ending);
+        String more = reasons.size() > MAX_REASONS ? " and " + (reasons.size() - MAX_REASONS) + " more" : "";
+        String details = reasons.stream().limit(MAX_REASONS).collect(Collectors.joining("; "));
+        String summary = job
+                ? "Job " + service + " did not finish because " + cause + ": " + snapshot.completedCount() + " of " + snapshot.desiredCount() + " tasks are complete"
+                : "Service " + service + " did not converge because " + cause + ": " + snapshot.runningTasks().size() + " of " + snapshot.desiredCount() + (snapshot.outdated() == 0 ? " tasks are running" : " updated tasks are running, plus " + snapshot.outdated() + " of the previous version");
+        return new RolloutStatus.Failed(summary + (details.isEmpty() ? "" : ". " + details + more), outcome);
     }
 }

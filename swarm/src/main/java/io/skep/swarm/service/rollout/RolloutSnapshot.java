@@ -20,15 +20,15 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The state of a service at one moment during a rollout.
  *
- * @param wanted the desired number of tasks
+ * @param desiredCount the desired number of tasks
  * @param tasks the tasks created for the current spec
  * @param outdated the number of tasks with an earlier spec that are still running during an update
- * @param update the state of the rolling update, or an empty string if there is none
- * @param message the swarm's status message for that update
+ * @param updateState the state of the rolling update, or an empty string if there is none
+ * @param updateMessage the swarm's status message for that update
  * @param hostnames the hostnames by node ID
  */
 record RolloutSnapshot(
-        long wanted, List<TaskSnapshot> tasks, long outdated, String update, String message, Map<String, String> hostnames) {
+        long desiredCount, List<TaskSnapshot> tasks, long outdated, String updateState, String updateMessage, Map<String, String> hostnames) {
 
     RolloutSnapshot {
         tasks = List.copyOf(tasks);
@@ -42,46 +42,46 @@ record RolloutSnapshot(
         nodes.forEach(node -> hostnames.put(
                 node.path("ID").asString(""),
                 node.path("Description").path("Hostname").asString("?")));
-        long wanted = ModeMapper.global(spec)
-                ? Placement.of(service.path("Spec")).eligible(nodes).size()
+        long desiredCount = ModeMapper.isGlobal(spec)
+                ? Placement.of(service.path("Spec")).eligibleNodes(nodes).size()
                 : Values.longOf(spec, "replicas").orElse(1L);
-        JsonNode update = service.path("UpdateStatus");
+        JsonNode updateStatus = service.path("UpdateStatus");
         String id = service.path("ID").asString("");
-        List<TaskSnapshot> current = Services.current(manager, id);
+        List<TaskSnapshot> current = Services.currentTasks(manager, id);
         boolean updating =
-                Set.of("updating", "paused").contains(update.path("State").asString(""));
+                Set.of("updating", "paused").contains(updateStatus.path("State").asString(""));
         return new RolloutSnapshot(
-                wanted,
+                desiredCount,
                 current,
                 updating ? outdated(manager, id, current) : 0,
-                update.path("State").asString(""),
-                update.path("Message").asString(""),
+                updateStatus.path("State").asString(""),
+                updateStatus.path("Message").asString(""),
                 hostnames);
     }
 
     private static long outdated(EngineReader manager, String id, List<TaskSnapshot> current)
             throws RemoteException, InterruptedException {
         Set<String> updated = current.stream().map(TaskSnapshot::id).collect(Collectors.toSet());
-        return manager.list(ApiPath.to("/tasks").filtered(Map.of("service", List.of(id)))).stream()
+        return manager.list(ApiPath.to("/tasks").withFilters(Map.of("service", List.of(id)))).stream()
                 .map(TaskSnapshot::of)
-                .filter(task -> task.running() && !updated.contains(task.id()))
+                .filter(task -> task.isRunning() && !updated.contains(task.id()))
                 .count();
     }
 
     /** Returns the tasks that are running and are meant to keep running. */
-    List<TaskSnapshot> running() {
-        return tasks.stream().filter(TaskSnapshot::running).toList();
+    List<TaskSnapshot> runningTasks() {
+        return tasks.stream().filter(TaskSnapshot::isRunning).toList();
     }
 
     /**
      * Returns the number of tasks that completed successfully. They count toward convergence if they are not restarted.
      */
-    long completed() {
+    long completedCount() {
         return tasks.stream().filter(task -> task.state().equals("complete")).count();
     }
 
     /** Returns a task's name for messages, such as {@code redis.2 on charlie}. */
-    String called(String service, TaskSnapshot task) {
+    String describeTask(String service, TaskSnapshot task) {
         String name = task.slot().equals(task.nodeId()) ? service : service + "." + task.slot();
         return task.nodeId().isEmpty() ? name : name + " on " + hostnames.getOrDefault(task.nodeId(), task.nodeId());
     }

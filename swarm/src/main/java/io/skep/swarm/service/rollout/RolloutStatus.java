@@ -7,14 +7,14 @@ sealed interface RolloutStatus {
     record Converged() implements RolloutStatus {}
 
     /** The rollout is still in progress. */
-    record Underway() implements RolloutStatus {}
+    record InProgress() implements RolloutStatus {}
 
     /**
      * The rollout cannot succeed.
      *
-     * @param why an explanation that quotes the tasks' errors
-     * @param ending an identifier for the kind of failure: {@code paused}, {@code rolled-back}, {@code no-node}, {@code
+     * @param reason an explanation that quotes the tasks' errors
+     * @param outcome an identifier for the kind of failure: {@code paused}, {@code rolled-back}, {@code no-node}, {@code
      *     job-failed} or, in all other cases, {@code not-converged}
      */
-    record Failed(String why, String ending) implements RolloutStatus {}
+    record Failed(String reason, String outcome) implements RolloutStatus {}
 }

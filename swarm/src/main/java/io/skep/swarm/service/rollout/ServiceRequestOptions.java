@@ -22,37 +22,37 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
     /**
      * Prepares the options. An unreachable registry is not an error, because the nodes may already have the image.
      *
-     * @param running the service's current image, or an empty string for a new service
+     * @param currentImage the service's current image, or an empty string for a new service
      */
-    public static ServiceRequestOptions of(EngineReader manager, ApplyContext world, Entries spec, String running) throws InterruptedException {
+    public static ServiceRequestOptions of(EngineReader manager, ApplyContext context, Entries spec, String currentImage) throws InterruptedException {
         ImageName image = new ImageName(Values.textOf(spec, "image").orElse(""));
-        RegistryAuth auth = auth(world, spec, image);
-        if (!ImagePolicy.of(spec).asks(image, running)) {
+        RegistryAuth auth = auth(context, spec, image);
+        if (!ImagePolicy.of(spec).shouldResolveOnApply(image, currentImage)) {
             return new ServiceRequestOptions(spec, auth);
         }
-        return switch (Registry.ask(manager, image, auth)) {
-            case Registry.Answer.Known(String digest, var _) ->
+        return switch (Registry.lookUp(manager, image, auth)) {
+            case Registry.LookupResult.Resolved(String digest, var _) ->
                 new ServiceRequestOptions(
                         digest.isEmpty()
                                 ? spec
                                 : spec.with(
-                                        "image", Values.text(image.with(digest).text())),
+                                        "image", Values.text(image.withDigest(digest).text())),
                         auth);
-            case Registry.Answer.Unknown(String why) -> {
-                world.say("Warning: image " + image.text() + " could not be resolved to a digest, so the nodes must already have it (" + why + ")");
+            case Registry.LookupResult.Unresolved(String reason) -> {
+                context.progress("Warning: image " + image.text() + " could not be resolved to a digest, so the nodes must already have it (" + reason + ")");
                 yield new ServiceRequestOptions(spec, auth);
             }
         };
     }
 
-    private static RegistryAuth auth(ApplyContext world, Entries spec, ImageName image) throws InterruptedException {
+    private static RegistryAuth auth(ApplyContext context, Entries spec, ImageName image) throws InterruptedException {
         if (!Values.boolOf(spec, "registry_auth").orElse(true)) {
             return RegistryAuth.NONE;
         }
         try {
-            return Registry.auth(world, image);
-        } catch (RemoteException unreadable) {
-            world.say("Warning: no registry credentials are sent for " + image.text() + ": " + ErrorText.of(unreadable));
+            return Registry.authFor(context, image);
+        } catch (RemoteException e) {
+            context.progress("Warning: no registry credentials are sent for " + image.text() + ": " + ErrorText.of(e));
             return RegistryAuth.NONE;
         }
     }

@@ -17,93 +17,93 @@ import java.util.List;
 final class ContainerFields {
 
     private static final Type TEXT = new Type.Text();
-    private static final Type WHOLE = new Type.Number(true);
-    private static final Type TRUTH = new Type.Bool();
-    private static final Type TIME = new Type.Duration();
-    private static final Type ORDERED = new Type.ListOf(TEXT, true);
-    private static final Type NAMES = new Type.ListOf(TEXT, false);
+    private static final Type INTEGER = new Type.Number(true);
+    private static final Type BOOLEAN = new Type.Bool();
+    private static final Type DURATION = new Type.Duration();
+    private static final Type ORDERED_LIST = new Type.ListOf(TEXT, true);
+    private static final Type UNORDERED_LIST = new Type.ListOf(TEXT, false);
     private static final Type MAP = new Type.MapOf(TEXT, false);
     private static final Type HOSTS =
             new Type.ListOf(new Type.Form("[^:\\s]+:\\S+", "a hostname and an IP address such as \"db:10.0.0.5\""), false);
     private static final Type ULIMITS =
             new Type.MapOf(new Type.Form("-?\\d{1,18}(:-?\\d{1,18})?", "a limit such as 1024 or \"1024:2048\""), false);
-    private static final Value NONE = Values.texts(List.of());
+    private static final Value EMPTY_LIST = Values.texts(List.of());
 
     static final FieldTable TABLE = new FieldTable(List.of(
-            row(defaulted("command", ORDERED, NONE, "Overrides the image's ENTRYPOINT."), "Command", ScalarCodec.TEXTS),
-            row(defaulted("args", ORDERED, NONE, "Overrides the image's CMD."), "Args", ScalarCodec.TEXTS),
-            row(defaulted("container_labels", MAP, Entries.NONE, "Labels of the containers."), "Labels", ScalarCodec.MAP),
-            row(optional("user", TEXT, "The user that the container runs as."), "User", ScalarCodec.TEXT),
-            row(defaulted("groups", ORDERED, NONE, "Supplementary groups of that user."), "Groups", ScalarCodec.TEXTS),
-            row(optional("workdir", TEXT, "The working directory."), "Dir", ScalarCodec.TEXT),
-            row(optional("hostname", TEXT, "The container's hostname."), "Hostname", ScalarCodec.TEXT),
-            row(
-                    defaulted("hosts", HOSTS, NONE, "Extra entries for the container's /etc/hosts."),
+            field(defaulted("command", ORDERED_LIST, EMPTY_LIST, "Overrides the image's ENTRYPOINT."), "Command", ScalarCodec.TEXTS),
+            field(defaulted("args", ORDERED_LIST, EMPTY_LIST, "Overrides the image's CMD."), "Args", ScalarCodec.TEXTS),
+            field(defaulted("container_labels", MAP, Entries.NONE, "Labels of the containers."), "Labels", ScalarCodec.MAP),
+            field(optional("user", TEXT, "The user that the container runs as."), "User", ScalarCodec.TEXT),
+            field(defaulted("groups", ORDERED_LIST, EMPTY_LIST, "Supplementary groups of that user."), "Groups", ScalarCodec.TEXTS),
+            field(optional("workdir", TEXT, "The working directory."), "Dir", ScalarCodec.TEXT),
+            field(optional("hostname", TEXT, "The container's hostname."), "Hostname", ScalarCodec.TEXT),
+            field(
+                    defaulted("hosts", HOSTS, EMPTY_LIST, "Extra entries for the container's /etc/hosts."),
                     "Hosts",
                     ListCodec.HOSTS),
-            row(
+            field(
                     optional(
                             "stop_grace_period",
-                            TIME,
+                            DURATION,
                             "How long to wait after the stop signal before killing the container."),
                     "StopGracePeriod",
                     ScalarCodec.NANOS),
-            row(
+            field(
                     optional("stop_signal", TEXT, "The signal that stops the container. Default: SIGTERM."),
                     "StopSignal",
                     ScalarCodec.TEXT),
-            row(optional("tty", TRUTH, "Whether to allocate a terminal."), "TTY", ScalarCodec.TRUTH),
-            row(optional("stdin", TRUTH, "Whether to keep standard input open."), "OpenStdin", ScalarCodec.TRUTH),
-            row(optional("init", TRUTH, "Whether to run an init process that reaps zombies."), "Init", ScalarCodec.CHOICE),
-            row(optional("read_only", TRUTH, "Whether the root file system is read-only."), "ReadOnly", ScalarCodec.TRUTH),
-            row(
+            field(optional("tty", BOOLEAN, "Whether to allocate a terminal."), "TTY", ScalarCodec.BOOLEAN),
+            field(optional("stdin", BOOLEAN, "Whether to keep standard input open."), "OpenStdin", ScalarCodec.BOOLEAN),
+            field(optional("init", BOOLEAN, "Whether to run an init process that reaps zombies."), "Init", ScalarCodec.OPTIONAL_BOOLEAN),
+            field(optional("read_only", BOOLEAN, "Whether the root file system is read-only."), "ReadOnly", ScalarCodec.BOOLEAN),
+            field(
                     optional(
                             "isolation",
                             new Type.OneOf(List.of("default", "process", "hyperv")),
                             "The isolation technology on Windows."),
                     "Isolation",
                     ScalarCodec.TEXT),
-            row(defaulted("sysctls", MAP, Entries.NONE, "Namespaced kernel parameters."), "Sysctls", ScalarCodec.MAP),
-            row(
-                    defaulted("cap_add", NAMES, NONE, "Linux capabilities to add, such as CAP_NET_ADMIN.")
+            field(defaulted("sysctls", MAP, Entries.NONE, "Namespaced kernel parameters."), "Sysctls", ScalarCodec.MAP),
+            field(
+                    defaulted("cap_add", UNORDERED_LIST, EMPTY_LIST, "Linux capabilities to add, such as CAP_NET_ADMIN.")
                             .since("1.41"),
                     "CapabilityAdd",
-                    ScalarCodec.NAMES),
-            row(
-                    defaulted("cap_drop", NAMES, NONE, "Linux capabilities to drop.")
+                    ScalarCodec.SORTED_TEXTS),
+            field(
+                    defaulted("cap_drop", UNORDERED_LIST, EMPTY_LIST, "Linux capabilities to drop.")
                             .since("1.41"),
                     "CapabilityDrop",
-                    ScalarCodec.NAMES),
-            row(
+                    ScalarCodec.SORTED_TEXTS),
+            field(
                     defaulted("ulimits", ULIMITS, Entries.NONE, "Resource limits, such as { nofile = \"1024:2048\" }.")
                             .since("1.41"),
                     "Ulimits",
                     ListCodec.ULIMITS),
-            row(
-                    optional("oom_score_adj", WHOLE, "The OOM score adjustment, from -1000 to 1000.")
+            field(
+                    optional("oom_score_adj", INTEGER, "The OOM score adjustment, from -1000 to 1000.")
                             .since("1.46"),
                     "OomScoreAdj",
                     ScalarCodec.NUMBER),
-            row("dns", defaulted("servers", ORDERED, NONE, "DNS servers."), "DNSConfig/Nameservers", ScalarCodec.TEXTS),
-            row("dns", defaulted("search", ORDERED, NONE, "DNS search domains."), "DNSConfig/Search", ScalarCodec.TEXTS),
-            row(
+            field("dns", defaulted("servers", ORDERED_LIST, EMPTY_LIST, "DNS servers."), "DNSConfig/Nameservers", ScalarCodec.TEXTS),
+            field("dns", defaulted("search", ORDERED_LIST, EMPTY_LIST, "DNS search domains."), "DNSConfig/Search", ScalarCodec.TEXTS),
+            field(
                     "dns",
-                    defaulted("options", ORDERED, NONE, "Options of resolv.conf(5)."),
+                    defaulted("options", ORDERED_LIST, EMPTY_LIST, "Options of resolv.conf(5)."),
                     "DNSConfig/Options",
                     ScalarCodec.TEXTS),
-            row(
+            field(
                     "health",
-                    optional("start_interval", TIME, "The time between checks during start_period.")
+                    optional("start_interval", DURATION, "The time between checks during start_period.")
                             .since("1.44"),
                     "Healthcheck/StartInterval",
                     ScalarCodec.NANOS),
-            row(
+            field(
                     "privileges",
-                    optional("no_new_privileges", TRUTH, "Whether processes are prevented from gaining privileges.")
+                    optional("no_new_privileges", BOOLEAN, "Whether processes are prevented from gaining privileges.")
                             .since("1.44"),
                     "Privileges/NoNewPrivileges",
-                    ScalarCodec.TRUTH),
-            row(
+                    ScalarCodec.BOOLEAN),
+            field(
                     "privileges",
                     optional(
                                     "apparmor",
@@ -112,29 +112,29 @@ final class ContainerFields {
                             .since("1.44"),
                     "Privileges/AppArmor/Mode",
                     ScalarCodec.TEXT),
-            row(
+            field(
                     "privileges.seccomp",
                     optional("mode", new Type.OneOf(List.of("default", "unconfined", "custom")), "The seccomp mode.")
                             .since("1.44"),
                     "Privileges/Seccomp/Mode",
                     ScalarCodec.TEXT),
-            row(
+            field(
                     "privileges.seccomp",
                     optional("profile", TEXT, "The seccomp profile for the mode custom, as JSON.")
                             .since("1.44"),
                     "Privileges/Seccomp/Profile",
                     ScalarCodec.BASE64),
-            row(
+            field(
                     "privileges.credential_spec",
                     optional("file", TEXT, "A file in the engine's credential spec directory."),
                     "Privileges/CredentialSpec/File",
                     ScalarCodec.TEXT),
-            row(
+            field(
                     "privileges.credential_spec",
                     optional("registry", TEXT, "A value in the Windows registry."),
                     "Privileges/CredentialSpec/Registry",
                     ScalarCodec.TEXT),
-            selinux(optional("disable", TRUTH, "Whether to disable SELinux labeling."), "Disable", ScalarCodec.TRUTH),
+            selinux(optional("disable", BOOLEAN, "Whether to disable SELinux labeling."), "Disable", ScalarCodec.BOOLEAN),
             selinux(optional("user", TEXT, "The SELinux user."), "User", ScalarCodec.TEXT),
             selinux(optional("role", TEXT, "The SELinux role."), "Role", ScalarCodec.TEXT),
             selinux(optional("type", TEXT, "The SELinux type."), "Type", ScalarCodec.TEXT),
@@ -142,15 +142,15 @@ final class ContainerFields {
 
     private ContainerFields() {}
 
-    private static MappedField row(Attribute attribute, String place, FieldCodec shape) {
-        return row("", attribute, place, shape);
+    private static MappedField field(Attribute attribute, String pointer, FieldCodec codec) {
+        return field("", attribute, pointer, codec);
     }
 
-    private static MappedField row(String block, Attribute attribute, String place, FieldCodec shape) {
-        return new MappedField(block, attribute, "/TaskTemplate/ContainerSpec/" + place, shape);
+    private static MappedField field(String block, Attribute attribute, String pointer, FieldCodec codec) {
+        return new MappedField(block, attribute, "/TaskTemplate/ContainerSpec/" + pointer, codec);
     }
 
-    private static MappedField selinux(Attribute attribute, String place, ScalarCodec shape) {
-        return row("privileges.selinux", attribute, "Privileges/SELinuxContext/" + place, shape);
+    private static MappedField selinux(Attribute attribute, String pointer, ScalarCodec codec) {
+        return field("privileges.selinux", attribute, "Privileges/SELinuxContext/" + pointer, codec);
     }
 }

@@ -35,31 +35,31 @@ final class ContainerMapper {
         HealthcheckMapper.write(container, spec);
     }
 
-    static void read(JsonNode container, Entries like, ObservedValues seeing) {
+    static void read(JsonNode container, Entries reference, ObservedValues values) {
         String image = container.path("Image").asString("");
-        seeing.put(
+        values.put(
                         "image",
                         Values.text(withoutDigest(
-                                image, Values.textOf(like, "image").orElse(""))))
-                .put("env", env(container.path("Env"), like));
-        MountMapper.read(container, like, seeing);
-        HealthcheckMapper.read(container, like, seeing);
+                                image, Values.textOf(reference, "image").orElse(""))))
+                .put("env", readEnv(container.path("Env"), reference));
+        MountMapper.read(container, reference, values);
+        HealthcheckMapper.read(container, reference, values);
     }
 
     /**
      * Reads the environment variables. A variable that is a secret in the spec is marked as a secret, so that it is
      * never printed.
      */
-    private static Value env(JsonNode lines, Entries like) {
-        Entries wanted = Values.entriesOf(like, "env");
+    private static Value readEnv(JsonNode lines, Entries reference) {
+        Entries desired = Values.entriesOf(reference, "env");
         TreeMap<String, Value> env = new TreeMap<>();
         for (String line : ObservedValues.texts(lines)) {
-            int equals = line.indexOf('=');
-            String name = equals < 0 ? line : line.substring(0, equals);
-            Value text = Values.text(equals < 0 ? "" : line.substring(equals + 1));
+            int separator = line.indexOf('=');
+            String name = separator < 0 ? line : line.substring(0, separator);
+            Value text = Values.text(separator < 0 ? "" : line.substring(separator + 1));
             env.put(
                     name,
-                    switch (wanted.get(name)) {
+                    switch (desired.get(name)) {
                         case Value.Secret secret -> new Value.Secret(text, secret.source());
                         case Value.Masked masked -> new Value.Secret(text, masked.source());
                         case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Items _ -> text;
@@ -69,8 +69,8 @@ final class ContainerMapper {
         return new Entries(env);
     }
 
-    private static String withoutDigest(String image, String like) {
+    private static String withoutDigest(String image, String reference) {
         int at = image.indexOf('@');
-        return at < 0 || like.contains("@") ? image : image.substring(0, at);
+        return at < 0 || reference.contains("@") ? image : image.substring(0, at);
     }
 }

@@ -34,7 +34,7 @@ final class CredentialSpecMapper {
     }
 
     /** Returns whether a config reference has a runtime target instead of a file. */
-    static boolean isRuntimes(JsonNode reference) {
+    static boolean isRuntimeTarget(JsonNode reference) {
         return reference.has(RUNTIME);
     }
 
@@ -45,23 +45,23 @@ final class CredentialSpecMapper {
      * @param configs the ID and name of each config, by its reference in the spec
      */
     static void write(ObjectNode container, Entries spec, Map<String, Entries> configs) {
-        Optional<Entries> wanted = source(spec).map(source -> configs.getOrDefault(source, Entries.NONE));
-        if (wanted.isPresent()) {
-            DocumentWriter.inner(DocumentWriter.inner(container, "Privileges"), "CredentialSpec")
-                    .put("Config", Values.textOf(wanted.get(), ContentKind.ID).orElse(""));
+        Optional<Entries> desired = source(spec).map(source -> configs.getOrDefault(source, Entries.NONE));
+        if (desired.isPresent()) {
+            DocumentWriter.getOrCreateObject(DocumentWriter.getOrCreateObject(container, "Privileges"), "CredentialSpec")
+                    .put("Config", Values.textOf(desired.get(), ContentKind.ID).orElse(""));
         }
-        String used = id(container);
+        String configId = credentialConfigId(container);
         ArrayNode references = EngineJson.array();
-        for (JsonNode each : container.path("Configs")) {
-            if (!isRuntimes(each) || (wanted.isEmpty() && isOf(used, each))) {
-                references.add(each);
+        for (JsonNode config : container.path("Configs")) {
+            if (!isRuntimeTarget(config) || (desired.isEmpty() && hasConfigId(configId, config))) {
+                references.add(config);
             }
         }
-        if (wanted.isPresent()) {
+        if (desired.isPresent()) {
             ObjectNode reference = references.addObject();
             reference.putObject(RUNTIME);
-            reference.put("ConfigID", used);
-            reference.put("ConfigName", Values.textOf(wanted.get(), "name").orElse(""));
+            reference.put("ConfigID", configId);
+            reference.put("ConfigName", Values.textOf(desired.get(), "name").orElse(""));
         }
         if (references.isEmpty()) {
             container.remove("Configs");
@@ -75,22 +75,22 @@ final class CredentialSpecMapper {
      *
      * @param references the spec's config references, by config ID
      */
-    static void read(JsonNode container, Map<String, String> references, ObservedValues seeing) {
-        String id = id(container);
-        for (JsonNode each : container.path("Configs")) {
-            if (isRuntimes(each) && isOf(id, each)) {
-                String name = each.path("ConfigName").asString("");
+    static void read(JsonNode container, Map<String, String> references, ObservedValues values) {
+        String id = credentialConfigId(container);
+        for (JsonNode config : container.path("Configs")) {
+            if (isRuntimeTarget(config) && hasConfigId(id, config)) {
+                String name = config.path("ConfigName").asString("");
                 Value source = Values.text(references.getOrDefault(id, name));
-                seeing.put("privileges", Entries.NONE.with(BLOCK, Entries.NONE.with(CONFIG.name(), source)));
+                values.put("privileges", Entries.NONE.with(BLOCK, Entries.NONE.with(CONFIG.name(), source)));
             }
         }
     }
 
-    private static boolean isOf(String id, JsonNode reference) {
+    private static boolean hasConfigId(String id, JsonNode reference) {
         return reference.path("ConfigID").asString("").equals(id);
     }
 
-    private static String id(JsonNode container) {
+    private static String credentialConfigId(JsonNode container) {
         return container.at("/Privileges/CredentialSpec/Config").asString("");
     }
 }

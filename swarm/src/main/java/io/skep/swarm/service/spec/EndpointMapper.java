@@ -19,7 +19,7 @@ public final class EndpointMapper {
     private EndpointMapper() {}
 
     /** Sorts ports into a canonical order, because the engine keeps whatever order it is given. */
-    public static List<Entries> sorted(List<Value> ports) {
+    public static List<Entries> sortPorts(List<Value> ports) {
         Comparator<Entries> order =
                 Comparator.comparing(port -> Values.longOf(port, "target").orElse(0L));
         return ports.stream()
@@ -32,13 +32,13 @@ public final class EndpointMapper {
     }
 
     static void write(ObjectNode service, Entries spec) {
-        ObjectNode endpoint = DocumentWriter.inner(service, "EndpointSpec");
+        ObjectNode endpoint = DocumentWriter.getOrCreateObject(service, "EndpointSpec");
         new DocumentWriter(spec, endpoint).text("endpoint_mode", "Mode");
         if (!spec.entries().containsKey("port")) {
             return;
         }
         ArrayNode documents = EngineJson.array();
-        for (Entries port : sorted(Values.itemsOf(spec, "port"))) {
+        for (Entries port : sortPorts(Values.itemsOf(spec, "port"))) {
             ObjectNode document = EngineJson.object();
             new DocumentWriter(port, document)
                     .text("protocol", "Protocol")
@@ -54,7 +54,7 @@ public final class EndpointMapper {
         }
     }
 
-    static void read(JsonNode service, ObservedValues seeing) {
+    static void read(JsonNode service, ObservedValues values) {
         JsonNode endpoint = service.path("EndpointSpec");
         List<Value> ports = new ArrayList<>();
         for (JsonNode document : endpoint.path("Ports")) {
@@ -65,7 +65,7 @@ public final class EndpointMapper {
                     .text("mode", document.path("PublishMode"))
                     .entries());
         }
-        seeing.put("endpoint_mode", Values.text(endpoint.path("Mode").asString("vip")))
-                .blocks("port", sorted(ports));
+        values.put("endpoint_mode", Values.text(endpoint.path("Mode").asString("vip")))
+                .blocks("port", sortPorts(ports));
     }
 }

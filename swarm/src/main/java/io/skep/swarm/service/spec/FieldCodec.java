@@ -14,5 +14,5 @@ sealed interface FieldCodec permits ScalarCodec, ListCodec {
     /**
      * Reads a field. Returns an absent value if the field is missing and {@code reference} does not set the attribute.
      */
-    Value read(JsonNode node, Entries like, String name);
+    Value read(JsonNode node, Entries reference, String name);
 }

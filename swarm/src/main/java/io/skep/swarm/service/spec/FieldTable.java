@@ -23,14 +23,14 @@ record FieldTable(List<MappedField> rows) {
     }
 
     /** Returns a table with the rows of this table followed by those of another. */
-    FieldTable and(FieldTable more) {
-        return new FieldTable(Stream.concat(rows.stream(), more.rows.stream()).toList());
+    FieldTable concat(FieldTable other) {
+        return new FieldTable(Stream.concat(rows.stream(), other.rows.stream()).toList());
     }
 
     /** Returns the attributes of a block. */
-    List<Attribute> of(String block) {
+    List<Attribute> attributesOf(String block) {
         return rows.stream()
-                .filter(each -> each.block().equals(block))
+                .filter(field -> field.block().equals(block))
                 .map(MappedField::attribute)
                 .toList();
     }
@@ -38,26 +38,26 @@ record FieldTable(List<MappedField> rows) {
     /** Writes a spec into a document. A parent object is not created just to hold a default value. */
     void write(ObjectNode document, Entries spec) {
         for (MappedField field : rows) {
-            Entries block = block(spec, field.block());
+            Entries block = blockAt(spec, field.block());
             String name = field.attribute().name();
-            boolean written = !(block.get(name) instanceof Value.Nothing);
-            boolean usual = block.get(name).equals(field.attribute().otherwise());
-            if (written && !(usual && document.at(field.holder()).isMissingNode())) {
-                field.shape().write(block, name, inner(document, field.holder()), field.key());
+            boolean isSet = !(block.get(name) instanceof Value.Nothing);
+            boolean isDefault = block.get(name).equals(field.attribute().otherwise());
+            if (isSet && !(isDefault && document.at(field.parentPointer()).isMissingNode())) {
+                field.codec().write(block, name, getOrCreateObject(document, field.parentPointer()), field.key());
             }
         }
     }
 
     /** Returns the observed values with this table's fields from the document added. */
-    Entries read(JsonNode document, Entries like, Entries seen) {
-        Entries result = seen;
+    Entries read(JsonNode document, Entries reference, Entries observed) {
+        Entries result = observed;
         for (MappedField field : rows) {
-            Value value = field.shape()
+            Value value = field.codec()
                     .read(
-                            document.at(field.place()),
-                            block(like, field.block()),
+                            document.at(field.pointer()),
+                            blockAt(reference, field.block()),
                             field.attribute().name());
-            result = with(result, field.path(), value);
+            result = withValueAt(result, field.path(), value);
         }
         return result;
     }
@@ -66,42 +66,42 @@ record FieldTable(List<MappedField> rows) {
      * Removes this table's fields from the document, along with any objects that become empty, and returns the
      * document.
      */
-    ObjectNode without(ObjectNode document) {
+    ObjectNode removeFields(ObjectNode document) {
         for (MappedField field : rows) {
-            String holder = field.holder();
-            if (document.at(holder) instanceof ObjectNode object) {
+            String parentPointer = field.parentPointer();
+            if (document.at(parentPointer) instanceof ObjectNode object) {
                 object.remove(field.key());
             }
-            while (!holder.isEmpty() && document.at(holder).isEmpty()) {
-                int last = holder.lastIndexOf('/');
-                if (document.at(holder.substring(0, last)) instanceof ObjectNode outer) {
-                    outer.remove(holder.substring(last + 1));
+            while (!parentPointer.isEmpty() && document.at(parentPointer).isEmpty()) {
+                int last = parentPointer.lastIndexOf('/');
+                if (document.at(parentPointer.substring(0, last)) instanceof ObjectNode parent) {
+                    parent.remove(parentPointer.substring(last + 1));
                 }
-                holder = holder.substring(0, last);
+                parentPointer = parentPointer.substring(0, last);
             }
         }
         return document;
     }
 
     /** Returns the JSON pointer of an attribute's field, so that the field can be removed. */
-    Optional<String> place(String attribute) {
+    Optional<String> pointerOf(String attribute) {
         return rows.stream()
                 .filter(field -> field.path().equals(attribute))
-                .map(MappedField::place)
+                .map(MappedField::pointer)
                 .findFirst();
     }
 
-    private static Entries block(Entries spec, String path) {
+    private static Entries blockAt(Entries spec, String path) {
         Entries block = spec;
         if (!path.isEmpty()) {
-            for (String word : path.split("\\.", -1)) {
-                block = Values.entriesOf(block, word);
+            for (String segment : path.split("\\.", -1)) {
+                block = Values.entriesOf(block, segment);
             }
         }
         return block;
     }
 
-    private static Entries with(Entries spec, String path, Value value) {
+    private static Entries withValueAt(Entries spec, String path, Value value) {
         if (value instanceof Value.Nothing) {
             return spec;
         }
@@ -110,14 +110,14 @@ record FieldTable(List<MappedField> rows) {
             return spec.with(path, value);
         }
         String block = path.substring(0, dot);
-        return spec.with(block, with(Values.entriesOf(spec, block), path.substring(dot + 1), value));
+        return spec.with(block, withValueAt(Values.entriesOf(spec, block), path.substring(dot + 1), value));
     }
 
-    private static ObjectNode inner(ObjectNode document, String pointer) {
-        ObjectNode inner = document;
-        for (String word : pointer.split("/", -1)) {
-            inner = word.isEmpty() ? inner : DocumentWriter.inner(inner, word);
+    private static ObjectNode getOrCreateObject(ObjectNode document, String pointer) {
+        ObjectNode current = document;
+        for (String segment : pointer.split("/", -1)) {
+            current = segment.isEmpty() ? current : DocumentWriter.getOrCreateObject(current, segment);
         }
-        return inner;
+        return current;
     }
 }

@@ -24,53 +24,53 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class FileMapper {
 
-    private static final String USUAL_MODE = "0444";
+    private static final String DEFAULT_MODE = "0444";
 
     private FileMapper() {}
 
     /** Returns the secrets and configs that a body refers to. */
-    public static SortedSet<Address> needs(Entries body) {
-        SortedSet<Address> needs = new TreeSet<>();
-        for (ContentKind sort : ContentKind.values()) {
-            sources(body, sort).forEach(source -> needs.add(ObjectNames.referred(sort.word(), source)));
+    public static SortedSet<Address> dependencies(Entries body) {
+        SortedSet<Address> dependencies = new TreeSet<>();
+        for (ContentKind kind : ContentKind.values()) {
+            sources(body, kind).forEach(source -> dependencies.add(ObjectNames.resolveReference(kind.keyword(), source)));
         }
-        return needs;
+        return dependencies;
     }
 
     /**
      * Returns a spec's references to secrets or configs, in order. The credential spec's config, which is not a file,
      * comes last.
      */
-    static List<String> sources(Entries spec, ContentKind sort) {
+    static List<String> sources(Entries spec, ContentKind kind) {
         List<String> sources = new ArrayList<>();
-        blocks(spec, sort).forEach(each -> Values.textOf(each, "source").ifPresent(sources::add));
-        if (sort == ContentKind.CONFIG) {
+        blocks(spec, kind).forEach(block -> Values.textOf(block, "source").ifPresent(sources::add));
+        if (kind == ContentKind.CONFIG) {
             CredentialSpecMapper.source(spec).ifPresent(sources::add);
         }
         return sources;
     }
 
     /** Returns the body with the swarm's defaults filled in and its files sorted by target. */
-    static Entries settled(Entries body) {
-        Entries settled = body;
-        for (ContentKind sort : ContentKind.values()) {
-            List<Value> files = blocks(body, sort).stream()
-                    .map(each -> settled(each, sort))
+    static Entries normalize(Entries body) {
+        Entries normalized = body;
+        for (ContentKind kind : ContentKind.values()) {
+            List<Value> files = blocks(body, kind).stream()
+                    .map(block -> normalize(block, kind))
                     .sorted(Comparator.comparing(FileMapper::target))
-                    .<Value>map(each -> each)
+                    .<Value>map(block -> block)
                     .toList();
-            settled = settled.with(sort.word(), new Value.Items(files));
+            normalized = normalized.with(kind.keyword(), new Value.Items(files));
         }
-        return settled;
+        return normalized;
     }
 
-    private static Entries settled(Entries file, ContentKind sort) {
+    private static Entries normalize(Entries file, ContentKind kind) {
         String source = Values.textOf(file, "source").orElse("");
         String name =
-                source.isEmpty() ? "" : ObjectNames.referred(sort.word(), source).name();
-        String target = Values.textOf(file, "target").orElse(sort == ContentKind.SECRET ? name : "/" + name);
-        String mode = Values.textOf(file, "mode").orElse(USUAL_MODE);
-        return file.with("target", Values.text(target)).with("mode", Values.text(octal(Integer.parseInt(mode, 8))));
+                source.isEmpty() ? "" : ObjectNames.resolveReference(kind.keyword(), source).name();
+        String target = Values.textOf(file, "target").orElse(kind == ContentKind.SECRET ? name : "/" + name);
+        String mode = Values.textOf(file, "mode").orElse(DEFAULT_MODE);
+        return file.with("target", Values.text(target)).with("mode", Values.text(formatOctal(Integer.parseInt(mode, 8))));
     }
 
     /**
@@ -79,18 +79,18 @@ public final class FileMapper {
      * @param contents the ID and name of each secret and config, by kind and reference in the spec
      */
     static void write(ObjectNode container, Entries spec, Map<ContentKind, Map<String, Entries>> contents) {
-        for (ContentKind sort : ContentKind.values()) {
-            if (!spec.entries().containsKey(sort.word())) {
+        for (ContentKind kind : ContentKind.values()) {
+            if (!spec.entries().containsKey(kind.keyword())) {
                 continue;
             }
             ArrayNode documents = EngineJson.array();
-            for (JsonNode there : container.path(word(sort) + "s")) {
-                if (CredentialSpecMapper.isRuntimes(there)) {
-                    documents.add(there);
+            for (JsonNode existing : container.path(fieldPrefix(kind) + "s")) {
+                if (CredentialSpecMapper.isRuntimeTarget(existing)) {
+                    documents.add(existing);
                 }
             }
-            for (Entries file : blocks(spec, sort)) {
-                Entries content = contents.getOrDefault(sort, Map.of())
+            for (Entries file : blocks(spec, kind)) {
+                Entries content = contents.getOrDefault(kind, Map.of())
                         .getOrDefault(Values.textOf(file, "source").orElse(""), Entries.NONE);
                 ObjectNode document = documents.addObject();
                 document.putObject("File")
@@ -99,16 +99,16 @@ public final class FileMapper {
                         .put("GID", Values.textOf(file, "gid").orElse("0"))
                         .put(
                                 "Mode",
-                                Integer.parseInt(Values.textOf(file, "mode").orElse(USUAL_MODE), 8));
+                                Integer.parseInt(Values.textOf(file, "mode").orElse(DEFAULT_MODE), 8));
                 document.put(
-                                word(sort) + "ID",
+                                fieldPrefix(kind) + "ID",
                                 Values.textOf(content, ContentKind.ID).orElse(""))
-                        .put(word(sort) + "Name", Values.textOf(content, "name").orElse(""));
+                        .put(fieldPrefix(kind) + "Name", Values.textOf(content, "name").orElse(""));
             }
             if (documents.isEmpty()) {
-                container.remove(word(sort) + "s");
+                container.remove(fieldPrefix(kind) + "s");
             } else {
-                container.set(word(sort) + "s", documents);
+                container.set(fieldPrefix(kind) + "s", documents);
             }
         }
     }
@@ -118,33 +118,33 @@ public final class FileMapper {
      *
      * @param references the spec's references to secrets and configs, by ID
      */
-    static void read(JsonNode container, Map<String, String> references, ObservedValues seeing) {
-        for (ContentKind sort : ContentKind.values()) {
+    static void read(JsonNode container, Map<String, String> references, ObservedValues values) {
+        for (ContentKind kind : ContentKind.values()) {
             List<Entries> files = new ArrayList<>();
-            for (JsonNode document : container.path(word(sort) + "s")) {
-                if (CredentialSpecMapper.isRuntimes(document)) {
+            for (JsonNode document : container.path(fieldPrefix(kind) + "s")) {
+                if (CredentialSpecMapper.isRuntimeTarget(document)) {
                     continue;
                 }
-                String name = document.path(word(sort) + "Name").asString("");
+                String name = document.path(fieldPrefix(kind) + "Name").asString("");
                 JsonNode file = document.path("File");
                 files.add(new ObservedValues()
                         .put(
                                 "source",
                                 Values.text(references.getOrDefault(
-                                        document.path(word(sort) + "ID").asString(""), name)))
+                                        document.path(fieldPrefix(kind) + "ID").asString(""), name)))
                         .text("target", file.path("Name"))
                         .text("uid", file.path("UID"))
                         .text("gid", file.path("GID"))
-                        .put("mode", Values.text(octal(file.path("Mode").asInt(0))))
+                        .put("mode", Values.text(formatOctal(file.path("Mode").asInt(0))))
                         .entries());
             }
             files.sort(Comparator.comparing(FileMapper::target));
-            seeing.blocks(sort.word(), files);
+            values.blocks(kind.keyword(), files);
         }
     }
 
-    private static List<Entries> blocks(Entries spec, ContentKind sort) {
-        return Values.itemsOf(spec, sort.word()).stream()
+    private static List<Entries> blocks(Entries spec, ContentKind kind) {
+        return Values.itemsOf(spec, kind.keyword()).stream()
                 .filter(Entries.class::isInstance)
                 .map(Entries.class::cast)
                 .toList();
@@ -154,11 +154,11 @@ public final class FileMapper {
         return Values.textOf(file, "target").orElse("");
     }
 
-    private static String word(ContentKind sort) {
-        return sort == ContentKind.SECRET ? "Secret" : "Config";
+    private static String fieldPrefix(ContentKind kind) {
+        return kind == ContentKind.SECRET ? "Secret" : "Config";
     }
 
-    private static String octal(int mode) {
+    private static String formatOctal(int mode) {
         return "%04o".formatted(mode);
     }
 }

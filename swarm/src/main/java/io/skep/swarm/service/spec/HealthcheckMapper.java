@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class HealthcheckMapper {
 
-    private static final Set<String> FORMS = Set.of("CMD", "CMD-SHELL", "NONE");
+    private static final Set<String> TEST_TYPES = Set.of("CMD", "CMD-SHELL", "NONE");
 
     private HealthcheckMapper() {}
 
@@ -25,12 +25,12 @@ final class HealthcheckMapper {
         if (health.entries().isEmpty()) {
             return;
         }
-        ObjectNode document = DocumentWriter.inner(container, "Healthcheck");
-        List<String> words = new ArrayList<>(Values.textsOf(health, "command"));
-        if (!words.isEmpty() && !FORMS.contains(words.getFirst())) {
-            words.addFirst("CMD");
+        ObjectNode document = DocumentWriter.getOrCreateObject(container, "Healthcheck");
+        List<String> command = new ArrayList<>(Values.textsOf(health, "command"));
+        if (!command.isEmpty() && !TEST_TYPES.contains(command.getFirst())) {
+            command.addFirst("CMD");
         }
-        DocumentWriter.list(document, "Test", words);
+        DocumentWriter.list(document, "Test", command);
         new DocumentWriter(health, document)
                 .nanos("interval", "Interval")
                 .nanos("timeout", "Timeout")
@@ -38,22 +38,22 @@ final class HealthcheckMapper {
                 .nanos("start_period", "StartPeriod");
     }
 
-    static void read(JsonNode container, Entries like, ObservedValues seeing) {
+    static void read(JsonNode container, Entries reference, ObservedValues values) {
         JsonNode document = container.path("Healthcheck");
         if (document.isMissingNode()) {
             return;
         }
-        Entries health = Values.entriesOf(like, "health");
-        List<String> wanted = Values.textsOf(health, "command");
-        List<String> words = ObservedValues.texts(document.path("Test"));
-        boolean spelledOut = !wanted.isEmpty() && wanted.getFirst().equals("CMD");
-        if (!words.isEmpty() && words.getFirst().equals("CMD") && !spelledOut) {
-            words.removeFirst();
+        Entries health = Values.entriesOf(reference, "health");
+        List<String> desired = Values.textsOf(health, "command");
+        List<String> command = ObservedValues.texts(document.path("Test"));
+        boolean explicitCmd = !desired.isEmpty() && desired.getFirst().equals("CMD");
+        if (!command.isEmpty() && command.getFirst().equals("CMD") && !explicitCmd) {
+            command.removeFirst();
         }
-        seeing.block(
+        values.block(
                 "health",
                 new ObservedValues()
-                        .put("command", Values.texts(words))
+                        .put("command", Values.texts(command))
                         .nanos("interval", document.path("Interval"), health)
                         .nanos("timeout", document.path("Timeout"), health)
                         .number("retries", document.path("Retries"))

@@ -18,14 +18,14 @@ public enum ImagePolicy {
     /** Resolves the image on every plan. */
     ALWAYS;
 
-    static final List<String> WORDS = List.of("changed", "always", "never");
+    static final List<String> NAMES = List.of("changed", "always", "never");
 
     public static ImagePolicy of(Entries spec) {
         return valueOf(Values.textOf(spec, "resolve_image").orElse("changed").toUpperCase(Locale.ROOT));
     }
 
     /** Returns whether apply must resolve the image because the plan did not. */
-    public boolean asks(ImageName wanted, String running) {
-        return this != NEVER && !wanted.exact() && !wanted.equals(new ImageName(running).bare());
+    public boolean shouldResolveOnApply(ImageName desired, String currentImage) {
+        return this != NEVER && !desired.hasDigest() && !desired.equals(new ImageName(currentImage).withoutDigest());
     }
 }

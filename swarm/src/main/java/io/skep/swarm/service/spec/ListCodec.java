@@ -35,16 +35,16 @@ enum ListCodec implements FieldCodec {
         ArrayNode list = EngineJson.array();
         switch (this) {
             case HOSTS ->
-                sorted(Values.textsOf(block, name)).forEach(each -> {
-                    String[] sides = halves(each, ":");
-                    list.add(sides[1] + " " + sides[0]);
+                sorted(Values.textsOf(block, name)).forEach(item -> {
+                    String[] parts = splitPair(item, ":");
+                    list.add(parts[1] + " " + parts[0]);
                 });
             case ULIMITS ->
                 Values.textMapOf(block, name)
                         .forEach((limit, amounts) -> list.addObject()
                                 .put("Name", limit)
-                                .put("Soft", Long.parseLong(halves(amounts, ":")[0]))
-                                .put("Hard", Long.parseLong(halves(amounts, ":")[1])));
+                                .put("Soft", Long.parseLong(splitPair(amounts, ":")[0]))
+                                .put("Hard", Long.parseLong(splitPair(amounts, ":")[1])));
             case GENERIC -> {
                 Entries amounts = Values.entriesOf(block, name);
                 for (String kind : amounts.entries().keySet()) {
@@ -55,15 +55,15 @@ enum ListCodec implements FieldCodec {
                 }
             }
             case OPTIONS ->
-                Values.textsOf(block, name).forEach(each -> list.addArray().add(each));
+                Values.textsOf(block, name).forEach(item -> list.addArray().add(item));
             case SPREADS ->
                 Values.textsOf(block, name)
-                        .forEach(each -> list.addObject().putObject("Spread").put("SpreadDescriptor", each));
+                        .forEach(item -> list.addObject().putObject("Spread").put("SpreadDescriptor", item));
             case PLATFORMS ->
                 sorted(Values.textsOf(block, name))
-                        .forEach(each -> list.addObject()
-                                .put("Architecture", halves(each, "/")[1])
-                                .put("OS", halves(each, "/")[0]));
+                        .forEach(item -> list.addObject()
+                                .put("Architecture", splitPair(item, "/")[1])
+                                .put("OS", splitPair(item, "/")[0]));
         }
         if (list.isEmpty()) {
             document.remove(field);
@@ -73,33 +73,33 @@ enum ListCodec implements FieldCodec {
     }
 
     @Override
-    public Value read(JsonNode node, Entries like, String name) {
-        if (node.isMissingNode() && !like.entries().containsKey(name)) {
+    public Value read(JsonNode node, Entries reference, String name) {
+        if (node.isMissingNode() && !reference.entries().containsKey(name)) {
             return Value.NOTHING;
         }
         List<String> texts = new ArrayList<>();
         SortedMap<String, Value> map = new TreeMap<>();
-        for (JsonNode each : node) {
+        for (JsonNode item : node) {
             switch (this) {
                 case HOSTS -> {
-                    String[] sides = halves(each.asString(""), " ");
-                    texts.add(sides[1] + ":" + sides[0]);
+                    String[] parts = splitPair(item.asString(""), " ");
+                    texts.add(parts[1] + ":" + parts[0]);
                 }
-                case ULIMITS -> map.put(each.path("Name").asString(""), limit(each));
+                case ULIMITS -> map.put(item.path("Name").asString(""), readLimit(item));
                 case GENERIC -> {
-                    JsonNode discrete = each.path("DiscreteResourceSpec");
+                    JsonNode discrete = item.path("DiscreteResourceSpec");
                     if (discrete.isObject()) {
                         map.put(
                                 discrete.path("Kind").asString(""),
                                 Values.number(discrete.path("Value").asLong()));
                     }
                 }
-                case OPTIONS -> texts.add(each.path(0).asString(""));
+                case OPTIONS -> texts.add(item.path(0).asString(""));
                 case SPREADS ->
-                    texts.add(each.path("Spread").path("SpreadDescriptor").asString(""));
+                    texts.add(item.path("Spread").path("SpreadDescriptor").asString(""));
                 case PLATFORMS ->
-                    texts.add(each.path("OS").asString("") + "/"
-                            + each.path("Architecture").asString(""));
+                    texts.add(item.path("OS").asString("") + "/"
+                            + item.path("Architecture").asString(""));
             }
         }
         return switch (this) {
@@ -110,18 +110,18 @@ enum ListCodec implements FieldCodec {
     }
 
     /** Shortens {@code soft:hard} to a single number if both limits are equal. */
-    static String shortest(String amounts) {
-        String[] sides = halves(amounts, ":");
-        return sides[0].equals(sides[1]) ? sides[0] : amounts;
+    static String shortenLimit(String amounts) {
+        String[] parts = splitPair(amounts, ":");
+        return parts[0].equals(parts[1]) ? parts[0] : amounts;
     }
 
-    private static Value limit(JsonNode limit) {
+    private static Value readLimit(JsonNode limit) {
         return Values.text(
-                shortest(limit.path("Soft").asLong() + ":" + limit.path("Hard").asLong()));
+                shortenLimit(limit.path("Soft").asLong() + ":" + limit.path("Hard").asLong()));
     }
 
     /** Splits at the first separator. Returns the whole text twice if there is no separator. */
-    private static String[] halves(String text, String separator) {
+    private static String[] splitPair(String text, String separator) {
         int at = text.indexOf(separator);
         return at < 0 ? new String[] {text, text} : new String[] {text.substring(0, at), text.substring(at + 1)};
     }

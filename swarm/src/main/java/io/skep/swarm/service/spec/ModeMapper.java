@@ -19,106 +19,106 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ModeMapper {
 
-    private static final String JOB = "replicated-job";
-    private static final String EVERYWHERE_JOB = "global-job";
+    private static final String REPLICATED_JOB = "replicated-job";
+    private static final String GLOBAL_JOB = "global-job";
 
     private ModeMapper() {}
 
     /** Returns whether the service runs one task per node. */
-    public static boolean global(Entries spec) {
-        return word(spec).equals("global") || word(spec).equals(EVERYWHERE_JOB);
+    public static boolean isGlobal(Entries spec) {
+        return modeOf(spec).equals("global") || modeOf(spec).equals(GLOBAL_JOB);
     }
 
     /** Returns whether the service's tasks run to completion. */
-    public static boolean job(Entries spec) {
-        return word(spec).equals(JOB) || word(spec).equals(EVERYWHERE_JOB);
+    public static boolean isJob(Entries spec) {
+        return modeOf(spec).equals(REPLICATED_JOB) || modeOf(spec).equals(GLOBAL_JOB);
     }
 
     /**
      * Reports settings that are invalid for the service's mode. The engine would otherwise reject them during apply.
      */
-    public static void check(EvaluatedBlock item) {
+    public static void validate(EvaluatedBlock item) {
         Entries body = item.body();
-        Diagnostics problems = item.problems();
-        if (Values.longOf(body, "max_concurrent").isPresent() && !word(body).equals(JOB)) {
-            problems.error(
+        Diagnostics diagnostics = item.diagnostics();
+        if (Values.longOf(body, "max_concurrent").isPresent() && !modeOf(body).equals(REPLICATED_JOB)) {
+            diagnostics.error(
                     "Attribute requires a job",
-                    item.address() + ": max_concurrent is valid only with mode = \"" + JOB + "\".",
-                    item.written().getOrDefault("max_concurrent", item.place()));
+                    item.address() + ": max_concurrent is valid only with mode = \"" + REPLICATED_JOB + "\".",
+                    item.sourceRanges().getOrDefault("max_concurrent", item.range()));
         }
-        if (!job(body)) {
+        if (!isJob(body)) {
             return;
         }
         for (String block : List.of("update", "rollback")) {
             if (!Values.entriesOf(body, block).entries().isEmpty()) {
-                problems.error(
+                diagnostics.error(
                         "Invalid setting for a job",
                         item.address() + ": a job cannot have the block " + block + " {} because its tasks run to completion.",
-                        item.written().getOrDefault(block, item.place()));
+                        item.sourceRanges().getOrDefault(block, item.range()));
             }
         }
-        if (condition(body).filter("any"::equals).isPresent()) {
-            problems.error(
+        if (restartCondition(body).filter("any"::equals).isPresent()) {
+            diagnostics.error(
                     "Invalid setting for a job",
                     item.address() + ": a job with condition = \"any\" would never finish. Use \"on-failure\" or \"none\".",
-                    item.written().getOrDefault("restart", item.place()));
+                    item.sourceRanges().getOrDefault("restart", item.range()));
         }
     }
 
     /** Returns the spec with the defaults that depend on its mode filled in. */
-    static Entries settled(Entries body) {
-        Entries spec = global(body) ? body.with("replicas", Value.NOTHING) : body;
-        if (word(spec).equals(JOB) && Values.longOf(spec, "max_concurrent").isEmpty()) {
+    static Entries normalize(Entries body) {
+        Entries spec = isGlobal(body) ? body.with("replicas", Value.NOTHING) : body;
+        if (modeOf(spec).equals(REPLICATED_JOB) && Values.longOf(spec, "max_concurrent").isEmpty()) {
             spec = spec.with("max_concurrent", Values.number(1));
         }
-        if (job(spec) && condition(spec).isEmpty()) {
+        if (isJob(spec) && restartCondition(spec).isEmpty()) {
             spec = spec.with("restart", Entries.NONE.with("condition", Values.text("on-failure")));
         }
         return spec;
     }
 
     static void write(ObjectNode service, Entries spec) {
-        ObjectNode mode = DocumentWriter.inner(service, "Mode");
-        switch (word(spec)) {
-            case "global" -> DocumentWriter.inner(mode, "Global");
-            case EVERYWHERE_JOB -> DocumentWriter.inner(mode, "GlobalJob");
-            case JOB ->
-                new DocumentWriter(spec, DocumentWriter.inner(mode, "ReplicatedJob"))
+        ObjectNode mode = DocumentWriter.getOrCreateObject(service, "Mode");
+        switch (modeOf(spec)) {
+            case "global" -> DocumentWriter.getOrCreateObject(mode, "Global");
+            case GLOBAL_JOB -> DocumentWriter.getOrCreateObject(mode, "GlobalJob");
+            case REPLICATED_JOB ->
+                new DocumentWriter(spec, DocumentWriter.getOrCreateObject(mode, "ReplicatedJob"))
                         .number("replicas", "TotalCompletions")
                         .number("max_concurrent", "MaxConcurrent");
-            default -> new DocumentWriter(spec, DocumentWriter.inner(mode, "Replicated")).number("replicas", "Replicas");
+            default -> new DocumentWriter(spec, DocumentWriter.getOrCreateObject(mode, "Replicated")).number("replicas", "Replicas");
         }
     }
 
-    static void read(JsonNode service, ObservedValues seeing) {
+    static void read(JsonNode service, ObservedValues values) {
         JsonNode mode = service.path("Mode");
         JsonNode job = mode.path("ReplicatedJob");
-        seeing.put("mode", Values.text(seen(mode)))
+        values.put("mode", Values.text(readMode(mode)))
                 .number("replicas", mode.path("Replicated").path("Replicas"))
                 .number("replicas", job.path("TotalCompletions"))
                 .number("max_concurrent", job.path("MaxConcurrent"));
     }
 
     /** Returns whether an Engine API service spec describes a job. */
-    static boolean job(JsonNode service) {
-        return Set.of(JOB, EVERYWHERE_JOB).contains(seen(service.path("Mode")));
+    static boolean isJob(JsonNode service) {
+        return Set.of(REPLICATED_JOB, GLOBAL_JOB).contains(readMode(service.path("Mode")));
     }
 
-    private static String seen(JsonNode mode) {
+    private static String readMode(JsonNode mode) {
         if (mode.has("ReplicatedJob")) {
-            return JOB;
+            return REPLICATED_JOB;
         }
         if (mode.has("GlobalJob")) {
-            return EVERYWHERE_JOB;
+            return GLOBAL_JOB;
         }
         return mode.has("Global") ? "global" : "replicated";
     }
 
-    private static Optional<String> condition(Entries spec) {
+    private static Optional<String> restartCondition(Entries spec) {
         return Values.textOf(Values.entriesOf(spec, "restart"), "condition");
     }
 
-    private static String word(Entries spec) {
+    private static String modeOf(Entries spec) {
         return Values.textOf(spec, "mode").orElse("replicated");
     }
 }

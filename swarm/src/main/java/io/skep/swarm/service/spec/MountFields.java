@@ -21,73 +21,73 @@ import java.util.List;
 final class MountFields {
 
     private static final Type TEXT = new Type.Text();
-    private static final Type TRUTH = new Type.Bool();
+    private static final Type BOOLEAN = new Type.Bool();
     private static final Type MAP = new Type.MapOf(TEXT, false);
-    private static final Type PROPAGATION = words("private", "rprivate", "shared", "rshared", "slave", "rslave");
+    private static final Type PROPAGATION = oneOf("private", "rprivate", "shared", "rshared", "slave", "rslave");
 
     static final FieldTable TABLE = new FieldTable(List.of(
-            row(
+            field(
                     "",
                     defaulted(
                             "type",
-                            words("bind", "volume", "tmpfs", "npipe", "cluster"),
+                            oneOf("bind", "volume", "tmpfs", "npipe", "cluster"),
                             Values.text("volume"),
                             "The type of mount."),
                     "Type",
                     ScalarCodec.TEXT),
-            row("", optional("source", TEXT, "The path on the host, or the volume's name."), "Source", ScalarCodec.TEXT),
-            row("", required("target", TEXT, "The path in the container."), "Target", ScalarCodec.TEXT),
-            row(
+            field("", optional("source", TEXT, "The path on the host, or the volume's name."), "Source", ScalarCodec.TEXT),
+            field("", required("target", TEXT, "The path in the container."), "Target", ScalarCodec.TEXT),
+            field(
                     "",
-                    defaulted("read_only", TRUTH, Values.bool(false), "Whether the mount is read-only."),
+                    defaulted("read_only", BOOLEAN, Values.bool(false), "Whether the mount is read-only."),
                     "ReadOnly",
-                    ScalarCodec.TRUTH),
-            row(
+                    ScalarCodec.BOOLEAN),
+            field(
                     "bind",
                     optional("propagation", PROPAGATION, "The bind propagation mode."),
                     "BindOptions/Propagation",
                     ScalarCodec.TEXT),
-            row(
+            field(
                     "bind",
-                    optional("non_recursive", TRUTH, "Whether to leave out submounts.")
+                    optional("non_recursive", BOOLEAN, "Whether to leave out submounts.")
                             .since("1.41"),
                     "BindOptions/NonRecursive",
-                    ScalarCodec.TRUTH),
-            row(
+                    ScalarCodec.BOOLEAN),
+            field(
                     "volume",
                     optional(
                             "no_copy",
-                            TRUTH,
+                            BOOLEAN,
                             "Whether a new volume stays empty instead of receiving the image's files."),
                     "VolumeOptions/NoCopy",
-                    ScalarCodec.TRUTH),
-            row(
+                    ScalarCodec.BOOLEAN),
+            field(
                     "volume",
                     defaulted("labels", MAP, Entries.NONE, "Labels of a new volume."),
                     "VolumeOptions/Labels",
                     ScalarCodec.MAP),
-            row(
+            field(
                     "volume",
                     optional("driver", TEXT, "The driver of a new volume."),
                     "VolumeOptions/DriverConfig/Name",
                     ScalarCodec.TEXT),
-            row(
+            field(
                     "volume",
                     defaulted("options", MAP, Entries.NONE, "The driver's options."),
                     "VolumeOptions/DriverConfig/Options",
                     ScalarCodec.MAP),
-            row(
+            field(
                     "volume",
                     optional("subpath", TEXT, "A directory within the volume to mount.")
                             .since("1.45"),
                     "VolumeOptions/Subpath",
                     ScalarCodec.TEXT),
-            row(
+            field(
                     "tmpfs",
                     optional("size", new Type.Size(), "The size of the tmpfs."),
                     "TmpfsOptions/SizeBytes",
                     ScalarCodec.NUMBER),
-            row(
+            field(
                     "tmpfs",
                     optional(
                             "mode",
@@ -95,33 +95,33 @@ final class MountFields {
                             "The permissions of the tmpfs."),
                     "TmpfsOptions/Mode",
                     ScalarCodec.OCTAL),
-            row(
+            field(
                     "tmpfs",
                     optional(
                                     "options",
-                                    new Type.ListOf(words("exec", "noexec"), true),
+                                    new Type.ListOf(oneOf("exec", "noexec"), true),
                                     "Mount options of the tmpfs. Default: noexec.")
                             .since("1.46"),
                     "TmpfsOptions/Options",
                     ListCodec.OPTIONS)));
 
     static final Schema SCHEMA = Schema.EMPTY
-            .withAttributes(TABLE.of(""))
-            .withBlock("bind", false, false, inner("bind"))
-            .withBlock("volume", false, false, inner("volume"))
-            .withBlock("tmpfs", false, false, inner("tmpfs"));
+            .withAttributes(TABLE.attributesOf(""))
+            .withBlock("bind", false, false, blockSchema("bind"))
+            .withBlock("volume", false, false, blockSchema("volume"))
+            .withBlock("tmpfs", false, false, blockSchema("tmpfs"));
 
     private MountFields() {}
 
-    private static Schema inner(String block) {
-        return Schema.EMPTY.withAttributes(TABLE.of(block));
+    private static Schema blockSchema(String block) {
+        return Schema.EMPTY.withAttributes(TABLE.attributesOf(block));
     }
 
-    private static MappedField row(String block, Attribute attribute, String place, FieldCodec shape) {
-        return new MappedField(block, attribute, "/" + place, shape);
+    private static MappedField field(String block, Attribute attribute, String pointer, FieldCodec codec) {
+        return new MappedField(block, attribute, "/" + pointer, codec);
     }
 
-    private static Type words(String... words) {
-        return new Type.OneOf(List.of(words));
+    private static Type oneOf(String... choices) {
+        return new Type.OneOf(List.of(choices));
     }
 }

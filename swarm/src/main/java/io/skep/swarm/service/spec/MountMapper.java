@@ -20,7 +20,7 @@ final class MountMapper {
     private MountMapper() {}
 
     /** Sorts mounts by target, because the engine keeps whatever order it is given. */
-    static List<Entries> sorted(List<Value> mounts) {
+    static List<Entries> sortMounts(List<Value> mounts) {
         return mounts.stream()
                 .filter(Entries.class::isInstance)
                 .map(Entries.class::cast)
@@ -33,8 +33,8 @@ final class MountMapper {
             return;
         }
         ArrayNode documents = EngineJson.array();
-        for (Entries mount : sorted(Values.itemsOf(spec, "mount"))) {
-            ObjectNode document = unknown(container.path("Mounts"), target(mount));
+        for (Entries mount : sortMounts(Values.itemsOf(spec, "mount"))) {
+            ObjectNode document = unmanagedFields(container.path("Mounts"), target(mount));
             MountFields.TABLE.write(document, mount);
             documents.add(document);
         }
@@ -45,23 +45,23 @@ final class MountMapper {
         }
     }
 
-    static void read(JsonNode container, Entries like, ObservedValues seeing) {
-        Map<String, Entries> wanted = sorted(Values.itemsOf(like, "mount")).stream()
+    static void read(JsonNode container, Entries reference, ObservedValues values) {
+        Map<String, Entries> desired = sortMounts(Values.itemsOf(reference, "mount")).stream()
                 .collect(Collectors.toMap(MountMapper::target, mount -> mount, (first, _) -> first));
         List<Value> mounts = new ArrayList<>();
         for (JsonNode document : container.path("Mounts")) {
-            Entries mount = wanted.getOrDefault(document.path("Target").asString(""), Entries.NONE);
+            Entries mount = desired.getOrDefault(document.path("Target").asString(""), Entries.NONE);
             mounts.add(MountFields.TABLE.read(document, mount, Entries.NONE));
         }
-        seeing.blocks("mount", sorted(mounts));
+        values.blocks("mount", sortMounts(mounts));
     }
 
     /** Returns a copy of the existing mount at a target, without the fields that skep writes. */
-    private static ObjectNode unknown(JsonNode mounts, String target) {
+    private static ObjectNode unmanagedFields(JsonNode mounts, String target) {
         for (JsonNode mount : mounts) {
             if (mount instanceof ObjectNode object
                     && object.path("Target").asString("").equals(target)) {
-                return MountFields.TABLE.without(object.deepCopy());
+                return MountFields.TABLE.removeFields(object.deepCopy());
             }
         }
         return EngineJson.object();

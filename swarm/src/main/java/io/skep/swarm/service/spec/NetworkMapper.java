@@ -34,7 +34,7 @@ public final class NetworkMapper {
         service.path("Spec")
                 .path("TaskTemplate")
                 .path("Networks")
-                .forEach(there -> ids.add(there.path("Target").asString("")));
+                .forEach(existing -> ids.add(existing.path("Target").asString("")));
         return ids;
     }
 
@@ -48,14 +48,14 @@ public final class NetworkMapper {
     }
 
     /** Returns the addresses of the networks that a body refers to. */
-    public static List<Address> needs(Entries body) {
+    public static List<Address> dependencies(Entries body) {
         return references(body).stream()
-                .map(each -> ObjectNames.referred("network", each))
+                .map(candidate -> ObjectNames.resolveReference("network", candidate))
                 .toList();
     }
 
     /** Sorts the {@code network} blocks, because their order has no meaning. */
-    static Entries settled(Entries body) {
+    static Entries normalize(Entries body) {
         List<Value> sorted = new ArrayList<>(blocks(body));
         sorted.sort(Comparator.comparing(block -> block instanceof Entries entries ? source(entries) : ""));
         return body.with("network", new Value.Items(sorted));
@@ -66,25 +66,25 @@ public final class NetworkMapper {
      * spec, aliases that another tool set are kept.
      *
      * @param ids the network IDs, by reference in the spec
-     * @param formers the IDs of deposed networks, which stay attached until every service is on their replacements
+     * @param deposedIds the IDs of deposed networks, which stay attached until every service is on their replacements
      */
-    static void write(ObjectNode task, Entries spec, Map<String, String> ids, Set<String> formers) {
+    static void write(ObjectNode task, Entries spec, Map<String, String> ids, Set<String> deposedIds) {
         ArrayNode documents = EngineJson.array();
-        List<String> left = new ArrayList<>(ids.keySet());
-        for (JsonNode there : task.path("Networks")) {
-            String id = there.path("Target").asString("");
-            if (formers.contains(id)) {
-                documents.add(there);
+        List<String> remaining = new ArrayList<>(ids.keySet());
+        for (JsonNode existing : task.path("Networks")) {
+            String id = existing.path("Target").asString("");
+            if (deposedIds.contains(id)) {
+                documents.add(existing);
             }
-            left.stream()
+            remaining.stream()
                     .filter(reference -> id.equals(ids.get(reference)))
                     .findFirst()
                     .ifPresent(reference -> {
-                        left.remove(reference);
-                        documents.add(attachment(spec, reference, id, (ObjectNode) there));
+                        remaining.remove(reference);
+                        documents.add(attachment(spec, reference, id, (ObjectNode) existing));
                     });
         }
-        left.forEach(reference ->
+        remaining.forEach(reference ->
                 documents.add(attachment(spec, reference, ids.getOrDefault(reference, ""), EngineJson.object())));
         if (documents.isEmpty()) {
             task.remove("Networks");
@@ -93,8 +93,8 @@ public final class NetworkMapper {
         }
     }
 
-    private static ObjectNode attachment(Entries spec, String reference, String id, ObjectNode there) {
-        ObjectNode document = there.deepCopy();
+    private static ObjectNode attachment(Entries spec, String reference, String id, ObjectNode existing) {
+        ObjectNode document = existing.deepCopy();
         document.put("Target", id);
         block(spec, reference).ifPresent(block -> {
             DocumentWriter.list(document, "Aliases", sorted(Values.textsOf(block, "aliases")));
@@ -108,45 +108,45 @@ public final class NetworkMapper {
      *
      * @param names the network names, by ID
      */
-    static void read(JsonNode task, Entries like, Map<String, String> names, ObservedValues seeing) {
-        List<String> plain = new ArrayList<>();
+    static void read(JsonNode task, Entries spec, Map<String, String> names, ObservedValues values) {
+        List<String> plainNetworks = new ArrayList<>();
         List<Entries> blocks = new ArrayList<>();
-        Set<String> met = new HashSet<>();
-        for (JsonNode there : task.path("Networks")) {
-            String id = there.path("Target").asString("");
-            String reference = called(names.getOrDefault(id, id), like);
-            if (!met.add(reference)) {
+        Set<String> visited = new HashSet<>();
+        for (JsonNode existing : task.path("Networks")) {
+            String id = existing.path("Target").asString("");
+            String reference = referenceFor(names.getOrDefault(id, id), spec);
+            if (!visited.add(reference)) {
                 continue;
             }
-            boolean bare =
-                    there.path("Aliases").isEmpty() && there.path("DriverOpts").isEmpty();
-            if (block(like, reference).isEmpty()
-                    && (bare || Values.textsOf(like, "networks").contains(reference))) {
-                plain.add(reference);
+            boolean hasNoSettings =
+                    existing.path("Aliases").isEmpty() && existing.path("DriverOpts").isEmpty();
+            if (block(spec, reference).isEmpty()
+                    && (hasNoSettings || Values.textsOf(spec, "networks").contains(reference))) {
+                plainNetworks.add(reference);
             } else {
                 blocks.add(new ObservedValues()
                         .put("source", Values.text(reference))
-                        .put("aliases", Values.texts(sorted(ObservedValues.texts(there.path("Aliases")))))
-                        .map("options", there.path("DriverOpts"))
+                        .put("aliases", Values.texts(sorted(ObservedValues.texts(existing.path("Aliases")))))
+                        .map("options", existing.path("DriverOpts"))
                         .entries());
             }
         }
         blocks.sort(Comparator.comparing(NetworkMapper::source));
-        seeing.put("networks", Values.texts(sorted(plain))).blocks("network", blocks);
+        values.put("networks", Values.texts(sorted(plainNetworks))).blocks("network", blocks);
     }
 
     /** Returns the spec's reference to the network with this name, or the name itself if the spec has none. */
-    private static String called(String name, Entries like) {
-        return references(like).stream()
-                .filter(each -> each.equals(name)
-                        || ObjectNames.docker(ObjectNames.referred("network", each)).equals(name))
+    private static String referenceFor(String name, Entries spec) {
+        return references(spec).stream()
+                .filter(candidate -> candidate.equals(name)
+                        || ObjectNames.dockerName(ObjectNames.resolveReference("network", candidate)).equals(name))
                 .findFirst()
                 .orElse(name);
     }
 
     private static Optional<Entries> block(Entries spec, String reference) {
         return blocks(spec).stream()
-                .filter(each -> source(each).equals(reference))
+                .filter(candidate -> source(candidate).equals(reference))
                 .findFirst();
     }
 

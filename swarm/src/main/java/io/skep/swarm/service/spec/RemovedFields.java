@@ -24,7 +24,7 @@ public final class RemovedFields {
      * The JSON pointers of the blocks, which have no single field. A block is removed as a whole, and any part of it
      * that remains in the spec is written again.
      */
-    private static final Map<String, String> PLACES = Map.ofEntries(
+    private static final Map<String, String> BLOCK_POINTERS = Map.ofEntries(
             Map.entry("health", "/TaskTemplate/ContainerSpec/Healthcheck"),
             Map.entry("dns", "/TaskTemplate/ContainerSpec/DNSConfig"),
             Map.entry("privileges", "/TaskTemplate/ContainerSpec/Privileges"),
@@ -39,30 +39,30 @@ public final class RemovedFields {
     /** Returns the labels and attributes that the differences delete. */
     public static Entries of(List<Difference> differences) {
         List<String> attributes = differences.stream()
-                .filter(each -> each.after() instanceof Value.Nothing)
-                .map(each -> each.path().split("[.\\[]", 2)[0])
-                .filter(name -> place(name).isPresent())
+                .filter(difference -> difference.after() instanceof Value.Nothing)
+                .map(difference -> difference.path().split("[.\\[]", 2)[0])
+                .filter(name -> pointerOf(name).isPresent())
                 .distinct()
                 .sorted()
                 .toList();
-        Entries labels = OwnerLabels.dropped(differences);
+        Entries labels = OwnerLabels.removedLabels(differences);
         return attributes.isEmpty() ? labels : labels.with(ATTRIBUTES, Values.texts(attributes));
     }
 
     /** Removes the labels and attributes from a document. Call this before writing the desired spec. */
-    public static void from(ObjectNode document, Entries dropped) {
-        for (String attribute : Values.textsOf(dropped, ATTRIBUTES)) {
-            String place = place(attribute).orElse("/");
-            int last = place.lastIndexOf('/');
-            JsonNode holder = last == 0 ? document : document.at(place.substring(0, last));
-            if (holder instanceof ObjectNode object) {
-                object.remove(place.substring(last + 1));
+    public static void removeFrom(ObjectNode document, Entries removed) {
+        for (String attribute : Values.textsOf(removed, ATTRIBUTES)) {
+            String pointer = pointerOf(attribute).orElse("/");
+            int lastSlash = pointer.lastIndexOf('/');
+            JsonNode parent = lastSlash == 0 ? document : document.at(pointer.substring(0, lastSlash));
+            if (parent instanceof ObjectNode object) {
+                object.remove(pointer.substring(lastSlash + 1));
             }
         }
-        OwnerLabels.drop(DocumentWriter.inner(document, "Labels"), dropped);
+        OwnerLabels.remove(DocumentWriter.getOrCreateObject(document, "Labels"), removed);
     }
 
-    private static Optional<String> place(String attribute) {
-        return Optional.ofNullable(PLACES.get(attribute)).or(() -> ServiceSchema.FIELDS.place(attribute));
+    private static Optional<String> pointerOf(String attribute) {
+        return Optional.ofNullable(BLOCK_POINTERS.get(attribute)).or(() -> ServiceSchema.FIELDS.pointerOf(attribute));
     }
 }

@@ -26,72 +26,72 @@ enum ScalarCodec implements FieldCodec {
     /** A CPU count, which the API expresses in billionths of a CPU. */
     CPUS,
     /** A boolean that the engine omits if it is false. */
-    TRUTH,
+    BOOLEAN,
     /** A boolean for which false differs from unset. */
-    CHOICE,
+    OPTIONAL_BOOLEAN,
     /** A duration, which the API expresses in nanoseconds. */
     NANOS,
     /** An ordered list of strings. */
     TEXTS,
     /** A list of strings whose order has no meaning. It is kept sorted. */
-    NAMES,
+    SORTED_TEXTS,
     /** A map of strings. */
     MAP;
 
-    private static final BigDecimal NANO = BigDecimal.valueOf(1_000_000_000L);
+    private static final BigDecimal NANO_CPUS_PER_CPU = BigDecimal.valueOf(1_000_000_000L);
 
     @Override
     public void write(Entries block, String name, ObjectNode document, String field) {
-        DocumentWriter writing = new DocumentWriter(block, document);
+        DocumentWriter writer = new DocumentWriter(block, document);
         switch (this) {
-            case TEXT -> writing.text(name, field);
+            case TEXT -> writer.text(name, field);
             case BASE64 ->
                 Values.textOf(block, name)
                         .ifPresent(text -> document.put(
                                 field, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
-            case NUMBER -> writing.number(name, field);
+            case NUMBER -> writer.number(name, field);
             case OCTAL ->
                 Values.textOf(block, name).ifPresent(digits -> document.put(field, Integer.parseInt(digits, 8)));
             case CPUS -> {
                 if (block.get(name) instanceof Numeric cpus) {
-                    document.put(field, cpus.number().multiply(NANO).longValue());
+                    document.put(field, cpus.number().multiply(NANO_CPUS_PER_CPU).longValue());
                 }
             }
-            case TRUTH -> writing.bool(name, field);
-            case CHOICE -> Values.boolOf(block, name).ifPresent(truth -> document.put(field, truth));
-            case NANOS -> writing.nanos(name, field);
-            case TEXTS -> writing.texts(name, field);
-            case NAMES ->
+            case BOOLEAN -> writer.bool(name, field);
+            case OPTIONAL_BOOLEAN -> Values.boolOf(block, name).ifPresent(value -> document.put(field, value));
+            case NANOS -> writer.nanos(name, field);
+            case TEXTS -> writer.texts(name, field);
+            case SORTED_TEXTS ->
                 DocumentWriter.list(
                         document,
                         field,
                         Values.textsOf(block, name).stream().sorted().toList());
-            case MAP -> writing.map(name, field);
+            case MAP -> writer.map(name, field);
         }
     }
 
     @Override
-    public Value read(JsonNode node, Entries like, String name) {
-        if (node.isMissingNode() && !like.entries().containsKey(name)) {
+    public Value read(JsonNode node, Entries reference, String name) {
+        if (node.isMissingNode() && !reference.entries().containsKey(name)) {
             return Value.NOTHING;
         }
         return switch (this) {
             case TEXT -> node.isString() && !node.asString().isEmpty() ? Values.text(node.asString()) : Value.NOTHING;
-            case BASE64 -> node.isString() ? decoded(node.asString()) : Value.NOTHING;
+            case BASE64 -> node.isString() ? decodeBase64(node.asString()) : Value.NOTHING;
             case NUMBER -> node.isNumber() ? Values.number(node.asLong()) : Value.NOTHING;
             case OCTAL -> node.isNumber() ? Values.text("%04o".formatted(node.asInt())) : Value.NOTHING;
             case CPUS ->
-                node.isNumber() ? new Numeric(BigDecimal.valueOf(node.asLong()).divide(NANO)) : Value.NOTHING;
-            case TRUTH -> Values.bool(node.asBoolean(false));
-            case CHOICE -> node.isBoolean() ? Values.bool(node.asBoolean()) : Value.NOTHING;
-            case NANOS -> node.isNumber() ? Durations.seen(node.asLong(), like, name) : Value.NOTHING;
+                node.isNumber() ? new Numeric(BigDecimal.valueOf(node.asLong()).divide(NANO_CPUS_PER_CPU)) : Value.NOTHING;
+            case BOOLEAN -> Values.bool(node.asBoolean(false));
+            case OPTIONAL_BOOLEAN -> node.isBoolean() ? Values.bool(node.asBoolean()) : Value.NOTHING;
+            case NANOS -> node.isNumber() ? Durations.toValue(node.asLong(), reference, name) : Value.NOTHING;
             case TEXTS -> Values.texts(ObservedValues.texts(node));
-            case NAMES -> Values.texts(ObservedValues.texts(node).stream().sorted().toList());
+            case SORTED_TEXTS -> Values.texts(ObservedValues.texts(node).stream().sorted().toList());
             case MAP -> new ObservedValues().map(name, node).entries().get(name);
         };
     }
 
-    private static Value decoded(String base64) {
+    private static Value decodeBase64(String base64) {
         return Values.text(new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8));
     }
 }

@@ -26,19 +26,19 @@ public final class ServiceDocument {
     private ServiceDocument() {}
 
     /** Puts a spec in canonical form, and fills in the defaults that the schema cannot express. */
-    public static Entries settled(Entries body) {
-        Entries spec = body.with("port", items(EndpointMapper.sorted(Values.itemsOf(body, "port"))))
-                .with("mount", items(MountMapper.sorted(Values.itemsOf(body, "mount"))));
-        return ModeMapper.settled(NetworkMapper.settled(FileMapper.settled(limits(spec))));
+    public static Entries normalize(Entries body) {
+        Entries spec = body.with("port", items(EndpointMapper.sortPorts(Values.itemsOf(body, "port"))))
+                .with("mount", items(MountMapper.sortMounts(Values.itemsOf(body, "mount"))));
+        return ModeMapper.normalize(NetworkMapper.normalize(FileMapper.normalize(normalizeUlimits(spec))));
     }
 
     /** Shortens each ulimit with equal soft and hard limits to a single number. */
-    private static Entries limits(Entries body) {
+    private static Entries normalizeUlimits(Entries body) {
         TreeMap<String, String> limits = new TreeMap<>(Values.textMapOf(body, "ulimits"));
         if (limits.isEmpty()) {
             return body;
         }
-        limits.replaceAll((_, amounts) -> ListCodec.shortest(amounts));
+        limits.replaceAll((_, amounts) -> ListCodec.shortenLimit(amounts));
         return body.with("ulimits", Values.textEntries(limits));
     }
 
@@ -49,15 +49,15 @@ public final class ServiceDocument {
      */
     public static ObjectNode patch(
             ObjectNode current, Address address, Entries spec, ServiceReferences references, Ownership ownership) {
-        current.put("Name", ObjectNames.docker(address));
-        OwnerLabels.write(DocumentWriter.inner(current, "Labels"), ownership, address, spec);
-        ObjectNode task = DocumentWriter.inner(current, "TaskTemplate");
-        ObjectNode container = DocumentWriter.inner(task, "ContainerSpec");
+        current.put("Name", ObjectNames.dockerName(address));
+        OwnerLabels.write(DocumentWriter.getOrCreateObject(current, "Labels"), ownership, address, spec);
+        ObjectNode task = DocumentWriter.getOrCreateObject(current, "TaskTemplate");
+        ObjectNode container = DocumentWriter.getOrCreateObject(task, "ContainerSpec");
         ContainerMapper.write(container, spec);
         CredentialSpecMapper.write(container, spec, references.contents().getOrDefault(ContentKind.CONFIG, Map.of()));
         FileMapper.write(container, spec, references.contents());
         TaskTemplateMapper.write(task, spec);
-        NetworkMapper.write(task, spec, references.networks(), references.formerNetworks());
+        NetworkMapper.write(task, spec, references.networks(), references.deposedNetworks());
         ModeMapper.write(current, spec);
         ServiceSchema.FIELDS.write(current, spec);
         UpdateConfigMapper.write(current, spec);
@@ -69,29 +69,29 @@ public final class ServiceDocument {
      * Reads a service's observed state from an engine's document, using the spec's attribute names.
      *
      * @param networkNames the network names, by ID
-     * @param contents the spec's references to secrets and configs, by ID
+     * @param contentReferences the spec's references to secrets and configs, by ID
      */
-    public static Entries seen(
-            JsonNode service, Entries like, Map<String, String> networkNames, Map<String, String> contents) {
+    public static Entries read(
+            JsonNode service, Entries reference, Map<String, String> networkNames, Map<String, String> contentReferences) {
         JsonNode spec = service.path("Spec");
         JsonNode task = spec.path("TaskTemplate");
-        ObservedValues seeing = new ObservedValues();
-        ContainerMapper.read(task.path("ContainerSpec"), like, seeing);
-        FileMapper.read(task.path("ContainerSpec"), contents, seeing);
-        CredentialSpecMapper.read(task.path("ContainerSpec"), contents, seeing);
-        TaskTemplateMapper.read(task, ModeMapper.job(spec), like, seeing);
-        UpdateConfigMapper.read(spec, like, seeing);
-        EndpointMapper.read(spec, seeing);
-        ModeMapper.read(spec, seeing);
-        NetworkMapper.read(task, like, networkNames, seeing);
-        seeing.put("labels", OwnerLabels.seen(spec.path("Labels")))
+        ObservedValues values = new ObservedValues();
+        ContainerMapper.read(task.path("ContainerSpec"), reference, values);
+        FileMapper.read(task.path("ContainerSpec"), contentReferences, values);
+        CredentialSpecMapper.read(task.path("ContainerSpec"), contentReferences, values);
+        TaskTemplateMapper.read(task, ModeMapper.isJob(spec), reference, values);
+        UpdateConfigMapper.read(spec, reference, values);
+        EndpointMapper.read(spec, values);
+        ModeMapper.read(spec, values);
+        NetworkMapper.read(task, reference, networkNames, values);
+        values.put("labels", OwnerLabels.userLabels(spec.path("Labels")))
                 // The swarm does not store these attributes.
-                .put("wait", like.get("wait"))
-                .put("resolve_image", like.get("resolve_image"))
-                .put("registry_auth", like.get("registry_auth"));
-        Entries seen = ServiceSchema.FIELDS.read(spec, like, seeing.entries());
+                .put("wait", reference.get("wait"))
+                .put("resolve_image", reference.get("resolve_image"))
+                .put("registry_auth", reference.get("registry_auth"));
+        Entries observed = ServiceSchema.FIELDS.read(spec, reference, values.entries());
         // Every forced update increments this counter, so it is compared only if the spec sets it.
-        return like.entries().containsKey("force_update") ? seen : seen.with("force_update", Value.NOTHING);
+        return reference.entries().containsKey("force_update") ? observed : observed.with("force_update", Value.NOTHING);
     }
 
     private static Value items(List<Entries> blocks) {

@@ -18,12 +18,12 @@ import java.util.TreeMap;
  * The swarm objects that a service's references currently resolve to.
  *
  * @param networks the network IDs, by reference
- * @param formerNetworks the IDs of deposed networks, which stay attached until all services have moved to their
+ * @param deposedNetworks the IDs of deposed networks, which stay attached until all services have moved to their
  *     replacements
  * @param contents the ID and name of each secret and config, by kind and reference
  */
 public record ServiceReferences(
-        Map<String, String> networks, Set<String> formerNetworks, Map<ContentKind, Map<String, Entries>> contents) {
+        Map<String, String> networks, Set<String> deposedNetworks, Map<ContentKind, Map<String, Entries>> contents) {
 
     /** The references of a service that uses no networks, secrets or configs. */
     static final ServiceReferences NONE = new ServiceReferences(Map.of(), Map.of());
@@ -33,25 +33,25 @@ public record ServiceReferences(
         this(networks, Set.of(), contents);
     }
 
-    public static ServiceReferences of(EngineReader manager, ReadContext window, Entries spec) throws RemoteException, InterruptedException {
+    public static ServiceReferences resolve(EngineReader manager, ReadContext context, Entries spec) throws RemoteException, InterruptedException {
         Map<ContentKind, Map<String, Entries>> contents = new EnumMap<>(ContentKind.class);
-        for (ContentKind sort : ContentKind.values()) {
-            Map<String, Entries> known = new TreeMap<>();
-            for (String source : FileMapper.sources(spec, sort)) {
-                known.put(source, Contents.referred(manager, window, sort, source));
+        for (ContentKind kind : ContentKind.values()) {
+            Map<String, Entries> resolved = new TreeMap<>();
+            for (String source : FileMapper.sources(spec, kind)) {
+                resolved.put(source, Contents.resolveReference(manager, context, kind, source));
             }
-            contents.put(sort, known);
+            contents.put(kind, resolved);
         }
         List<String> networks = NetworkMapper.references(spec);
-        return new ServiceReferences(Networks.ids(manager, window, networks), Networks.formers(window, networks), contents);
+        return new ServiceReferences(Networks.resolveIds(manager, context, networks), Networks.deposedIds(context, networks), contents);
     }
 
     /** Returns a spec's references to secrets and configs, by object ID. */
-    public static Map<String, String> byId(ReadContext window, Entries spec) {
+    public static Map<String, String> byId(ReadContext context, Entries spec) {
         Map<String, String> references = new HashMap<>();
-        for (ContentKind sort : ContentKind.values()) {
-            for (String source : FileMapper.sources(spec, sort)) {
-                Contents.ids(window, sort, source).forEach(id -> references.put(id, source));
+        for (ContentKind kind : ContentKind.values()) {
+            for (String source : FileMapper.sources(spec, kind)) {
+                Contents.acceptableIds(context, kind, source).forEach(id -> references.put(id, source));
             }
         }
         return references;

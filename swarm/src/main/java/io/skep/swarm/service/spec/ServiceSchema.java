@@ -16,13 +16,13 @@ import java.util.List;
 public final class ServiceSchema {
 
     private static final Type TEXT = new Type.Text();
-    private static final Type WHOLE = new Type.Number(true);
-    private static final Type TIME = new Type.Duration();
+    private static final Type INTEGER = new Type.Number(true);
+    private static final Type DURATION = new Type.Duration();
     private static final Type TEXTS = new Type.ListOf(TEXT, true);
     private static final Value NO_ITEMS = Values.texts(List.of());
 
     /** The attributes that each map to a single field of the Engine API's service spec. */
-    static final FieldTable FIELDS = ContainerFields.TABLE.and(TaskFields.TABLE);
+    static final FieldTable FIELDS = ContainerFields.TABLE.concat(TaskFields.TABLE);
 
     private static final Schema NETWORK = Schema.of(
             required("source", new Type.Reference("network"), "The network to attach: network.NAME."),
@@ -34,21 +34,21 @@ public final class ServiceSchema {
             defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options of the network's driver."));
 
     private static final Schema PORT = Schema.of(
-            required("target", WHOLE, "The port the container listens on."),
-            optional("published", WHOLE, "The port published on the nodes. Default: chosen by the swarm."),
-            defaulted("protocol", words("tcp", "udp", "sctp"), Values.text("tcp"), "The protocol."),
+            required("target", INTEGER, "The port the container listens on."),
+            optional("published", INTEGER, "The port published on the nodes. Default: chosen by the swarm."),
+            defaulted("protocol", oneOf("tcp", "udp", "sctp"), Values.text("tcp"), "The protocol."),
             defaulted(
                     "mode",
-                    words("ingress", "host"),
+                    oneOf("ingress", "host"),
                     Values.text("ingress"),
                     "ingress publishes on every node through the routing mesh; host only on nodes with a task."));
 
     private static final Type MODE = new Type.Form("[0-7]{3,4}", "octal digits such as \"0440\"");
 
-    private static Schema file(String kind, String usual) {
+    private static Schema file(String kind, String defaultPath) {
         return Schema.of(
                 required("source", new Type.Reference(kind), "The source of the file's content: " + kind + ".NAME."),
-                optional("target", TEXT, "The file's path in the container. Default: " + usual + "."),
+                optional("target", TEXT, "The file's path in the container. Default: " + defaultPath + "."),
                 defaulted("uid", TEXT, Values.text("0"), "The user ID of the file's owner."),
                 defaulted("gid", TEXT, Values.text("0"), "The file's group ID."),
                 defaulted("mode", MODE, Values.text("0444"), "The file's permissions, in octal."));
@@ -56,16 +56,16 @@ public final class ServiceSchema {
 
     private static final Schema HEALTH = Schema.of(
             required("command", TEXTS, "The health check's command. Its first element may be CMD-SHELL or NONE."),
-            optional("interval", TIME, "The time between two checks."),
-            optional("timeout", TIME, "The time one check may take."),
-            optional("retries", WHOLE, "How many consecutive failures make the task unhealthy."),
-            optional("start_period", TIME, "The start-up time during which failures do not count."));
+            optional("interval", DURATION, "The time between two checks."),
+            optional("timeout", DURATION, "The time one check may take."),
+            optional("retries", INTEGER, "How many consecutive failures make the task unhealthy."),
+            optional("start_period", DURATION, "The start-up time during which failures do not count."));
 
     private static final Schema RESTART = Schema.of(
-            defaulted("condition", words("any", "on-failure", "none"), Values.text("any"), "When a task is replaced."),
-            optional("delay", TIME, "The delay before a task is replaced."),
-            optional("max_attempts", WHOLE, "The maximum number of restarts."),
-            optional("window", TIME, "The period within which max_attempts is counted."));
+            defaulted("condition", oneOf("any", "on-failure", "none"), Values.text("any"), "When a task is replaced."),
+            optional("delay", DURATION, "The delay before a task is replaced."),
+            optional("max_attempts", INTEGER, "The maximum number of restarts."),
+            optional("window", DURATION, "The period within which max_attempts is counted."));
 
     private static final Schema LOG = Schema.of(
             required("driver", TEXT, "The log driver."),
@@ -75,7 +75,7 @@ public final class ServiceSchema {
                     required("image", TEXT, "The container image."),
                     defaulted(
                             "resolve_image",
-                            new Type.OneOf(ImagePolicy.WORDS),
+                            new Type.OneOf(ImagePolicy.NAMES),
                             Values.text("changed"),
                             "When to resolve the image's tag to a digest: when the image changes, on every plan, or never."),
                     defaulted(
@@ -86,12 +86,12 @@ public final class ServiceSchema {
                     defaulted("env", new Type.MapOf(TEXT, false), Entries.NONE, "Environment variables."),
                     defaulted(
                                     "mode",
-                                    words("replicated", "global", "replicated-job", "global-job"),
+                                    oneOf("replicated", "global", "replicated-job", "global-job"),
                                     Values.text("replicated"),
                                     "replicated runs a number of tasks, and global one per node. The job modes run tasks to completion.")
                             .replacing(),
-                    defaulted("replicas", WHOLE, Values.number(1), "How many tasks a replicated service has."),
-                    optional("max_concurrent", WHOLE, "How many tasks of a replicated job run at once. Default: 1.")
+                    defaulted("replicas", INTEGER, Values.number(1), "How many tasks a replicated service has."),
+                    optional("max_concurrent", INTEGER, "How many tasks of a replicated job run at once. Default: 1.")
                             .since("1.41"),
                     defaulted(
                             "networks",
@@ -100,16 +100,16 @@ public final class ServiceSchema {
                             "The networks to attach."),
                     defaulted(
                             "endpoint_mode",
-                            words("vip", "dnsrr"),
+                            oneOf("vip", "dnsrr"),
                             Values.text("vip"),
                             "Whether the service's name resolves to a virtual IP (vip) or to its tasks (dnsrr)."),
                     defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the service."),
                     defaulted(
                             "wait",
-                            TIME,
+                            DURATION,
                             Values.text("5m"),
                             "How long apply waits for a rollout that makes no progress."))
-            .withAttributes(FIELDS.of(""))
+            .withAttributes(FIELDS.attributesOf(""))
             .withBlock("port", false, true, PORT)
             .withBlock("mount", false, true, MountFields.SCHEMA)
             .withBlock("network", false, true, NETWORK)
@@ -118,7 +118,7 @@ public final class ServiceSchema {
             .withBlock("update", false, false, rollout("pause", "continue", "rollback"))
             .withBlock("rollback", false, false, rollout("pause", "continue"))
             .withBlock("restart", false, false, RESTART)
-            .withBlock("health", false, false, HEALTH.withAttributes(FIELDS.of("health")))
+            .withBlock("health", false, false, HEALTH.withAttributes(FIELDS.attributesOf("health")))
             .withBlock("dns", false, false, fields("dns"))
             .withBlock(
                     "resources",
@@ -145,15 +145,15 @@ public final class ServiceSchema {
     private ServiceSchema() {}
 
     private static Schema fields(String block) {
-        return Schema.EMPTY.withAttributes(FIELDS.of(block));
+        return Schema.EMPTY.withAttributes(FIELDS.attributesOf(block));
     }
 
     private static Schema rollout(String... actions) {
         List<Attribute> attributes = List.of(
-                defaulted("parallelism", WHOLE, Values.number(1), "How many tasks to update at once; 0 for all."),
-                defaulted("delay", TIME, Values.text("0s"), "The delay between groups of tasks."),
-                defaulted("failure_action", words(actions), Values.text("pause"), "What to do when tasks fail."),
-                defaulted("monitor", TIME, Values.text("5s"), "How long each new task is monitored for failure."),
+                defaulted("parallelism", INTEGER, Values.number(1), "How many tasks to update at once; 0 for all."),
+                defaulted("delay", DURATION, Values.text("0s"), "The delay between groups of tasks."),
+                defaulted("failure_action", oneOf(actions), Values.text("pause"), "What to do when tasks fail."),
+                defaulted("monitor", DURATION, Values.text("5s"), "How long each new task is monitored for failure."),
                 defaulted(
                         "max_failure_ratio",
                         new Type.Number(false),
@@ -161,13 +161,13 @@ public final class ServiceSchema {
                         "The fraction of tasks that may fail."),
                 defaulted(
                         "order",
-                        words("stop-first", "start-first"),
+                        oneOf("stop-first", "start-first"),
                         Values.text("stop-first"),
                         "Whether the old task stops before or after the new one starts."));
         return new Schema(attributes, List.of());
     }
 
-    private static Type words(String... words) {
-        return new Type.OneOf(List.of(words));
+    private static Type oneOf(String... choices) {
+        return new Type.OneOf(List.of(choices));
     }
 }

@@ -28,24 +28,24 @@ public final class Services {
      * Returns all tasks of a service, including its history. The tasks are filtered locally, because the engine rejects
      * a filter that names a removed service.
      */
-    public static List<TaskSnapshot> remembered(EngineReader manager, String id) throws RemoteException, InterruptedException {
-        List<TaskSnapshot> sights = new ArrayList<>();
+    public static List<TaskSnapshot> allTasks(EngineReader manager, String id) throws RemoteException, InterruptedException {
+        List<TaskSnapshot> tasks = new ArrayList<>();
         for (ObjectNode task : manager.list(ApiPath.to("/tasks"))) {
             if (task.path("ServiceID").asString("").equals(id)) {
-                sights.add(TaskSnapshot.of(task));
+                tasks.add(TaskSnapshot.of(task));
             }
         }
-        return sights;
+        return tasks;
     }
 
     /** Returns the tasks that were created for the service's current spec. */
-    public static List<TaskSnapshot> current(EngineReader manager, String id) throws RemoteException, InterruptedException {
+    public static List<TaskSnapshot> currentTasks(EngineReader manager, String id) throws RemoteException, InterruptedException {
         SortedMap<String, List<String>> filters =
                 new TreeMap<>(Map.of("service", List.of(id), "_up-to-date", List.of("true")));
-        List<TaskSnapshot> sights = new ArrayList<>();
-        for (ObjectNode task : manager.list(ApiPath.to("/tasks").filtered(filters))) {
-            sights.add(TaskSnapshot.of(task));
+        List<TaskSnapshot> tasks = new ArrayList<>();
+        for (ObjectNode task : manager.list(ApiPath.to("/tasks").withFilters(filters))) {
+            tasks.add(TaskSnapshot.of(task));
         }
-        return sights;
+        return tasks;
     }
 }

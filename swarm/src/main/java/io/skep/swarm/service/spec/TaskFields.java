@@ -17,41 +17,41 @@ import java.util.List;
 final class TaskFields {
 
     private static final Type TEXT = new Type.Text();
-    private static final Type WHOLE = new Type.Number(true);
+    private static final Type INTEGER = new Type.Number(true);
     private static final Type CPUS = new Type.Number(false);
     private static final Type SIZE = new Type.Size();
-    private static final Type NAMES = new Type.ListOf(TEXT, false);
-    private static final Type ORDERED = new Type.ListOf(TEXT, true);
+    private static final Type UNORDERED_LIST = new Type.ListOf(TEXT, false);
+    private static final Type ORDERED_LIST = new Type.ListOf(TEXT, true);
     private static final Type PLATFORMS = new Type.ListOf(
             new Type.Form("[a-z0-9]+/[a-z0-9_]+", "an operating system and an architecture such as \"linux/amd64\""),
             false);
-    private static final Value NONE = Values.texts(List.of());
+    private static final Value EMPTY_LIST = Values.texts(List.of());
 
     static final FieldTable TABLE = new FieldTable(List.of(
             placement(
-                    defaulted("constraints", NAMES, NONE, "Placement constraints, such as node.role==worker."),
+                    defaulted("constraints", UNORDERED_LIST, EMPTY_LIST, "Placement constraints, such as node.role==worker."),
                     "Constraints",
-                    ScalarCodec.NAMES),
+                    ScalarCodec.SORTED_TEXTS),
             placement(
-                    defaulted("spread", ORDERED, NONE, "Labels to spread the tasks across, such as node.labels.zone."),
+                    defaulted("spread", ORDERED_LIST, EMPTY_LIST, "Labels to spread the tasks across, such as node.labels.zone."),
                     "Preferences",
                     ListCodec.SPREADS),
             placement(
-                    optional("max_per_node", WHOLE, "The maximum number of tasks on one node."),
+                    optional("max_per_node", INTEGER, "The maximum number of tasks on one node."),
                     "MaxReplicas",
                     ScalarCodec.NUMBER),
             placement(
                     defaulted(
                             "platforms",
                             PLATFORMS,
-                            NONE,
+                            EMPTY_LIST,
                             "The platforms that the image supports. Other nodes get no tasks."),
                     "Platforms",
                     ListCodec.PLATFORMS),
             limit(optional("cpus", CPUS, "The number of CPUs."), "Limits/NanoCPUs", ScalarCodec.CPUS),
             limit(optional("memory", SIZE, "The amount of memory."), "Limits/MemoryBytes", ScalarCodec.NUMBER),
             limit(
-                    optional("pids", WHOLE, "The maximum number of processes.").since("1.41"),
+                    optional("pids", INTEGER, "The maximum number of processes.").since("1.41"),
                     "Limits/Pids",
                     ScalarCodec.NUMBER),
             reservation(optional("cpus", CPUS, "The number of CPUs."), "NanoCPUs", ScalarCodec.CPUS),
@@ -59,32 +59,32 @@ final class TaskFields {
             reservation(
                     defaulted(
                             "generic",
-                            new Type.MapOf(WHOLE, false),
+                            new Type.MapOf(INTEGER, false),
                             Entries.NONE,
                             "Generic resources that nodes advertise, such as { gpu = 1 }."),
                     "GenericResources",
                     ListCodec.GENERIC),
-            row(
+            field(
                     "",
-                    optional("force_update", WHOLE, "Change this number to restart all tasks."),
+                    optional("force_update", INTEGER, "Change this number to restart all tasks."),
                     "ForceUpdate",
                     ScalarCodec.NUMBER)));
 
     private TaskFields() {}
 
-    private static MappedField placement(Attribute attribute, String place, FieldCodec shape) {
-        return row("", attribute, "Placement/" + place, shape);
+    private static MappedField placement(Attribute attribute, String pointer, FieldCodec codec) {
+        return field("", attribute, "Placement/" + pointer, codec);
     }
 
-    private static MappedField limit(Attribute attribute, String place, ScalarCodec shape) {
-        return row("resources.limits", attribute, "Resources/" + place, shape);
+    private static MappedField limit(Attribute attribute, String pointer, ScalarCodec codec) {
+        return field("resources.limits", attribute, "Resources/" + pointer, codec);
     }
 
-    private static MappedField reservation(Attribute attribute, String place, FieldCodec shape) {
-        return row("resources.reservations", attribute, "Resources/Reservations/" + place, shape);
+    private static MappedField reservation(Attribute attribute, String pointer, FieldCodec codec) {
+        return field("resources.reservations", attribute, "Resources/Reservations/" + pointer, codec);
     }
 
-    private static MappedField row(String block, Attribute attribute, String place, FieldCodec shape) {
-        return new MappedField(block, attribute, "/TaskTemplate/" + place, shape);
+    private static MappedField field(String block, Attribute attribute, String pointer, FieldCodec codec) {
+        return new MappedField(block, attribute, "/TaskTemplate/" + pointer, codec);
     }
 }

@@ -8,14 +8,14 @@ import tools.jackson.databind.JsonNode;
  *
  * @param slot the slot number, or the node ID for a task of a global service
  * @param state the current state: {@code new pending ... running complete failed rejected shutdown}
- * @param desired the desired state
+ * @param desiredState the desired state
  * @param error the engine's error message, or an empty string
- * @param process the host PID of the container's main process, or 0 if there is none
+ * @param pid the host PID of the container's main process, or 0 if there is none
  */
-public record TaskSnapshot(String id, String slot, String nodeId, String state, String desired, String error, long process) {
+public record TaskSnapshot(String id, String slot, String nodeId, String state, String desiredState, String error, long pid) {
 
-    private static final Set<String> BROKEN = Set.of("failed", "rejected");
-    private static final Set<String> WAITING = Set.of("new", "pending");
+    private static final Set<String> FAILED_STATES = Set.of("failed", "rejected");
+    private static final Set<String> PENDING_STATES = Set.of("new", "pending");
 
     public static TaskSnapshot of(JsonNode task) {
         String node = task.path("NodeID").asString("");
@@ -32,17 +32,17 @@ public record TaskSnapshot(String id, String slot, String nodeId, String state, 
     }
 
     /** Returns whether the task failed or was rejected. */
-    public boolean broken() {
-        return BROKEN.contains(state);
+    public boolean hasFailed() {
+        return FAILED_STATES.contains(state);
     }
 
     /** Returns whether the task is running, healthy and meant to keep running. */
-    public boolean running() {
-        return state.equals("running") && desired.equals("running");
+    public boolean isRunning() {
+        return state.equals("running") && desiredState.equals("running");
     }
 
     /** Returns whether the task is waiting for a node and the swarm has reported why. */
-    public boolean homeless() {
-        return WAITING.contains(state) && !error.isEmpty();
+    public boolean isUnschedulable() {
+        return PENDING_STATES.contains(state) && !error.isEmpty();
     }
 }

@@ -16,7 +16,7 @@ final class TaskTemplateMapper {
     static void write(ObjectNode task, Entries spec) {
         Entries restart = Values.entriesOf(spec, "restart");
         if (!restart.entries().isEmpty()) {
-            new DocumentWriter(restart, DocumentWriter.inner(task, "RestartPolicy"))
+            new DocumentWriter(restart, DocumentWriter.getOrCreateObject(task, "RestartPolicy"))
                     .text("condition", "Condition")
                     .nanos("delay", "Delay")
                     .number("max_attempts", "MaxAttempts")
@@ -24,7 +24,7 @@ final class TaskTemplateMapper {
         }
         Entries log = Values.entriesOf(spec, "log");
         if (!log.entries().isEmpty()) {
-            new DocumentWriter(log, DocumentWriter.inner(task, "LogDriver"))
+            new DocumentWriter(log, DocumentWriter.getOrCreateObject(task, "LogDriver"))
                     .text("driver", "Name")
                     .map("options", "Options");
         }
@@ -36,27 +36,27 @@ final class TaskTemplateMapper {
      * @param job whether the service is a job; the engine restarts only a job's failed tasks, even if the condition is
      *     "any" or unset
      */
-    static void read(JsonNode task, boolean job, Entries like, ObservedValues seeing) {
-        Entries restart = Values.entriesOf(like, "restart");
+    static void read(JsonNode task, boolean job, Entries reference, ObservedValues values) {
+        Entries restart = Values.entriesOf(reference, "restart");
         JsonNode policy = task.path("RestartPolicy");
-        seeing.block(
+        values.block(
                 "restart",
                 new ObservedValues()
-                        .put("condition", condition(policy, job))
+                        .put("condition", readCondition(policy, job))
                         .nanos("delay", policy.path("Delay"), restart)
                         .number("max_attempts", policy.path("MaxAttempts"))
                         .nanos("window", policy.path("Window"), restart));
         JsonNode log = task.path("LogDriver");
         if (!log.isMissingNode()) {
-            seeing.block("log", new ObservedValues().text("driver", log.path("Name")).map("options", log.path("Options")));
+            values.block("log", new ObservedValues().text("driver", log.path("Name")).map("options", log.path("Options")));
         }
     }
 
-    private static Value condition(JsonNode policy, boolean job) {
-        String said = policy.path("Condition").asString("");
-        if (job && (said.isEmpty() || said.equals("any"))) {
+    private static Value readCondition(JsonNode policy, boolean job) {
+        String condition = policy.path("Condition").asString("");
+        if (job && (condition.isEmpty() || condition.equals("any"))) {
             return Values.text("on-failure");
         }
-        return said.isEmpty() ? Value.NOTHING : Values.text(said);
+        return condition.isEmpty() ? Value.NOTHING : Values.text(condition);
     }
 }

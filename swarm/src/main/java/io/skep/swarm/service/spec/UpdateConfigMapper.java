@@ -20,16 +20,16 @@ final class UpdateConfigMapper {
         write(service, "RollbackConfig", Values.entriesOf(spec, "rollback"));
     }
 
-    static void read(JsonNode service, Entries like, ObservedValues seeing) {
-        seeing.block("update", read(service.path("UpdateConfig"), Values.entriesOf(like, "update")));
-        seeing.block("rollback", read(service.path("RollbackConfig"), Values.entriesOf(like, "rollback")));
+    static void read(JsonNode service, Entries reference, ObservedValues values) {
+        values.block("update", read(service.path("UpdateConfig"), Values.entriesOf(reference, "update")));
+        values.block("rollback", read(service.path("RollbackConfig"), Values.entriesOf(reference, "rollback")));
     }
 
     private static void write(ObjectNode service, String field, Entries rollout) {
         if (rollout.entries().isEmpty()) {
             return;
         }
-        ObjectNode document = DocumentWriter.inner(service, field);
+        ObjectNode document = DocumentWriter.getOrCreateObject(service, field);
         new DocumentWriter(rollout, document)
                 .number("parallelism", "Parallelism")
                 .text("failure_action", "FailureAction")
@@ -41,19 +41,19 @@ final class UpdateConfigMapper {
         }
     }
 
-    private static ObservedValues read(JsonNode document, Entries like) {
-        ObservedValues seeing = new ObservedValues();
+    private static ObservedValues read(JsonNode document, Entries reference) {
+        ObservedValues values = new ObservedValues();
         if (document.isMissingNode()) {
-            return seeing;
+            return values;
         }
-        seeing.put("parallelism", Values.number(document.path("Parallelism").asLong(0)))
+        values.put("parallelism", Values.number(document.path("Parallelism").asLong(0)))
                 // The engine omits a delay of zero.
-                .put("delay", Durations.seen(document.path("Delay").asLong(0), like, "delay"))
+                .put("delay", Durations.toValue(document.path("Delay").asLong(0), reference, "delay"))
                 .text("failure_action", document.path("FailureAction"))
-                .nanos("monitor", document.path("Monitor"), like)
+                .nanos("monitor", document.path("Monitor"), reference)
                 .put("max_failure_ratio", new Numeric(ratio(document.path("MaxFailureRatio"))))
                 .text("order", document.path("Order"));
-        return seeing;
+        return values;
     }
 
     private static BigDecimal ratio(JsonNode node) {

@@ -21,12 +21,12 @@ import java.util.TreeMap;
  */
 final class BlockDraft {
 
-    private static final String NO_WORD = "skep does not support this setting yet.";
+    private static final String NOT_SUPPORTED = "skep does not support this setting yet.";
 
     private final Schema schema;
     private final String path;
-    private final SourceRange place;
-    private final UnsupportedKeys leftOut;
+    private final SourceRange location;
+    private final UnsupportedKeys unsupportedKeys;
     private final Map<String, Value> values = new TreeMap<>();
     private final Map<String, List<BlockDraft>> blocks = new TreeMap<>();
 
@@ -34,35 +34,35 @@ final class BlockDraft {
      * Creates an empty draft.
      *
      * @param path the Compose path to show in messages, such as {@code services.web}
-     * @param place the source location of that path
+     * @param location the source location of that path
      */
-    BlockDraft(Schema schema, String path, SourceRange place, UnsupportedKeys leftOut) {
+    BlockDraft(Schema schema, String path, SourceRange location, UnsupportedKeys unsupportedKeys) {
         this.schema = schema;
         this.path = path;
-        this.place = place;
-        this.leftOut = leftOut;
+        this.location = location;
+        this.unsupportedKeys = unsupportedKeys;
     }
 
     /** Sets an attribute to the value of a Compose key. */
-    BlockDraft put(String name, Value value, String key, SourceRange written) {
+    BlockDraft put(String name, Value value, String key, SourceRange keyLocation) {
         Optional<Attribute> attribute = schema.attribute(name);
         if (attribute.isEmpty()) {
-            leftOut.tell(path + "." + key, NO_WORD, written);
+            unsupportedKeys.report(path + "." + key, NOT_SUPPORTED, keyLocation);
         } else {
-            AttributeConversion.convert(value, attribute.get().type(), path + "." + key, written, leftOut.problems())
+            AttributeConversion.convert(value, attribute.get().type(), path + "." + key, keyLocation, unsupportedKeys.diagnostics())
                     .ifPresent(converted -> values.put(name, converted));
         }
         return this;
     }
 
     /** Adds entries to a map attribute. */
-    BlockDraft add(String name, Entries more, String key, SourceRange written) {
-        Entries before = values.get(name) instanceof Entries entries ? entries : Entries.NONE;
-        return put(name, before.overlaidWith(more), key, written);
+    BlockDraft add(String name, Entries additions, String key, SourceRange keyLocation) {
+        Entries existing = values.get(name) instanceof Entries entries ? entries : Entries.NONE;
+        return put(name, existing.overlaidWith(additions), key, keyLocation);
     }
 
     /** Returns whether the schema has the attribute. */
-    boolean knows(String name) {
+    boolean supports(String name) {
         return schema.attribute(name).isPresent();
     }
 
@@ -70,19 +70,19 @@ final class BlockDraft {
      * Starts a nested block, or returns the existing one if the block is not repeatable. If the schema has no such
      * block, reports the key as unsupported and returns empty.
      */
-    Optional<BlockDraft> block(String name, String key, SourceRange written) {
+    Optional<BlockDraft> block(String name, String key, SourceRange keyLocation) {
         Optional<Nested> nested = schema.block(name);
         if (nested.isEmpty()) {
-            leftOut.tell(path + "." + key, NO_WORD, written);
+            unsupportedKeys.report(path + "." + key, NOT_SUPPORTED, keyLocation);
             return Optional.empty();
         }
-        List<BlockDraft> begun = blocks.computeIfAbsent(name, _ -> new ArrayList<>());
-        if (!nested.get().repeated() && !begun.isEmpty()) {
-            return Optional.of(begun.getFirst());
+        List<BlockDraft> drafts = blocks.computeIfAbsent(name, _ -> new ArrayList<>());
+        if (!nested.get().repeated() && !drafts.isEmpty()) {
+            return Optional.of(drafts.getFirst());
         }
-        BlockDraft inner = new BlockDraft(nested.get().schema(), path + "." + key, written, leftOut);
-        begun.add(inner);
-        return Optional.of(inner);
+        BlockDraft draft = new BlockDraft(nested.get().schema(), path + "." + key, keyLocation, unsupportedKeys);
+        drafts.add(draft);
+        return Optional.of(draft);
     }
 
     /** Returns whether an attribute or nested block with this name is set. */
@@ -91,31 +91,31 @@ final class BlockDraft {
     }
 
     /** Returns whether any nested block of this type has the attribute set to the value. */
-    boolean holds(String block, String name, Value value) {
+    boolean hasBlockWith(String block, String name, Value value) {
         return blocks.getOrDefault(block, List.of()).stream().anyMatch(each -> value.equals(each.values.get(name)));
     }
 
     /** Returns the block's values with defaults applied, and reports missing required attributes. */
-    Entries entries() {
-        TreeMap<String, Value> all = new TreeMap<>(values);
+    Entries build() {
+        TreeMap<String, Value> result = new TreeMap<>(values);
         for (Attribute attribute : schema.attributes()) {
-            if (attribute.required() && !all.containsKey(attribute.name())) {
-                leftOut.problems().error("Missing key", "\"" + path + "\" is missing a required setting: " + attribute.meaning(), place);
+            if (attribute.required() && !result.containsKey(attribute.name())) {
+                unsupportedKeys.diagnostics().error("Missing key", "\"" + path + "\" is missing a required setting: " + attribute.meaning(), location);
             }
             if (!(attribute.otherwise() instanceof Value.Nothing)) {
-                all.putIfAbsent(attribute.name(), attribute.otherwise());
+                result.putIfAbsent(attribute.name(), attribute.otherwise());
             }
         }
         for (Nested nested : schema.blocks()) {
-            List<Value> inner = blocks.getOrDefault(nested.name(), List.of()).stream()
-                    .<Value>map(BlockDraft::entries)
+            List<Value> nestedValues = blocks.getOrDefault(nested.name(), List.of()).stream()
+                    .<Value>map(BlockDraft::build)
                     .toList();
             if (nested.repeated()) {
-                all.put(nested.name(), new Items(inner));
-            } else if (!inner.isEmpty()) {
-                all.put(nested.name(), inner.getFirst());
+                result.put(nested.name(), new Items(nestedValues));
+            } else if (!nestedValues.isEmpty()) {
+                result.put(nested.name(), nestedValues.getFirst());
             }
         }
-        return new Entries(all);
+        return new Entries(result);
     }
 }

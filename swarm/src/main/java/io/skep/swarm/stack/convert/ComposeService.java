@@ -17,42 +17,42 @@ import java.util.TreeMap;
  * A Compose service that is being converted to a {@code service} block.
  *
  * @param name the service's key in the file
- * @param service the service's definition in the file
+ * @param definition the service's definition in the file
  * @param draft the {@code service} block being built
  * @param stack the stack that the service belongs to
  */
-record ComposeService(String name, Mapping service, BlockDraft draft, StackModel stack) {
+record ComposeService(String name, Mapping definition, BlockDraft draft, StackModel stack) {
 
     /** Copies a scalar key of a mapping to an attribute of a block. Does nothing if the key is absent. */
-    static void scalar(Mapping from, String key, String path, BlockDraft into, String attribute) {
-        from.text(key).ifPresent(text -> into.put(attribute, Values.text(text), path, from.place(key)));
+    static void copyScalar(Mapping source, String key, String path, BlockDraft target, String attribute) {
+        source.text(key).ifPresent(text -> target.put(attribute, Values.text(text), path, source.keyRange(key)));
     }
 
     /** Copies scalar keys of a mapping to the attributes with the same names. */
-    static void scalars(Mapping from, BlockDraft into, String... keys) {
+    static void copyScalars(Mapping source, BlockDraft target, String... keys) {
         for (String key : keys) {
-            scalar(from, key, key, into, key);
+            copyScalar(source, key, key, target, key);
         }
     }
 
     /** Copies a scalar key of the service to an attribute. */
-    void scalar(String key, String attribute) {
-        scalar(service, key, key, draft, attribute);
+    void copyScalar(String key, String attribute) {
+        copyScalar(definition, key, key, draft, attribute);
     }
 
     /** Copies a key of the service that holds a string or a list of strings to a list attribute. */
-    void texts(String key, String attribute) {
-        service.get(key).ifPresent(value -> draft.put(attribute, Values.texts(YamlNode.texts(value)), key, place(key)));
+    void copyStrings(String key, String attribute) {
+        definition.get(key).ifPresent(value -> draft.put(attribute, Values.texts(YamlNode.texts(value)), key, location(key)));
     }
 
     /** Copies a key of the service that holds name-value pairs to a map attribute. */
     void dictionary(String key, String attribute) {
-        service.get(key).ifPresent(value -> draft.put(attribute, dictionary(value), key, place(key)));
+        definition.get(key).ifPresent(value -> draft.put(attribute, dictionary(value), key, location(key)));
     }
 
     /** Returns the source location of a key of the service. */
-    SourceRange place(String key) {
-        return service.place(key);
+    SourceRange location(String key) {
+        return definition.keyRange(key);
     }
 
     /** Returns the key's path for messages, such as {@code services.web.ports}. */
@@ -61,31 +61,31 @@ record ComposeService(String name, Mapping service, BlockDraft draft, StackModel
     }
 
     /** Reports a key that is ignored because a swarm does not support it. */
-    void leftOut(String key, String why, SourceRange place) {
-        stack.leftOut().tell(path(key), why, place);
+    void reportUnsupported(String key, String reason, SourceRange location) {
+        stack.unsupportedKeys().report(path(key), reason, location);
     }
 
     /** Reports an invalid key as an error. */
-    void wrong(String key, String why, SourceRange place) {
-        stack.leftOut().problems().error("Invalid Compose file", "\"" + path(key) + "\": " + why, place);
+    void reportError(String key, String reason, SourceRange location) {
+        stack.unsupportedKeys().diagnostics().error("Invalid Compose file", "\"" + path(key) + "\": " + reason, location);
     }
 
     /** Warns about a key that is applied, but probably not as intended. */
-    void warn(String summary, String key, String why, SourceRange place) {
-        stack.leftOut().problems().add(Diagnostic.warning(summary, "\"" + path(key) + "\": " + why, place));
+    void warn(String summary, String key, String reason, SourceRange location) {
+        stack.unsupportedKeys().diagnostics().add(Diagnostic.warning(summary, "\"" + path(key) + "\": " + reason, location));
     }
 
     
 
     /** Converts name-value pairs to a map value. A name without a value maps to an empty string. */
     static Entries dictionary(YamlNode value) {
-        return Values.textEntries(textMap(value));
+        return Values.textEntries(toStringMap(value));
     }
 
     /** Converts name-value pairs to a sorted map. A name without a value maps to an empty string. */
-    static Map<String, String> textMap(YamlNode value) {
+    static Map<String, String> toStringMap(YamlNode value) {
         TreeMap<String, String> entries = new TreeMap<>();
-        if (ComposeMerger.dictionary(value) instanceof Mapping mapping) {
+        if (ComposeMerger.toDictionary(value) instanceof Mapping mapping) {
             mapping.entries()
                     .forEach((key, entry) ->
                             entries.put(key, YamlNode.text(entry.value()).orElse("")));
@@ -94,12 +94,12 @@ record ComposeService(String name, Mapping service, BlockDraft draft, StackModel
     }
 
     /** Wraps a map as a value. */
-    static Value entries(Map<String, Value> entries) {
+    static Value toValue(Map<String, Value> entries) {
         return Entries.of(entries);
     }
 
     /** Returns the value of a key if it is a mapping. */
-    static Optional<Mapping> inner(Mapping from, String key) {
-        return from.get(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
+    static Optional<Mapping> nestedMapping(Mapping source, String key) {
+        return source.get(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
     }
 }

@@ -18,83 +18,83 @@ final class ContainerConverter {
 
     private ContainerConverter() {}
 
-    static void lower(ComposeService written) {
-        written.scalar("image", "image");
-        words(written, "entrypoint", "command");
-        words(written, "command", "args");
-        written.scalar("user", "user");
-        written.scalar("working_dir", "workdir");
-        written.scalar("hostname", "hostname");
-        written.scalar("tty", "tty");
-        written.scalar("stdin_open", "stdin");
-        written.scalar("init", "init");
-        written.scalar("read_only", "read_only");
-        written.scalar("stop_signal", "stop_signal");
-        written.scalar("stop_grace_period", "stop_grace_period");
-        written.scalar("isolation", "isolation");
-        written.scalar("oom_score_adj", "oom_score_adj");
-        written.texts("group_add", "groups");
-        written.dictionary("sysctls", "sysctls");
-        capabilities(written, "cap_add");
-        capabilities(written, "cap_drop");
-        ulimits(written);
-        hosts(written);
-        dns(written);
-        credentials(written);
+    static void convert(ComposeService service) {
+        service.copyScalar("image", "image");
+        convertCommand(service, "entrypoint", "command");
+        convertCommand(service, "command", "args");
+        service.copyScalar("user", "user");
+        service.copyScalar("working_dir", "workdir");
+        service.copyScalar("hostname", "hostname");
+        service.copyScalar("tty", "tty");
+        service.copyScalar("stdin_open", "stdin");
+        service.copyScalar("init", "init");
+        service.copyScalar("read_only", "read_only");
+        service.copyScalar("stop_signal", "stop_signal");
+        service.copyScalar("stop_grace_period", "stop_grace_period");
+        service.copyScalar("isolation", "isolation");
+        service.copyScalar("oom_score_adj", "oom_score_adj");
+        service.copyStrings("group_add", "groups");
+        service.dictionary("sysctls", "sysctls");
+        convertCapabilities(service, "cap_add");
+        convertCapabilities(service, "cap_drop");
+        convertUlimits(service);
+        convertExtraHosts(service);
+        convertDns(service);
+        convertCredentialSpec(service);
     }
 
-    private static void words(ComposeService written, String key, String attribute) {
-        written.service().get(key).ifPresent(value -> {
+    private static void convertCommand(ComposeService service, String key, String attribute) {
+        service.definition().get(key).ifPresent(value -> {
             YamlNode.text(value)
-                    .map(text -> split(written, text, value.range()))
+                    .map(text -> splitCommand(service, text, value.range()))
                     .orElseGet(() -> Optional.of(YamlNode.texts(value)))
                     .ifPresentOrElse(
-                            words -> written.draft().put(attribute, Values.texts(words), key, written.place(key)),
-                            () -> written.wrong(
+                            args -> service.draft().put(attribute, Values.texts(args), key, service.location(key)),
+                            () -> service.reportError(
                                     key,
                                     "A quote is not closed. Close it, or write the command as a list.",
                                     value.range()));
         });
     }
 
-    private static Optional<List<String>> split(ComposeService written, String command, SourceRange place) {
-        Optional<List<String>> words = ShellWords.split(command);
+    private static Optional<List<String>> splitCommand(ComposeService service, String command, SourceRange location) {
+        Optional<List<String>> args = ShellWords.split(command);
         Optional<List<String>> withComments = ShellWords.splitWithComments(command);
-        if (words.isPresent() && !words.equals(withComments)) {
-            written.stack()
-                    .reading()
+        if (args.isPresent() && !args.equals(withComments)) {
+            service.stack()
+                    .reader()
                     .differences()
                     .warn(
                             "skep keeps a word that starts with \"#\", as docker compose does, while docker stack deploy drops the"
                                     + " rest of the line. Quote the word, or remove the comment.",
-                            place);
+                            location);
         }
-        return words.or(() -> withComments);
+        return args.or(() -> withComments);
     }
 
     /**
      * Converts a list of capabilities, adding the {@code CAP_} prefix that the engine requires and users usually omit.
      */
-    private static void capabilities(ComposeService written, String key) {
-        written.service().get(key).ifPresent(value -> {
+    private static void convertCapabilities(ComposeService service, String key) {
+        service.definition().get(key).ifPresent(value -> {
             List<String> names = YamlNode.texts(value).stream()
                     .map(name -> name.strip().toUpperCase(Locale.ROOT))
                     .map(name -> name.equals("ALL") || name.startsWith("CAP_") ? name : "CAP_" + name)
                     .toList();
-            written.draft().put(key, Values.texts(names), key, written.place(key));
+            service.draft().put(key, Values.texts(names), key, service.location(key));
         });
     }
 
-    private static void ulimits(ComposeService written) {
-        ComposeService.inner(written.service(), "ulimits").ifPresent(limits -> {
+    private static void convertUlimits(ComposeService service) {
+        ComposeService.nestedMapping(service.definition(), "ulimits").ifPresent(limits -> {
             Map<String, Value> amounts = new TreeMap<>();
             limits.entries().forEach((name, entry) -> {
-                String amount = entry.value() instanceof Mapping both
-                        ? both.text("soft").orElse("") + ":" + both.text("hard").orElse("")
+                String amount = entry.value() instanceof Mapping softAndHard
+                        ? softAndHard.text("soft").orElse("") + ":" + softAndHard.text("hard").orElse("")
                         : YamlNode.text(entry.value()).orElse("");
                 amounts.put(name, Values.text(amount));
             });
-            written.draft().put("ulimits", ComposeService.entries(amounts), "ulimits", written.place("ulimits"));
+            service.draft().put("ulimits", ComposeService.toValue(amounts), "ulimits", service.location("ulimits"));
         });
     }
 
@@ -102,44 +102,44 @@ final class ContainerConverter {
      * Converts {@code extra_hosts}: a list of {@code NAME:ADDRESS} or {@code NAME=ADDRESS}, or a mapping from names to
      * one or more addresses.
      */
-    private static void hosts(ComposeService written) {
-        written.service().get("extra_hosts").ifPresent(value -> {
-            List<String> hosts = YamlNode.texts(ComposeMerger.hosts(value)).stream()
+    private static void convertExtraHosts(ComposeService service) {
+        service.definition().get("extra_hosts").ifPresent(value -> {
+            List<String> hosts = YamlNode.texts(ComposeMerger.toHostList(value)).stream()
                     .map(host -> host.replaceFirst(":\\[(.+)]$", ":$1"))
                     .toList();
-            written.draft().put("hosts", Values.texts(hosts), "extra_hosts", written.place("extra_hosts"));
+            service.draft().put("hosts", Values.texts(hosts), "extra_hosts", service.location("extra_hosts"));
         });
     }
 
-    private static void dns(ComposeService written) {
+    private static void convertDns(ComposeService service) {
         Map<String, String> attributes = Map.of("dns", "servers", "dns_search", "search", "dns_opt", "options");
         for (String key : List.of("dns", "dns_search", "dns_opt")) {
-            written.service()
+            service.definition()
                     .get(key)
-                    .ifPresent(value -> written.draft()
-                            .block("dns", key, written.place(key))
+                    .ifPresent(value -> service.draft()
+                            .block("dns", key, service.location(key))
                             .ifPresent(dns -> dns.put(
                                     attributes.getOrDefault(key, key),
                                     Values.texts(YamlNode.texts(value)),
                                     key,
-                                    written.place(key))));
+                                    service.location(key))));
         }
     }
 
-    private static void credentials(ComposeService written) {
-        SourceRange place = written.place("credential_spec");
-        ComposeService.inner(written.service(), "credential_spec")
-                .ifPresent(spec -> written.draft()
-                        .block("privileges", "credential_spec", place)
-                        .flatMap(privileges -> privileges.block("credential_spec", "credential_spec", place))
-                        .ifPresent(draft -> credentials(written, spec, draft)));
+    private static void convertCredentialSpec(ComposeService service) {
+        SourceRange location = service.location("credential_spec");
+        ComposeService.nestedMapping(service.definition(), "credential_spec")
+                .ifPresent(spec -> service.draft()
+                        .block("privileges", "credential_spec", location)
+                        .flatMap(privileges -> privileges.block("credential_spec", "credential_spec", location))
+                        .ifPresent(draft -> convertCredentialSpec(service, spec, draft)));
     }
 
-    private static void credentials(ComposeService written, Mapping spec, BlockDraft draft) {
-        ComposeService.scalars(spec, draft, "file", "registry");
-        SourceRange place = spec.place("config");
+    private static void convertCredentialSpec(ComposeService service, Mapping spec, BlockDraft draft) {
+        ComposeService.copyScalars(spec, draft, "file", "registry");
+        SourceRange location = spec.keyRange("config");
         spec.text("config")
-                .flatMap(source -> FilesConverter.reference(written, "config", source, place))
-                .ifPresent(reference -> draft.put("config", reference, "config", place));
+                .flatMap(source -> FilesConverter.resolveReference(service, "config", source, location))
+                .ifPresent(reference -> draft.put("config", reference, "config", location));
     }
 }

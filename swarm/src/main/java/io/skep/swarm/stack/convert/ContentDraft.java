@@ -21,75 +21,75 @@ import java.util.Optional;
  *
  * @param path the definition's path in the file, for messages
  */
-record ContentDraft(StackModel stack, ContentKind kind, String path, SourceRange place) {
+record ContentDraft(StackModel stack, ContentKind kind, String path, SourceRange location) {
 
     /** Fills in the block. Reports an error and returns false if the content is not available. */
     boolean fill(Mapping content, BlockDraft draft) {
-        draft.put("labels", stack.names().labels(content.get("labels")), "labels", place);
-        ComposeService.scalar(content, "template_driver", "template_driver", draft, "template");
+        draft.put("labels", stack.names().labels(content.get("labels")), "labels", location);
+        ComposeService.copyScalar(content, "template_driver", "template_driver", draft, "template");
         if (kind == ContentKind.SECRET && content.text("driver").isPresent()) {
-            draft.block("driver", "driver", place).ifPresent(driver -> {
-                ComposeService.scalar(content, "driver", "driver", driver, "name");
+            draft.block("driver", "driver", location).ifPresent(driver -> {
+                ComposeService.copyScalar(content, "driver", "driver", driver, "name");
                 content.get("driver_opts")
-                        .ifPresent(options -> driver.put("options", ComposeService.dictionary(options), "driver_opts", place));
+                        .ifPresent(options -> driver.put("options", ComposeService.dictionary(options), "driver_opts", location));
             });
             return true;
         }
         if (content.text("file").isPresent()) {
-            return file(content.text("file").get(), content.place("file"), draft);
+            return fillFromFile(content.text("file").get(), content.keyRange("file"), draft);
         }
         if (content.text("environment").isPresent()) {
-            return environment(content.text("environment").get(), content.place("environment"), draft);
+            return fillFromEnvironment(content.text("environment").get(), content.keyRange("environment"), draft);
         }
         if (content.text("content").isPresent()) {
-            draft.put("value", Values.text(content.text("content").get()), "content", content.place("content"));
+            draft.put("value", Values.text(content.text("content").get()), "content", content.keyRange("content"));
             return true;
         }
-        wrong("must set one of file, environment and content, or be external.", place);
+        reportError("must set one of file, environment and content, or be external.", location);
         return false;
     }
 
-    private boolean file(String file, SourceRange written, BlockDraft draft) {
-        Optional<byte[]> bytes = stack.reading().bytes(file, written);
+    private boolean fillFromFile(String file, SourceRange keyLocation, BlockDraft draft) {
+        Optional<byte[]> bytes = stack.reader().readBytes(file, keyLocation);
         if (bytes.isEmpty()) {
             return false;
         }
-        Optional<String> plain = kind == ContentKind.CONFIG ? text(bytes.get()) : Optional.empty();
-        if (plain.isPresent()) {
-            draft.put("value", Values.text(plain.get()), "file", written);
+        Optional<String> decoded = kind == ContentKind.CONFIG ? decodeUtf8(bytes.get()) : Optional.empty();
+        if (decoded.isPresent()) {
+            draft.put("value", Values.text(decoded.get()), "file", keyLocation);
             return true;
         }
         Value base64 = Values.text(Base64.getEncoder().encodeToString(bytes.get()));
-        Source source = new Source("sensitive(filebase64(" + ValuePrinter.quoted(file) + "))", Entries.NONE);
-        draft.put("base64", kind == ContentKind.SECRET ? new Secret(base64, source) : base64, "file", written);
+        Source source = new Source("sensitive(filebase64(" + ValuePrinter.quote(file) + "))", Entries.NONE);
+        draft.put("base64", kind == ContentKind.SECRET ? new Secret(base64, source) : base64, "file", keyLocation);
         return true;
     }
 
     /** Decodes the bytes if they are valid UTF-8, so that a plan can show the content line by line. */
-    private static Optional<String> text(byte[] bytes) {
+    private static Optional<String> decodeUtf8(byte[] bytes) {
         try {
             return Optional.of(StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString());
-        } catch (CharacterCodingException binary) {
+        } catch (CharacterCodingException e) {
             return Optional.empty();
         }
     }
 
-    private boolean environment(String variable, SourceRange written, BlockDraft draft) {
+    private boolean fillFromEnvironment(String variable, SourceRange keyLocation, BlockDraft draft) {
         boolean secret = kind == ContentKind.SECRET;
         Optional<Value> value = secret
                 ? stack.variables().asSecret(variable)
                 : stack.variables().value(variable);
-        value.ifPresent(found -> draft.put("value", found, "environment", written));
+        value.ifPresent(found -> draft.put("value", found, "environment", keyLocation));
         if (value.isEmpty()) {
-            wrong("takes its content from the variable " + variable + ", which is not set.", written);
+            reportError("takes its content from the variable " + variable + ", which is not set.", keyLocation);
         }
         return value.isPresent();
     }
 
-    private void wrong(String what, SourceRange at) {
-        stack.leftOut().problems().error("Invalid " + kind.word(), "\"" + path + "\" " + what, at);
+    private void reportError(String detail, SourceRange errorLocation) {
+        stack.unsupportedKeys().diagnostics().error("Invalid " + kind.keyword(), "\"" + path + "\" " + detail, errorLocation);
     }
 }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** Converts {@code deploy} and {@code platform}: replicas, placement, and the update, rollback and restart policies. */
 final class DeployConverter {
 
-    private static final String[] ROLLOUT = {
+    private static final String[] ROLLOUT_KEYS = {
         "parallelism", "delay", "failure_action", "monitor", "max_failure_ratio", "order"
     };
 
@@ -26,54 +26,54 @@ final class DeployConverter {
 
     private DeployConverter() {}
 
-    static void lower(ComposeService written) {
-        Mapping deploy = written.service().mapping("deploy");
-        BlockDraft draft = written.draft();
-        ComposeService.scalar(deploy, "mode", "deploy.mode", draft, "mode");
+    static void convert(ComposeService service) {
+        Mapping deploy = service.definition().mapping("deploy");
+        BlockDraft draft = service.draft();
+        ComposeService.copyScalar(deploy, "mode", "deploy.mode", draft, "mode");
         deploy.text("endpoint_mode")
                 .ifPresent(mode -> draft.put(
                         "endpoint_mode",
                         Values.text(mode.toLowerCase(Locale.ROOT)),
                         "deploy.endpoint_mode",
-                        deploy.place("endpoint_mode")));
-        ComposeService.scalar(deploy, "replicas", "deploy.replicas", draft, "replicas");
+                        deploy.keyRange("endpoint_mode")));
+        ComposeService.copyScalar(deploy, "replicas", "deploy.replicas", draft, "replicas");
         if (deploy.text("replicas").isEmpty()) {
-            written.scalar("scale", "replicas");
+            service.copyScalar("scale", "replicas");
         }
         if (deploy.text("mode").filter("replicated-job"::equals).isPresent()) {
             // docker stack deploy runs all tasks of a job at once.
-            ComposeService.scalar(deploy, "replicas", "deploy.replicas", draft, "max_concurrent");
+            ComposeService.copyScalar(deploy, "replicas", "deploy.replicas", draft, "max_concurrent");
         }
-        block(written, deploy, "update_config", "update", ROLLOUT);
-        block(written, deploy, "rollback_config", "rollback", ROLLOUT);
-        block(written, deploy, "restart_policy", "restart", "condition", "delay", "max_attempts", "window");
-        ComposeService.inner(deploy, "placement").ifPresent(placement -> placement(written, placement));
-        written.service().text("platform").ifPresent(platform -> platform(written, platform));
+        convertBlock(service, deploy, "update_config", "update", ROLLOUT_KEYS);
+        convertBlock(service, deploy, "rollback_config", "rollback", ROLLOUT_KEYS);
+        convertBlock(service, deploy, "restart_policy", "restart", "condition", "delay", "max_attempts", "window");
+        ComposeService.nestedMapping(deploy, "placement").ifPresent(placement -> convertPlacement(service, placement));
+        service.definition().text("platform").ifPresent(platform -> convertPlatform(service, platform));
     }
 
-    private static void platform(ComposeService written, String platform) {
-        SourceRange place = written.place("platform");
+    private static void convertPlatform(ComposeService service, String platform) {
+        SourceRange location = service.location("platform");
         Matcher parts = PLATFORM.matcher(platform);
         if (parts.matches()) {
-            written.draft().put("platforms", Values.texts(List.of(parts.group(1))), "platform", place);
+            service.draft().put("platforms", Values.texts(List.of(parts.group(1))), "platform", location);
         } else {
-            written.leftOut(
+            service.reportUnsupported(
                     "platform",
                     "The platform \"" + platform + "\" may match no node in a swarm. Use a node.platform.arch constraint in deploy.placement.constraints.",
-                    place);
+                    location);
         }
     }
 
-    private static void block(ComposeService written, Mapping deploy, String key, String block, String... keys) {
-        ComposeService.inner(deploy, key)
-                .filter(inner -> !inner.entries().isEmpty())
-                .ifPresent(inner -> written.draft()
-                        .block(block, "deploy." + key, deploy.place(key))
-                        .ifPresent(draft -> ComposeService.scalars(inner, draft, keys)));
+    private static void convertBlock(ComposeService service, Mapping deploy, String key, String block, String... keys) {
+        ComposeService.nestedMapping(deploy, key)
+                .filter(settings -> !settings.entries().isEmpty())
+                .ifPresent(settings -> service.draft()
+                        .block(block, "deploy." + key, deploy.keyRange(key))
+                        .ifPresent(draft -> ComposeService.copyScalars(settings, draft, keys)));
     }
 
-    private static void placement(ComposeService written, Mapping placement) {
-        BlockDraft draft = written.draft();
+    private static void convertPlacement(ComposeService service, Mapping placement) {
+        BlockDraft draft = service.draft();
         placement
                 .get("constraints")
                 .ifPresent(value -> draft.put(
@@ -81,18 +81,18 @@ final class DeployConverter {
                         Values.texts(
                                 YamlNode.texts(value).stream().map(String::strip).toList()),
                         "deploy.placement.constraints",
-                        placement.place("constraints")));
-        ComposeService.scalar(
+                        placement.keyRange("constraints")));
+        ComposeService.copyScalar(
                 placement, "max_replicas_per_node", "deploy.placement.max_replicas_per_node", draft, "max_per_node");
         Optional<YamlNode> preferences = placement.get("preferences");
         List<String> spreads = preferences.map(YamlNode::items).orElse(List.of()).stream()
-                .flatMap(each -> each instanceof Mapping mapping
+                .flatMap(preference -> preference instanceof Mapping mapping
                         ? mapping.text("spread").stream()
                         : Optional.<String>empty().stream())
                 .toList();
         if (!spreads.isEmpty()) {
             Value spread = Values.texts(spreads);
-            draft.put("spread", spread, "deploy.placement.preferences", placement.place("preferences"));
+            draft.put("spread", spread, "deploy.placement.preferences", placement.keyRange("preferences"));
         }
     }
 }

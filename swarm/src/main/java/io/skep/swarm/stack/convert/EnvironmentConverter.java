@@ -24,86 +24,86 @@ final class EnvironmentConverter {
 
     private static final Value EMPTY = Values.text("");
 
-    private final ComposeService written;
+    private final ComposeService service;
     private final ComposeVariables variables;
     private final DeployDifferences differences;
     private final Map<String, Value> environment = new TreeMap<>();
 
     /** For each variable, the location of the {@code env_file} entry that set it. */
-    private final Map<String, SourceRange> fromFile = new TreeMap<>();
+    private final Map<String, SourceRange> envFileLocations = new TreeMap<>();
 
-    private EnvironmentConverter(ComposeService written) {
-        this.written = written;
-        this.variables = written.stack().variables();
-        this.differences = written.stack().reading().differences();
+    private EnvironmentConverter(ComposeService service) {
+        this.service = service;
+        this.variables = service.stack().variables();
+        this.differences = service.stack().reader().differences();
     }
 
-    static void lower(ComposeService written) {
-        EnvironmentConverter lowering = new EnvironmentConverter(written);
-        written.service().get("env_file").map(YamlNode::items).orElse(List.of()).forEach(lowering::file);
-        if (written.service().get("environment").map(ComposeMerger::dictionary).orElse(null) instanceof Mapping mapping) {
-            mapping.entries().forEach(lowering::entry);
+    static void convert(ComposeService service) {
+        EnvironmentConverter converter = new EnvironmentConverter(service);
+        service.definition().get("env_file").map(YamlNode::items).orElse(List.of()).forEach(converter::addEnvFile);
+        if (service.definition().get("environment").map(ComposeMerger::toDictionary).orElse(null) instanceof Mapping mapping) {
+            mapping.entries().forEach(converter::addVariable);
         }
-        SourceRange place = written.place(written.service().get("environment").isPresent() ? "environment" : "env_file");
-        if (!lowering.environment.isEmpty()) {
-            written.draft().put("env", ComposeService.entries(lowering.environment), "environment", place);
+        SourceRange location = service.location(service.definition().get("environment").isPresent() ? "environment" : "env_file");
+        if (!converter.environment.isEmpty()) {
+            service.draft().put("env", ComposeService.toValue(converter.environment), "environment", location);
         }
     }
 
-    private void entry(String name, YamlNode.Entry entry) {
+    private void addVariable(String name, YamlNode.Entry entry) {
         Optional<String> text = YamlNode.text(entry.value());
-        Optional<Value> value = text.<Value>map(Values::text).or(() -> inherited(name, entry.place()));
-        warnIfMergedDifferently(name, value, entry.place());
-        text.ifPresent(found -> warnIfEmpty(name, found, entry.place()));
+        Optional<Value> value = text.<Value>map(Values::text).or(() -> inheritedValue(name, entry.keyRange()));
+        warnIfMergedDifferently(name, value, entry.keyRange());
+        text.ifPresent(found -> warnIfEmpty(name, found, entry.keyRange()));
         value.ifPresentOrElse(found -> environment.put(name, found), () -> environment.remove(name));
     }
 
-    private void warnIfMergedDifferently(String name, Optional<Value> value, SourceRange place) {
-        SourceRange file = fromFile.get(name);
+    private void warnIfMergedDifferently(String name, Optional<Value> value, SourceRange location) {
+        SourceRange file = envFileLocations.get(name);
         if (file != null
-                && differences.isInLaterFile(file, place)
+                && differences.isInLaterFile(file, location)
                 && !value.equals(Optional.ofNullable(environment.get(name)))) {
             differences.warn(
                     "skep prefers this value of " + name + " to that of the env_file in " + file.file()
                             + ", as docker compose does, while docker stack deploy prefers the later Compose file.",
-                    place);
+                    location);
         }
-        boolean overrides = differences.isOverride(place)
-                || (file != null && differences.isInLaterFile(place, file) && !EMPTY.equals(environment.get(name)));
+        boolean overrides = differences.isOverride(location)
+                || (file != null && differences.isInLaterFile(location, file) && !EMPTY.equals(environment.get(name)));
         if (overrides && value.orElse(EMPTY).equals(EMPTY)) {
             differences.warn(
                     "skep clears " + name
                             + ", as docker compose does, while docker stack deploy keeps the value of the earlier"
                             + " file when the later is empty or not set.",
-                    place);
+                    location);
         }
     }
 
-    private Optional<Value> inherited(String name, SourceRange place) {
+    private Optional<Value> inheritedValue(String name, SourceRange location) {
         if (variables.isFromFile(name)) {
-            differences.usedDotEnv(name, place);
+            differences.warnDotEnvUsed(name, location);
         }
         return variables.value(name);
     }
 
-    private void warnIfEmpty(String name, String text, SourceRange place) {
+    private void warnIfEmpty(String name, String text, SourceRange location) {
         if (text.isEmpty() && !variables.process().getOrDefault(name, "").isEmpty()) {
             differences.warn(
                     "skep sets " + name
                             + " to the empty string, as docker compose does, while docker stack deploy replaces an"
                             + " empty value with that of your shell. To inherit the value, write the name without \"=\".",
-                    place);
+                    location);
         }
     }
 
-    private void file(YamlNode file) {
+    private void addEnvFile(YamlNode file) {
         Mapping options = file instanceof Mapping mapping
                 ? mapping
                 : new Mapping(Map.of("path", new YamlNode.Entry(file.range(), file)), file.range());
-        SourceRange place = file.range();
-        written.stack()
-                .reading()
-                .variables(
+        SourceRange location = file.range();
+        service.stack()
+                .reader()
+                .readEnvFile(
                         options.text("path").orElse(""),
                         options.text("format").filter("raw"::equals).isPresent() ? EnvFormat.RAW : EnvFormat.SERVICE,
                         options.text("required").filter("false"::equals).isEmpty(),
@@ -111,24 +111,24 @@ final class EnvironmentConverter {
                         name -> environment.get(name) instanceof Value.Text(String text)
                                 ? Optional.of(text)
                                 : Optional.empty(),
-                        place)
-                .filter(parsed -> hidesSecrets(written, parsed.expanded(), place))
+                        location)
+                .filter(parsed -> checkNoneSensitive(service, parsed.expanded(), location))
                 .ifPresent(parsed -> parsed.variables().forEach((name, text) -> {
-                    warnIfEmpty(name, text, place);
-                    Optional<Value> around =
-                            parsed.inherited().contains(name) ? inherited(name, place) : Optional.empty();
-                    Value value = around.orElseGet(() -> Values.text(text));
-                    warnIfMergedDifferently(name, Optional.of(value), place);
+                    warnIfEmpty(name, text, location);
+                    Optional<Value> inherited =
+                            parsed.inherited().contains(name) ? inheritedValue(name, location) : Optional.empty();
+                    Value value = inherited.orElseGet(() -> Values.text(text));
+                    warnIfMergedDifferently(name, Optional.of(value), location);
                     environment.put(name, value);
-                    fromFile.put(name, place);
+                    envFileLocations.put(name, location);
                 }));
     }
 
     /** Reports each sensitive variable that a file would copy into plain text, and returns whether there are none. */
-    static boolean hidesSecrets(ComposeService written, Set<String> copied, SourceRange place) {
+    static boolean checkNoneSensitive(ComposeService service, Set<String> copied, SourceRange location) {
         List<String> sensitive =
-                copied.stream().filter(written.stack().variables()::secret).toList();
-        sensitive.forEach(name -> written.stack().reading().problems().add(ModelInterpolator.sensitiveInText(name, place)));
+                copied.stream().filter(service.stack().variables()::isSensitive).toList();
+        sensitive.forEach(name -> service.stack().reader().diagnostics().add(ModelInterpolator.sensitiveInterpolationError(name, location)));
         return sensitive.isEmpty();
     }
 }

@@ -21,60 +21,60 @@ final class FilesConverter {
 
     private FilesConverter() {}
 
-    static void lower(ComposeService written) {
-        lower(written, "secrets", "secret", "");
-        lower(written, "configs", "config", "/");
+    static void convert(ComposeService service) {
+        convert(service, "secrets", "secret", "");
+        convert(service, "configs", "config", "/");
     }
 
-    private static void lower(ComposeService written, String section, String kind, String root) {
-        for (YamlNode item : written.service().get(section).map(YamlNode::items).orElse(List.of())) {
+    private static void convert(ComposeService service, String section, String kind, String defaultDirectory) {
+        for (YamlNode item : service.definition().get(section).map(YamlNode::items).orElse(List.of())) {
             Mapping file = item instanceof Mapping mapping
                     ? mapping
                     : new Mapping(Map.of("source", new YamlNode.Entry(item.range(), item)), item.range());
-            SourceRange place = item.range();
+            SourceRange location = item.range();
             String source = file.text("source").orElse("");
-            Optional<Value> reference = reference(written, kind, source, place);
+            Optional<Value> reference = resolveReference(service, kind, source, location);
             if (reference.isEmpty()) {
                 continue;
             }
-            Optional<BlockDraft> block = written.draft().block(kind, section, place);
+            Optional<BlockDraft> block = service.draft().block(kind, section, location);
             if (block.isPresent()) {
                 block.get()
-                        .put("source", reference.get(), "source", place)
-                        .put("target", Values.text(file.text("target").orElse(root + source)), "target", place);
-                ComposeService.scalars(file, block.get(), "uid", "gid");
+                        .put("source", reference.get(), "source", location)
+                        .put("target", Values.text(file.text("target").orElse(defaultDirectory + source)), "target", location);
+                ComposeService.copyScalars(file, block.get(), "uid", "gid");
                 file.get("mode")
-                        .ifPresent(mode -> block.get().put("mode", mode(written, section, mode), "mode", mode.range()));
+                        .ifPresent(mode -> block.get().put("mode", convertMode(service, section, mode), "mode", mode.range()));
             }
         }
     }
 
     /** Returns a file mode in octal digits. Warns about a decimal number that looks like an octal mode. */
-    static Value mode(ComposeService written, String section, YamlNode mode) {
+    static Value convertMode(ComposeService service, String section, YamlNode mode) {
         if (mode instanceof Scalar scalar
                 && scalar.kind() == Kind.NUMBER
                 && scalar.text().matches("[1-7][0-7]{2,3}")) {
-            written.warn(
+            service.warn(
                     "File mode is decimal",
                     section + ".mode",
                     "%s is a decimal number, which is mode 0%o. For an octal mode, write 0%s."
                             .formatted(scalar.text(), Integer.parseInt(scalar.text()), scalar.text()),
                     mode.range());
         }
-        return octal(mode);
+        return toOctal(mode);
     }
 
     /**
      * Returns the spec's reference to the secret or config with this key. Reports an error and returns empty if the
      * file does not define it.
      */
-    static Optional<Value> reference(ComposeService written, String kind, String key, SourceRange place) {
+    static Optional<Value> resolveReference(ComposeService service, String kind, String key, SourceRange location) {
         String section = kind + "s";
-        Optional<Mapping> declared = written.stack().declared(section, key);
+        Optional<Mapping> declared = service.stack().findDefinition(section, key);
         if (declared.isEmpty()) {
-            written.wrong(section, "\"" + key + "\" is not defined in the top-level " + section + ".", place);
+            service.reportError(section, "\"" + key + "\" is not defined in the top-level " + section + ".", location);
         }
-        return declared.map(content -> written.stack().address(kind, key, content))
+        return declared.map(content -> service.stack().address(kind, key, content))
                 .map(address -> Values.text(StackNames.reference(address)));
     }
 
@@ -82,7 +82,7 @@ final class FilesConverter {
      * Formats a file mode as four octal digits. A YAML number is octal only if it starts with a zero; a string is
      * always octal.
      */
-    static Value octal(YamlNode mode) {
+    static Value toOctal(YamlNode mode) {
         String text = YamlNode.text(mode).orElse("");
         String digits = YamlNumber.parse(text)
                 .filter(number -> number.integer() && mode instanceof Scalar scalar && scalar.kind() == Kind.NUMBER)

@@ -12,23 +12,23 @@ final class HealthcheckConverter {
 
     private HealthcheckConverter() {}
 
-    static void lower(ComposeService written) {
-        ComposeService.inner(written.service(), "healthcheck").ifPresent(check -> {
-            SourceRange place = written.place("healthcheck");
-            Optional<BlockDraft> health = written.draft().block("health", "healthcheck", place);
+    static void convert(ComposeService service) {
+        ComposeService.nestedMapping(service.definition(), "healthcheck").ifPresent(check -> {
+            SourceRange location = service.location("healthcheck");
+            Optional<BlockDraft> health = service.draft().block("health", "healthcheck", location);
             if (health.isEmpty()) {
                 return;
             }
             if (check.text("disable").filter("true"::equals).isPresent()) {
-                health.get().put("command", Values.texts(List.of("NONE")), "disable", check.place("disable"));
+                health.get().put("command", Values.texts(List.of("NONE")), "disable", check.keyRange("disable"));
                 return;
             }
-            health.get().put("command", Values.texts(command(check)), "test", check.place("test"));
-            ComposeService.scalars(check, health.get(), "interval", "timeout", "retries", "start_period", "start_interval");
+            health.get().put("command", Values.texts(testCommand(check)), "test", check.keyRange("test"));
+            ComposeService.copyScalars(check, health.get(), "interval", "timeout", "retries", "start_period", "start_interval");
         });
     }
 
-    private static List<String> command(Mapping check) {
+    private static List<String> testCommand(Mapping check) {
         return check.get("test")
                 .map(test ->
                         YamlNode.text(test).map(text -> List.of("CMD-SHELL", text)).orElseGet(() -> YamlNode.texts(test)))

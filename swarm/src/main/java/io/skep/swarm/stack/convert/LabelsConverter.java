@@ -16,36 +16,36 @@ import java.util.Optional;
  */
 final class LabelsConverter {
 
-    private static final String IMAGE = "com.docker.stack.image";
+    private static final String IMAGE_LABEL = "com.docker.stack.image";
 
     private LabelsConverter() {}
 
-    static void lower(ComposeService written) {
-        StackNames names = written.stack().names();
-        SourceRange place = written.service().range();
-        Entries own = names.labels(written.service().mapping("deploy").get("labels"));
-        String image = written.service().text("image").orElse("");
-        written.draft().put("labels", own.with(IMAGE, Values.text(image)), "deploy.labels", place);
-        Entries container =
-                fromFiles(written).overlaidWith(names.labels(written.service().get("labels")));
-        written.draft().put("container_labels", container, "labels", place);
+    static void convert(ComposeService service) {
+        StackNames names = service.stack().names();
+        SourceRange location = service.definition().range();
+        Entries serviceLabels = names.labels(service.definition().mapping("deploy").get("labels"));
+        String image = service.definition().text("image").orElse("");
+        service.draft().put("labels", serviceLabels.with(IMAGE_LABEL, Values.text(image)), "deploy.labels", location);
+        Entries containerLabels =
+                readLabelFiles(service).overlaidWith(names.labels(service.definition().get("labels")));
+        service.draft().put("container_labels", containerLabels, "labels", location);
     }
 
-    private static Entries fromFiles(ComposeService written) {
+    private static Entries readLabelFiles(ComposeService service) {
         Entries labels = Entries.NONE;
-        Optional<YamlNode> files = written.service().get("label_file");
+        Optional<YamlNode> files = service.definition().get("label_file");
         for (YamlNode file : files.map(YamlNode::items).orElse(List.of())) {
-            labels = labels.overlaidWith(written.stack()
-                    .reading()
-                    .variables(
+            labels = labels.overlaidWith(service.stack()
+                    .reader()
+                    .readEnvFile(
                             YamlNode.text(file).orElse(""),
                             ComposeReader.EnvFormat.INTERPOLATION,
                             true,
-                            written.stack().variables(),
+                            service.stack().variables(),
                             _ -> Optional.empty(),
                             file.range())
-                    .filter(parsed -> EnvironmentConverter.hidesSecrets(written, parsed.expanded(), file.range())
-                            && EnvironmentConverter.hidesSecrets(written, parsed.inherited(), file.range()))
+                    .filter(parsed -> EnvironmentConverter.checkNoneSensitive(service, parsed.expanded(), file.range())
+                            && EnvironmentConverter.checkNoneSensitive(service, parsed.inherited(), file.range()))
                     .map(EnvFile.Parsed::variables)
                     .map(Values::textEntries)
                     .orElse(Entries.NONE));

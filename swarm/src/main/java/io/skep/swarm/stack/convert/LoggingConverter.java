@@ -8,25 +8,25 @@ final class LoggingConverter {
 
     private LoggingConverter() {}
 
-    static void lower(ComposeService written) {
-        ComposeService.inner(written.service(), "logging")
+    static void convert(ComposeService service) {
+        ComposeService.nestedMapping(service.definition(), "logging")
                 .filter(logging -> !logging.entries().isEmpty())
-                .ifPresent(logging -> written.draft()
-                        .block("log", "logging", written.place("logging"))
-                        .ifPresent(log -> lower(written, logging, log)));
+                .ifPresent(logging -> service.draft()
+                        .block("log", "logging", service.location("logging"))
+                        .ifPresent(log -> convert(service, logging, log)));
     }
 
-    private static void lower(ComposeService written, Mapping logging, BlockDraft log) {
+    private static void convert(ComposeService service, Mapping logging, BlockDraft log) {
         if (logging.text("driver").isEmpty()) {
-            written.warn(
+            service.warn(
                     "Logging driver not set",
                     "logging",
                     "Without a driver, skep uses json-file, while docker stack deploy uses the engine's default. Set \"driver\".",
-                    written.place("logging"));
+                    service.location("logging"));
         }
-        log.put("driver", Values.text(logging.text("driver").orElse("json-file")), "driver", logging.place("driver"));
+        log.put("driver", Values.text(logging.text("driver").orElse("json-file")), "driver", logging.keyRange("driver"));
         logging.get("options")
                 .ifPresent(options ->
-                        log.put("options", ComposeService.dictionary(options), "options", logging.place("options")));
+                        log.put("options", ComposeService.dictionary(options), "options", logging.keyRange("options")));
     }
 }

@@ -12,7 +12,7 @@ final class NetworkDraft {
 
     private static final String ENCRYPTED = "encrypted";
     private static final String MTU = "com.docker.network.driver.mtu";
-    private static final Map<String, String> WITHOUT_IN_POOL =
+    private static final Map<String, String> UNSUPPORTED_POOL_KEYS =
             Map.of("aux_addresses", "A swarm does not reserve auxiliary addresses. Exclude them with ip_range.");
 
     private NetworkDraft() {}
@@ -20,65 +20,65 @@ final class NetworkDraft {
     static void fill(Mapping network, BlockDraft draft, StackModel stack) {
         network.text("driver").filter(driver -> !driver.equals("default")).ifPresent(driver -> {
             if (driver.equals("bridge")) {
-                stack.leftOut()
-                        .tell(
+                stack.unsupportedKeys()
+                        .report(
                                 "networks.driver",
                                 "A bridge network is limited to one host. skep creates an overlay network instead.",
-                                network.place("driver"));
+                                network.keyRange("driver"));
             } else {
-                draft.put("driver", Values.text(driver), "driver", network.place("driver"));
+                draft.put("driver", Values.text(driver), "driver", network.keyRange("driver"));
             }
         });
-        ComposeService.scalars(network, draft, "attachable", "internal");
-        ComposeService.scalar(network, "enable_ipv6", "enable_ipv6", draft, "ipv6");
+        ComposeService.copyScalars(network, draft, "attachable", "internal");
+        ComposeService.copyScalar(network, "enable_ipv6", "enable_ipv6", draft, "ipv6");
         if (network.text("enable_ipv4").filter("false"::equals).isPresent()) {
-            SourceRange place = network.place("enable_ipv4");
-            stack.leftOut().tell("networks.enable_ipv4", "Swarm networks always have IPv4 addresses.", place);
+            SourceRange location = network.keyRange("enable_ipv4");
+            stack.unsupportedKeys().report("networks.enable_ipv4", "Swarm networks always have IPv4 addresses.", location);
         }
-        options(network, draft);
+        convertOptions(network, draft);
         draft.put("labels", stack.names().labels(network.get("labels")), "labels", network.range());
-        ComposeService.inner(network, "ipam").ifPresent(ipam -> addresses(ipam, draft, stack.leftOut()));
+        ComposeService.nestedMapping(network, "ipam").ifPresent(ipam -> convertIpam(ipam, draft, stack.unsupportedKeys()));
     }
 
     /**
      * Converts {@code driver_opts}. Options for which the block has a dedicated attribute are moved to that attribute.
      */
-    private static void options(Mapping network, BlockDraft draft) {
+    private static void convertOptions(Mapping network, BlockDraft draft) {
         network.get("driver_opts").ifPresent(value -> {
-            SourceRange place = network.place("driver_opts");
-            Map<String, String> options = ComposeService.textMap(value);
+            SourceRange location = network.keyRange("driver_opts");
+            Map<String, String> options = ComposeService.toStringMap(value);
             String encrypted = options.remove(ENCRYPTED);
             if (encrypted != null && !encrypted.equals("false")) {
-                draft.put(ENCRYPTED, Values.bool(true), "driver_opts", place);
+                draft.put(ENCRYPTED, Values.bool(true), "driver_opts", location);
             }
-            if (draft.knows("mtu") && options.containsKey(MTU)) {
-                draft.put("mtu", Values.text(String.valueOf(options.remove(MTU))), "driver_opts", place);
+            if (draft.supports("mtu") && options.containsKey(MTU)) {
+                draft.put("mtu", Values.text(String.valueOf(options.remove(MTU))), "driver_opts", location);
             }
-            draft.put("options", Values.textEntries(options), "driver_opts", place);
+            draft.put("options", Values.textEntries(options), "driver_opts", location);
         });
     }
 
-    private static void addresses(Mapping ipam, BlockDraft draft, UnsupportedKeys leftOut) {
+    private static void convertIpam(Mapping ipam, BlockDraft draft, UnsupportedKeys unsupportedKeys) {
         ipam.text("driver")
                 .filter(driver -> !driver.equals("default"))
-                .ifPresent(_ -> ComposeService.scalar(ipam, "driver", "ipam.driver", draft, "ipam_driver"));
+                .ifPresent(_ -> ComposeService.copyScalar(ipam, "driver", "ipam.driver", draft, "ipam_driver"));
         ipam.get("options")
                 .ifPresent(options ->
-                        draft.put("ipam_options", ComposeService.dictionary(options), "ipam.options", ipam.place("options")));
+                        draft.put("ipam_options", ComposeService.dictionary(options), "ipam.options", ipam.keyRange("options")));
         List<YamlNode> pools = ipam.get("config").map(YamlNode::items).orElse(List.of());
         for (int index = 0; index < pools.size(); index++) {
             if (pools.get(index) instanceof Mapping pool) {
-                leftOut.tell("networks.ipam.config", pool, WITHOUT_IN_POOL);
+                unsupportedKeys.report("networks.ipam.config", pool, UNSUPPORTED_POOL_KEYS);
                 if (index == 0) {
-                    pool(pool, draft);
+                    convertPool(pool, draft);
                 } else {
-                    draft.block("pool", "ipam.config", pool.range()).ifPresent(further -> pool(pool, further));
+                    draft.block("pool", "ipam.config", pool.range()).ifPresent(poolDraft -> convertPool(pool, poolDraft));
                 }
             }
         }
     }
 
-    private static void pool(Mapping pool, BlockDraft draft) {
-        ComposeService.scalars(pool, draft, "subnet", "gateway", "ip_range");
+    private static void convertPool(Mapping pool, BlockDraft draft) {
+        ComposeService.copyScalars(pool, draft, "subnet", "gateway", "ip_range");
     }
 }

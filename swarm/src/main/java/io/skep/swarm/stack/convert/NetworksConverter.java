@@ -28,40 +28,40 @@ final class NetworksConverter {
     private NetworksConverter() {}
 
 
-    static void lower(ComposeService written) {
-        ComposeMerger.networks(written.service()).forEach((key, entry) -> {
-            Optional<Mapping> declared = written.stack().declared("networks", key);
+    static void convert(ComposeService service) {
+        ComposeMerger.networks(service.definition()).forEach((key, entry) -> {
+            Optional<Mapping> declared = service.stack().findDefinition("networks", key);
             if (declared.isEmpty() && !key.equals(ComposeMerger.DEFAULT_NETWORK)) {
-                written.wrong("networks", "\"" + key + "\" is not defined in the top-level networks.", entry.place());
+                service.reportError("networks", "\"" + key + "\" is not defined in the top-level networks.", entry.keyRange());
                 return;
             }
-            Mapping network = declared.orElse(new Mapping(Map.of(), entry.place()));
+            Mapping network = declared.orElse(new Mapping(Map.of(), entry.keyRange()));
             Mapping settings =
-                    entry.value() instanceof Mapping mapping ? mapping : new Mapping(Map.of(), entry.place());
-            join(written, key, written.stack().address("network", key, network), settings, entry.place());
+                    entry.value() instanceof Mapping mapping ? mapping : new Mapping(Map.of(), entry.keyRange());
+            attach(service, key, service.stack().address("network", key, network), settings, entry.keyRange());
         });
     }
 
-    private static void join(ComposeService written, String key, Address address, Mapping settings, SourceRange place) {
+    private static void attach(ComposeService service, String key, Address address, Mapping settings, SourceRange location) {
         List<String> aliases =
-                new ArrayList<>(PREDEFINED.contains(address.name()) ? List.of() : List.of(written.name()));
+                new ArrayList<>(PREDEFINED.contains(address.name()) ? List.of() : List.of(service.name()));
         settings.get("aliases").map(YamlNode::texts).ifPresent(aliases::addAll);
-        written.draft().block("network", "networks", place).ifPresent(network -> {
-            network.put("source", Values.text(StackNames.reference(address)), "source", place)
+        service.draft().block("network", "networks", location).ifPresent(network -> {
+            network.put("source", Values.text(StackNames.reference(address)), "source", location)
                     .put(
                             "aliases",
                             Values.texts(aliases.stream().distinct().sorted().toList()),
                             "aliases",
-                            place);
+                            location);
             settings.get("driver_opts")
                     .ifPresent(options -> network.put(
-                            "options", ComposeService.dictionary(options), "driver_opts", settings.place("driver_opts")));
+                            "options", ComposeService.dictionary(options), "driver_opts", settings.keyRange("driver_opts")));
         });
         settings.entries().forEach((name, entry) -> {
             if (!List.of("aliases", "driver_opts").contains(name)
                     && !name.startsWith("x-")
-                    && !YamlNode.nothing(entry.value())) {
-                written.leftOut("networks." + key + "." + name, "The swarm assigns this setting for each task.", entry.place());
+                    && !YamlNode.isNull(entry.value())) {
+                service.reportUnsupported("networks." + key + "." + name, "The swarm assigns this setting for each task.", entry.keyRange());
             }
         });
     }

@@ -18,14 +18,14 @@ import java.util.stream.IntStream;
 public final class PortsConverter {
 
     private static final int MAX_PORTS = 100_000;
-    private static final String EVERY_ADDRESS = "A swarm publishes ports on all addresses of its nodes.";
-    private static final Map<String, String> WITHOUT = Map.of(
+    private static final String HOST_IP_UNSUPPORTED = "A swarm publishes ports on all addresses of its nodes.";
+    private static final Map<String, String> UNSUPPORTED_KEYS = Map.of(
             "app_protocol", "A swarm does not use the application protocol of a port.",
-            "host_ip", EVERY_ADDRESS,
+            "host_ip", HOST_IP_UNSUPPORTED,
             "name", "A swarm does not support port names.");
 
     /** One port; {@code published} is 0 if the swarm chooses it. */
-    private record Port(int published, int target, String protocol, String mode, SourceRange place) {
+    private record Port(int published, int target, String protocol, String mode, SourceRange location) {
 
         /** Returns the port's identity. A swarm publishes a port only once per protocol. */
         String key() {
@@ -39,14 +39,14 @@ public final class PortsConverter {
      * Returns whether the stack's port ranges stay within the limit, without expanding them. Reports an error if they
      * do not.
      */
-    public static boolean isWithinLimit(Mapping model, Diagnostics problems) {
+    public static boolean isWithinLimit(Mapping model, Diagnostics diagnostics) {
         long count = 0;
         Mapping services = model.mapping("services");
         for (String name : services.entries().keySet()) {
-            for (YamlNode entry : entries(services.mapping(name))) {
+            for (YamlNode entry : portEntries(services.mapping(name))) {
                 count += PortRange.parse(entry).map(PortRange::count).orElse(0);
                 if (count > MAX_PORTS) {
-                    problems.error("Too many ports", "A stack may publish at most 100,000 ports.", entry.range());
+                    diagnostics.error("Too many ports", "A stack may publish at most 100,000 ports.", entry.range());
                     return false;
                 }
             }
@@ -54,81 +54,81 @@ public final class PortsConverter {
         return true;
     }
 
-    private static List<YamlNode> entries(Mapping service) {
+    private static List<YamlNode> portEntries(Mapping service) {
         return service.get("ports").map(YamlNode::items).orElse(List.of());
     }
 
-    static void lower(ComposeService written) {
-        DeployDifferences differences = written.stack().reading().differences();
+    static void convert(ComposeService service) {
+        DeployDifferences differences = service.stack().reader().differences();
         Map<String, Port> ports = new LinkedHashMap<>();
-        for (YamlNode entry : entries(written.service())) {
-            for (Port port : expanded(written, entry)) {
-                Port other = ports.get(port.key());
-                if (other == null || !differences.isInLaterFile(other.place(), port.place())) {
+        for (YamlNode entry : portEntries(service.definition())) {
+            for (Port port : expand(service, entry)) {
+                Port existing = ports.get(port.key());
+                if (existing == null || !differences.isInLaterFile(existing.location(), port.location())) {
                     ports.put(port.key(), port);
                 }
-                if (other != null
-                        && other.target() != port.target()
-                        && other.place().file().equals(port.place().file())) {
-                    written.wrong("ports", "Port " + port.key() + " is published twice.", port.place());
+                if (existing != null
+                        && existing.target() != port.target()
+                        && existing.location().file().equals(port.location().file())) {
+                    service.reportError("ports", "Port " + port.key() + " is published twice.", port.location());
                     break;
                 }
             }
         }
         Set<Integer> published = new HashSet<>();
         for (Port port : ports.values()) {
-            publish(written, port);
-            if (!published.add(port.published()) && differences.isMerged(written.name())) {
+            publish(service, port);
+            if (!published.add(port.published()) && differences.isMerged(service.name())) {
                 differences.warn(
                         "skep publishes all ports, as docker compose does. When docker stack deploy merges files, it keeps only"
                                 + " one protocol of each published port, and only one of the ports that the swarm chooses.",
-                        port.place());
+                        port.location());
             }
         }
     }
 
-    private static List<Port> expanded(ComposeService written, YamlNode entry) {
-        SourceRange place = entry.range();
+    private static List<Port> expand(ComposeService service, YamlNode entry) {
+        SourceRange location = entry.range();
         if (entry instanceof Mapping mapping) {
-            written.stack().leftOut().tell(written.path("ports"), mapping, WITHOUT);
+            service.stack().unsupportedKeys().report(service.path("ports"), mapping, UNSUPPORTED_KEYS);
         }
         PortRange range = PortRange.parse(entry).orElse(null);
         if (range == null) {
-            written.wrong(
+            service.reportError(
                     "ports",
                     entry instanceof Mapping
                             ? "A port is a number up to 65535, such as 8080."
                             : "A port is written \"PUBLISHED:TARGET\", such as \"8080:80\". Each is a number up to 65535, or an ascending range.",
-                    place);
+                    location);
             return List.of();
         }
         if (!range.address().isEmpty()) {
             if (!range.address().matches("[0-9.]+\\.[0-9]+|\\[?[0-9a-fA-F.]*:[0-9a-fA-F:.]*]?")) {
-                written.wrong("ports", "\"" + range.address() + "\" is not an IP address.", place);
+                service.reportError("ports", "\"" + range.address() + "\" is not an IP address.", location);
                 return List.of();
             }
-            written.leftOut("ports.host_ip", EVERY_ADDRESS, place);
+            service.reportUnsupported("ports.host_ip", HOST_IP_UNSUPPORTED, location);
         }
         if (range.published().first() != 0
                 && range.target().length() > 1
                 && range.published().length() != range.target().length()) {
-            written.wrong("ports", "The published range and the target range must have the same length.", place);
+            service.reportError("ports", "The published range and the target range must have the same length.", location);
             return List.of();
         }
         return IntStream.range(0, range.count())
                 .mapToObj(index -> new Port(
-                        range.published().at(index), range.target().at(index), range.protocol(), range.mode(), place))
+                        range.published().at(index), range.target().at(index), range.protocol(), range.mode(), location))
                 .toList();
     }
 
-    private static void publish(ComposeService written, Port port) {
-        SourceRange place = port.place();
-        written.draft().block("port", "ports", place).ifPresent(draft -> {
-            draft.put("target", Values.number(port.target()), "target", place)
-                    .put("protocol", Values.text(port.protocol()), "protocol", place)
-                    .put("mode", Values.text(port.mode()), "mode", place);
+    private static void publish(ComposeService service, Port port) {
+        SourceRange location = port.location();
+        service.draft().block("port", "ports", location).ifPresent(draft -> {
+            draft.put("target", Values.number(port.target()), "target", location)
+                    .put("protocol", Values.text(port.protocol()), "protocol", location)
+                    .put("mode", Values.text(port.mode()), "mode", location);
             if (port.published() != 0) {
-                draft.put("published", Values.number(port.published()), "published", place);
+                draft.put("published", Values.number(port.published()), "published", location);
             }
         });
     }

@@ -17,48 +17,48 @@ final class ResourcesConverter {
 
     private ResourcesConverter() {}
 
-    static void lower(ComposeService written) {
-        Mapping resources = written.service().mapping("deploy").mapping("resources");
+    static void convert(ComposeService service) {
+        Mapping resources = service.definition().mapping("deploy").mapping("resources");
         Mapping limits = resources.mapping("limits");
         Mapping reservations = resources.mapping("reservations");
-        amount(written, limits, "cpus", "limits", "cpus", "cpus");
-        amount(written, limits, "memory", "limits", "memory", "mem_limit");
-        amount(written, limits, "pids", "limits", "pids", "pids_limit");
-        amount(written, reservations, "cpus", "reservations", "cpus", "");
-        amount(written, reservations, "memory", "reservations", "memory", "mem_reservation");
-        generic(written, reservations);
+        convertAmount(service, limits, "cpus", "limits", "cpus", "cpus");
+        convertAmount(service, limits, "memory", "limits", "memory", "mem_limit");
+        convertAmount(service, limits, "pids", "limits", "pids", "pids_limit");
+        convertAmount(service, reservations, "cpus", "reservations", "cpus", "");
+        convertAmount(service, reservations, "memory", "reservations", "memory", "mem_reservation");
+        convertGenericResources(service, reservations);
         reservations
                 .get("devices")
-                .ifPresent(_ -> written.leftOut(
+                .ifPresent(_ -> service.reportUnsupported(
                         "deploy.resources.reservations.devices",
                         "A swarm does not pass devices to tasks. Advertise them on the nodes as generic resources.",
-                        reservations.place("devices")));
+                        reservations.keyRange("devices")));
     }
 
-    private static void amount(
-            ComposeService written, Mapping from, String key, String block, String attribute, String older) {
-        if (from.text(key).isPresent()) {
-            inner(written, block, from).ifPresent(draft -> ComposeService.scalar(from, key, key, draft, attribute));
-        } else if (!older.isEmpty()
-                && written.service()
-                        .text(older)
+    private static void convertAmount(
+            ComposeService service, Mapping source, String key, String block, String attribute, String legacyKey) {
+        if (source.text(key).isPresent()) {
+            resourcesBlock(service, block, source).ifPresent(draft -> ComposeService.copyScalar(source, key, key, draft, attribute));
+        } else if (!legacyKey.isEmpty()
+                && service.definition()
+                        .text(legacyKey)
                         .filter(text -> !text.startsWith("-"))
                         .isPresent()) {
-            inner(written, block, written.service())
-                    .ifPresent(draft -> ComposeService.scalar(written.service(), older, older, draft, attribute));
+            resourcesBlock(service, block, service.definition())
+                    .ifPresent(draft -> ComposeService.copyScalar(service.definition(), legacyKey, legacyKey, draft, attribute));
         }
     }
 
-    private static Optional<BlockDraft> inner(ComposeService written, String block, Mapping from) {
-        return written.draft()
-                .block("resources", "deploy.resources", from.range())
-                .flatMap(resources -> resources.block(block, block, from.range()));
+    private static Optional<BlockDraft> resourcesBlock(ComposeService service, String block, Mapping source) {
+        return service.draft()
+                .block("resources", "deploy.resources", source.range())
+                .flatMap(resources -> resources.block(block, block, source.range()));
     }
 
-    private static void generic(ComposeService written, Mapping reservations) {
+    private static void convertGenericResources(ComposeService service, Mapping reservations) {
         Map<String, Value> amounts = new TreeMap<>();
-        for (YamlNode each : reservations.get("generic_resources").map(YamlNode::items).orElse(List.of())) {
-            if (each instanceof Mapping mapping) {
+        for (YamlNode resource : reservations.get("generic_resources").map(YamlNode::items).orElse(List.of())) {
+            if (resource instanceof Mapping mapping) {
                 Mapping discrete = mapping.mapping("discrete_resource_spec");
                 amounts.put(
                         discrete.text("kind").orElse(""),
@@ -66,12 +66,12 @@ final class ResourcesConverter {
             }
         }
         if (!amounts.isEmpty()) {
-            inner(written, "reservations", reservations)
+            resourcesBlock(service, "reservations", reservations)
                     .ifPresent(draft -> draft.put(
                             "generic",
-                            ComposeService.entries(amounts),
+                            ComposeService.toValue(amounts),
                             "generic_resources",
-                            reservations.place("generic_resources")));
+                            reservations.keyRange("generic_resources")));
         }
     }
 }

@@ -17,31 +17,31 @@ import java.util.Set;
 final class SecurityConverter {
 
     private static final String KEY = "security_opt";
-    private static final Set<String> PARTS_OF_A_LABEL = Set.of("user", "role", "type", "level");
+    private static final Set<String> SELINUX_FIELDS = Set.of("user", "role", "type", "level");
 
     private SecurityConverter() {}
 
-    static void lower(ComposeService written) {
-        for (YamlNode item : written.service().get(KEY).map(YamlNode::items).orElse(List.of())) {
-            SourceRange place = item.range();
+    static void convert(ComposeService service) {
+        for (YamlNode item : service.definition().get(KEY).map(YamlNode::items).orElse(List.of())) {
+            SourceRange location = item.range();
             SecurityOption option = SecurityOption.parse(YamlNode.text(item).orElse(""));
-            boolean known = switch (option.name()) {
-                case "no-new-privileges" -> noNewPrivileges(written, option.value(), place);
-                case "apparmor" -> apparmor(written, option.value(), place);
-                case "seccomp" -> seccomp(written, option, place);
-                case "label" -> label(written, SecurityOption.parse(option.value()), place);
+            boolean supported = switch (option.name()) {
+                case "no-new-privileges" -> convertNoNewPrivileges(service, option.value(), location);
+                case "apparmor" -> convertAppArmor(service, option.value(), location);
+                case "seccomp" -> convertSeccomp(service, option, location);
+                case "label" -> convertLabel(service, SecurityOption.parse(option.value()), location);
                 default -> false;
             };
-            if (!known) {
+            if (!supported) {
                 String text = YamlNode.text(item).orElse("");
-                written.leftOut(KEY, "Swarm services do not support the option \"" + text + "\".", place);
+                service.reportUnsupported(KEY, "Swarm services do not support the option \"" + text + "\".", location);
             }
         }
     }
 
-    private static boolean noNewPrivileges(ComposeService written, String value, SourceRange place) {
+    private static boolean convertNoNewPrivileges(ComposeService service, String value, SourceRange location) {
         if (!value.equals("false")) {
-            put(written, "no_new_privileges", Values.bool(true), place);
+            put(service, "no_new_privileges", Values.bool(true), location);
         }
         return true;
     }
@@ -50,20 +50,20 @@ final class SecurityConverter {
      * Converts an AppArmor option and returns whether it is supported. A swarm offers only the engine's default profile
      * or none.
      */
-    private static boolean apparmor(ComposeService written, String value, SourceRange place) {
+    private static boolean convertAppArmor(ComposeService service, String value, SourceRange location) {
         if (value.equals("unconfined")) {
-            put(written, "apparmor", Values.text("disabled"), place);
+            put(service, "apparmor", Values.text("disabled"), location);
         }
         return value.equals("unconfined") || value.equals("docker-default");
     }
 
-    private static boolean seccomp(ComposeService written, SecurityOption option, SourceRange place) {
+    private static boolean convertSeccomp(ComposeService service, SecurityOption option, SourceRange location) {
         if (option.value().equals("unconfined")) {
-            put(written, "seccomp", "mode", Values.text("unconfined"), place);
-        } else if (option.namesFile()) {
-            written.stack().reading().bytes(option.value(), place).ifPresent(profile -> {
-                put(written, "seccomp", "mode", Values.text("custom"), place);
-                put(written, "seccomp", "profile", Values.text(new String(profile, StandardCharsets.UTF_8)), place);
+            put(service, "seccomp", "mode", Values.text("unconfined"), location);
+        } else if (option.isProfileFile()) {
+            service.stack().reader().readBytes(option.value(), location).ifPresent(profile -> {
+                put(service, "seccomp", "mode", Values.text("custom"), location);
+                put(service, "seccomp", "profile", Values.text(new String(profile, StandardCharsets.UTF_8)), location);
             });
         }
         return true;
@@ -73,29 +73,29 @@ final class SecurityConverter {
      * Converts an SELinux label option, which either sets one field, such as {@code type:svirt_apache_t}, or disables
      * labeling. Returns whether it is supported.
      */
-    private static boolean label(ComposeService written, SecurityOption part, SourceRange place) {
-        if (part.name().equals("disable")) {
-            put(written, "selinux", "disable", Values.bool(true), place);
+    private static boolean convertLabel(ComposeService service, SecurityOption field, SourceRange location) {
+        if (field.name().equals("disable")) {
+            put(service, "selinux", "disable", Values.bool(true), location);
             return true;
         }
-        boolean known = PARTS_OF_A_LABEL.contains(part.name());
-        if (known) {
-            put(written, "selinux", part.name(), Values.text(part.value()), place);
+        boolean supported = SELINUX_FIELDS.contains(field.name());
+        if (supported) {
+            put(service, "selinux", field.name(), Values.text(field.value()), location);
         }
-        return known;
+        return supported;
     }
 
-    private static void put(ComposeService written, String attribute, Value value, SourceRange place) {
-        privileges(written, place).ifPresent(draft -> draft.put(attribute, value, KEY, place));
+    private static void put(ComposeService service, String attribute, Value value, SourceRange location) {
+        privilegesBlock(service, location).ifPresent(draft -> draft.put(attribute, value, KEY, location));
     }
 
-    private static void put(ComposeService written, String block, String attribute, Value value, SourceRange place) {
-        privileges(written, place)
-                .flatMap(draft -> draft.block(block, KEY, place))
-                .ifPresent(draft -> draft.put(attribute, value, KEY, place));
+    private static void put(ComposeService service, String block, String attribute, Value value, SourceRange location) {
+        privilegesBlock(service, location)
+                .flatMap(draft -> draft.block(block, KEY, location))
+                .ifPresent(draft -> draft.put(attribute, value, KEY, location));
     }
 
-    private static Optional<BlockDraft> privileges(ComposeService written, SourceRange place) {
-        return written.draft().block("privileges", KEY, place);
+    private static Optional<BlockDraft> privilegesBlock(ComposeService service, SourceRange location) {
+        return service.draft().block("privileges", KEY, location);
     }
 }

@@ -12,7 +12,7 @@ import java.util.TreeSet;
  */
 public final class ServiceKeys {
 
-    private static final Set<String> OF_ONE_CONTAINER = Set.of(
+    private static final Set<String> CONTAINER_ONLY_KEYS = Set.of(
             "annotations",
             "attach",
             "blkio_config",
@@ -43,12 +43,12 @@ public final class ServiceKeys {
             "userns_mode",
             "uts");
 
-    private static final String ONE_CONTAINER = "Swarm services do not support this setting.";
+    private static final String CONTAINER_ONLY_REASON = "Swarm services do not support this setting.";
 
-    private static final Map<String, String> WITHOUT = without();
+    private static final Map<String, String> UNSUPPORTED = unsupportedReasons();
 
     /** The keys that are converted, fully or in part. */
-    static final Set<String> LOWERED = Set.of(
+    static final Set<String> CONVERTED = Set.of(
             "cap_add",
             "cap_drop",
             "command",
@@ -105,47 +105,47 @@ public final class ServiceKeys {
 
     private ServiceKeys() {}
 
-    private static Map<String, String> without() {
-        TreeMap<String, String> without = new TreeMap<>();
-        for (String key : OF_ONE_CONTAINER) {
-            without.put(key, ONE_CONTAINER);
+    private static Map<String, String> unsupportedReasons() {
+        TreeMap<String, String> reasons = new TreeMap<>();
+        for (String key : CONTAINER_ONLY_KEYS) {
+            reasons.put(key, CONTAINER_ONLY_REASON);
         }
-        without.put("build", "A swarm does not build images. Build and push the image first, then set \"image\".");
-        without.put("container_name", "The swarm names the containers of a service's tasks.");
-        without.put("depends_on", "A swarm does not start services in order. Make the application wait for its dependencies.");
-        without.put("develop", "This setting is only for local development.");
-        without.put("devices", "A swarm does not pass devices to tasks. Mount them, or use generic resources.");
-        without.put("expose", "Services on the same network can already reach all of each other's ports.");
-        without.put("external_links", "Attach both services to the same network.");
-        without.put("links", "Attach both services to the same network, where each is reachable by its name.");
-        without.put("network_mode", "Swarm services attach to networks. List them under \"networks\".");
-        without.put("post_start", "A swarm does not support lifecycle hooks.");
-        without.put("pre_stop", "A swarm does not support lifecycle hooks.");
-        without.put("privileged", "A swarm does not run privileged containers. Add the required capabilities to \"cap_add\".");
-        without.put("pull_policy", "A node pulls an image when it does not have it.");
-        without.put("pull_refresh_after", "A node pulls an image when it does not have it.");
-        without.put("restart", "A swarm restarts tasks according to deploy.restart_policy.");
-        without.put("volumes_from", "Mount the same volumes in both services.");
-        return without;
+        reasons.put("build", "A swarm does not build images. Build and push the image first, then set \"image\".");
+        reasons.put("container_name", "The swarm names the containers of a service's tasks.");
+        reasons.put("depends_on", "A swarm does not start services in order. Make the application wait for its dependencies.");
+        reasons.put("develop", "This setting is only for local development.");
+        reasons.put("devices", "A swarm does not pass devices to tasks. Mount them, or use generic resources.");
+        reasons.put("expose", "Services on the same network can already reach all of each other's ports.");
+        reasons.put("external_links", "Attach both services to the same network.");
+        reasons.put("links", "Attach both services to the same network, where each is reachable by its name.");
+        reasons.put("network_mode", "Swarm services attach to networks. List them under \"networks\".");
+        reasons.put("post_start", "A swarm does not support lifecycle hooks.");
+        reasons.put("pre_stop", "A swarm does not support lifecycle hooks.");
+        reasons.put("privileged", "A swarm does not run privileged containers. Add the required capabilities to \"cap_add\".");
+        reasons.put("pull_policy", "A node pulls an image when it does not have it.");
+        reasons.put("pull_refresh_after", "A node pulls an image when it does not have it.");
+        reasons.put("restart", "A swarm restarts tasks according to deploy.restart_policy.");
+        reasons.put("volumes_from", "Mount the same volumes in both services.");
+        return reasons;
     }
 
     /** Returns every key that a service may have. */
-    public static Set<String> known() {
-        TreeSet<String> known = new TreeSet<>(LOWERED);
-        known.addAll(WITHOUT.keySet());
-        return known;
+    public static Set<String> all() {
+        TreeSet<String> keys = new TreeSet<>(CONVERTED);
+        keys.addAll(UNSUPPORTED.keySet());
+        return keys;
     }
 
     /** Warns about the keys that {@code docker stack deploy} accepts and ignores, but skep applies. */
-    static void warnIfIgnoredByDocker(ComposeService written) {
+    static void warnIfIgnoredByDocker(ComposeService service) {
         IGNORED_BY_DOCKER.forEach((key, attribute) -> {
-            if (written.draft().has(attribute)
-                    && written.service()
+            if (service.draft().has(attribute)
+                    && service.definition()
                             .get(key)
                             .filter(value -> !YamlNode.items(value).isEmpty())
                             .isPresent()) {
-                written.stack()
-                        .reading()
+                service.stack()
+                        .reader()
                         .differences()
                         .warn(
                                 "skep applies \"" + key
@@ -153,13 +153,13 @@ public final class ServiceKeys {
                                         + (attribute.equals("mount")
                                                 ? " Both apply a mount of type tmpfs under \"volumes\"."
                                                 : ""),
-                                written.place(key));
+                                service.location(key));
             }
         });
     }
 
     /** Reports the keys of a service that a swarm does not support. */
-    static void check(String name, Mapping service, UnsupportedKeys leftOut) {
-        leftOut.tell("services." + name, service, WITHOUT);
+    static void reportUnsupported(String name, Mapping service, UnsupportedKeys unsupportedKeys) {
+        unsupportedKeys.report("services." + name, service, UNSUPPORTED);
     }
 }

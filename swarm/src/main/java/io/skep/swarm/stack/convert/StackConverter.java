@@ -28,11 +28,11 @@ import java.util.TreeMap;
 public final class StackConverter {
 
     private final StackModel stack;
-    private final EvaluatedBlock item;
+    private final EvaluatedBlock stackBlock;
 
-    public StackConverter(StackModel stack, EvaluatedBlock item) {
+    public StackConverter(StackModel stack, EvaluatedBlock stackBlock) {
         this.stack = stack;
-        this.item = item;
+        this.stackBlock = stackBlock;
     }
 
     /**
@@ -40,14 +40,14 @@ public final class StackConverter {
      *
      * @param wait how long a rollout may make no progress; empty for the default of services
      */
-    public List<Resource> resources(Optional<String> wait) {
+    public List<Resource> convert(Optional<String> wait) {
         List<Resource> resources = new ArrayList<>();
-        usedNetworks().forEach((key, entry) -> network(key, entry).ifPresent(resources::add));
-        contents("secrets", ContentKind.SECRET, resources);
-        contents("configs", ContentKind.CONFIG, resources);
+        usedNetworks().forEach((key, entry) -> convertNetwork(key, entry).ifPresent(resources::add));
+        convertContents("secrets", ContentKind.SECRET, resources);
+        convertContents("configs", ContentKind.CONFIG, resources);
         stack.model().mapping("services").entries().forEach((name, entry) -> {
             if (entry.value() instanceof Mapping service) {
-                resources.add(service(name, service, entry.place(), wait));
+                resources.add(convertService(name, service, entry.keyRange(), wait));
             }
         });
         return resources;
@@ -61,64 +61,64 @@ public final class StackConverter {
                 used.putAll(ComposeMerger.networks(service));
             }
         });
-        used.replaceAll((key, entry) -> stack.declared("networks", key)
-                .map(declared -> new Entry(stack.model().mapping("networks").place(key), declared))
-                .orElse(new Entry(entry.place(), new Mapping(Map.of(), entry.place()))));
+        used.replaceAll((key, entry) -> stack.findDefinition("networks", key)
+                .map(declared -> new Entry(stack.model().mapping("networks").keyRange(key), declared))
+                .orElse(new Entry(entry.keyRange(), new Mapping(Map.of(), entry.keyRange()))));
         return used;
     }
 
-    private Optional<Resource> network(String key, Entry entry) {
-        boolean declared = stack.declared("networks", key).isPresent();
+    private Optional<Resource> convertNetwork(String key, Entry entry) {
+        boolean declared = stack.findDefinition("networks", key).isPresent();
         if (!(entry.value() instanceof Mapping network)
                 || StackNames.external(network)
                 || !(declared || key.equals(ComposeMerger.DEFAULT_NETWORK))) {
             return Optional.empty();
         }
         BlockType block = NetworkType.block();
-        BlockDraft draft = new BlockDraft(block.schema(), "networks." + key, entry.place(), stack.leftOut());
+        BlockDraft draft = new BlockDraft(block.schema(), "networks." + key, entry.keyRange(), stack.unsupportedKeys());
         NetworkDraft.fill(network, draft, stack);
-        return Optional.of(resource(block, stack.address("network", key, network), draft.entries(), entry.place()));
+        return Optional.of(toResource(block, stack.address("network", key, network), draft.build(), entry.keyRange()));
     }
 
-    private void contents(String section, ContentKind kind, List<Resource> resources) {
+    private void convertContents(String section, ContentKind kind, List<Resource> resources) {
         stack.model().mapping(section).entries().forEach((key, entry) -> {
             if (entry.value() instanceof Mapping content && !StackNames.external(content)) {
                 BlockType block = ContentType.block(kind);
-                BlockDraft draft = new BlockDraft(block.schema(), section + "." + key, entry.place(), stack.leftOut());
-                if (new ContentDraft(stack, kind, section + "." + key, entry.place()).fill(content, draft)) {
+                BlockDraft draft = new BlockDraft(block.schema(), section + "." + key, entry.keyRange(), stack.unsupportedKeys());
+                if (new ContentDraft(stack, kind, section + "." + key, entry.keyRange()).fill(content, draft)) {
                     resources.add(
-                            resource(block, stack.address(kind.word(), key, content), draft.entries(), entry.place()));
+                            toResource(block, stack.address(kind.keyword(), key, content), draft.build(), entry.keyRange()));
                 }
             }
         });
     }
 
-    private Resource service(String name, Mapping service, SourceRange place, Optional<String> wait) {
+    private Resource convertService(String name, Mapping service, SourceRange location, Optional<String> wait) {
         BlockType block = ServiceType.block();
-        BlockDraft draft = new BlockDraft(block.schema(), "services." + name, place, stack.leftOut());
-        ComposeService written = new ComposeService(name, service, draft, stack);
-        ServiceKeys.check(name, service, stack.leftOut());
-        ContainerConverter.lower(written);
-        EnvironmentConverter.lower(written);
-        LabelsConverter.lower(written);
-        DeployConverter.lower(written);
-        ResourcesConverter.lower(written);
-        SecurityConverter.lower(written);
-        HealthcheckConverter.lower(written);
-        LoggingConverter.lower(written);
-        PortsConverter.lower(written);
-        VolumesConverter.lower(written);
-        TmpfsConverter.lower(written);
-        FilesConverter.lower(written);
-        NetworksConverter.lower(written);
-        ServiceKeys.warnIfIgnoredByDocker(written);
-        wait.ifPresent(text -> draft.put("wait", Values.text(text), "wait", item.place()));
-        return resource(block, stack.names().address("service", name), draft.entries(), place);
+        BlockDraft draft = new BlockDraft(block.schema(), "services." + name, location, stack.unsupportedKeys());
+        ComposeService composeService = new ComposeService(name, service, draft, stack);
+        ServiceKeys.reportUnsupported(name, service, stack.unsupportedKeys());
+        ContainerConverter.convert(composeService);
+        EnvironmentConverter.convert(composeService);
+        LabelsConverter.convert(composeService);
+        DeployConverter.convert(composeService);
+        ResourcesConverter.convert(composeService);
+        SecurityConverter.convert(composeService);
+        HealthcheckConverter.convert(composeService);
+        LoggingConverter.convert(composeService);
+        PortsConverter.convert(composeService);
+        VolumesConverter.convert(composeService);
+        TmpfsConverter.convert(composeService);
+        FilesConverter.convert(composeService);
+        NetworksConverter.convert(composeService);
+        ServiceKeys.warnIfIgnoredByDocker(composeService);
+        wait.ifPresent(text -> draft.put("wait", Values.text(text), "wait", stackBlock.range()));
+        return toResource(block, stack.names().address("service", name), draft.build(), location);
     }
 
     /** Creates the resource for a block as if the block were written in the topology. */
-    private Resource resource(BlockType block, Address address, Entries body, SourceRange place) {
-        EvaluatedBlock as = new EvaluatedBlock(address, body, new TreeMap<>(), item.needs(), place, item.problems(), item.beside());
-        return block.resources(as).getFirst();
+    private Resource toResource(BlockType block, Address address, Entries body, SourceRange location) {
+        EvaluatedBlock evaluated = new EvaluatedBlock(address, body, new TreeMap<>(), stackBlock.dependencies(), location, stackBlock.diagnostics(), stackBlock.files());
+        return block.resources(evaluated).getFirst();
     }
 }

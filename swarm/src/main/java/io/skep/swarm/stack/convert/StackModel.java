@@ -13,23 +13,23 @@ import java.util.Optional;
  * @param model the merged files, validated against the Compose schema
  * @param variables the variables that are visible to the files
  */
-public record StackModel(Mapping model, StackNames names, ComposeVariables variables, ComposeReader reading, UnsupportedKeys leftOut) {
+public record StackModel(Mapping model, StackNames names, ComposeVariables variables, ComposeReader reader, UnsupportedKeys unsupportedKeys) {
 
     /** Returns the top-level definition of a network, volume, secret or config, or empty if the file has none. */
-    Optional<Mapping> declared(String section, String key) {
-        Mapping all = model.mapping(section);
-        return all.entries().containsKey(key) ? Optional.of(all.mapping(key)) : Optional.empty();
+    Optional<Mapping> findDefinition(String section, String key) {
+        Mapping definitions = model.mapping(section);
+        return definitions.entries().containsKey(key) ? Optional.of(definitions.mapping(key)) : Optional.empty();
     }
 
     /**
      * Returns the address of a network, secret or config that the file defines.
      *
      * @param kind the resource kind
-     * @param written the definition in the file
+     * @param definition the definition in the file
      */
-    Address address(String kind, String key, Mapping written) {
-        return StackNames.external(written)
-                ? StackNames.external(kind, key, written)
-                : names.address(kind, key, written);
+    Address address(String kind, String key, Mapping definition) {
+        return StackNames.external(definition)
+                ? StackNames.external(kind, key, definition)
+                : names.address(kind, key, definition);
     }
 }

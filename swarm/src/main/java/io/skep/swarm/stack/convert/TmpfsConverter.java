@@ -20,36 +20,36 @@ final class TmpfsConverter {
      * Adds the tmpfs mounts. Must be called after the other mounts are converted, because one of them may be {@code
      * /dev/shm}.
      */
-    static void lower(ComposeService written) {
-        written.service().get("tmpfs").ifPresent(value -> YamlNode.items(value).forEach(item -> one(written, item)));
-        Optional<String> size = written.service().text("shm_size");
-        if (size.isPresent() && !written.draft().holds("mount", "target", Values.text(SHARED_MEMORY))) {
-            SourceRange place = written.place("shm_size");
-            VolumesConverter.mount(written, "shm_size", "tmpfs", SHARED_MEMORY, place)
-                    .ifPresent(mount -> put(mount, "size", Values.text(size.get()), place));
+    static void convert(ComposeService service) {
+        service.definition().get("tmpfs").ifPresent(value -> YamlNode.items(value).forEach(item -> convertEntry(service, item)));
+        Optional<String> size = service.definition().text("shm_size");
+        if (size.isPresent() && !service.draft().hasBlockWith("mount", "target", Values.text(SHARED_MEMORY))) {
+            SourceRange location = service.location("shm_size");
+            VolumesConverter.addMount(service, "shm_size", "tmpfs", SHARED_MEMORY, location)
+                    .ifPresent(mount -> putOption(mount, "size", Values.text(size.get()), location));
         }
     }
 
-    private static void one(ComposeService written, YamlNode item) {
-        SourceRange place = item.range();
+    private static void convertEntry(ComposeService service, YamlNode item) {
+        SourceRange location = item.range();
         String text = YamlNode.text(item).orElse("");
         int colon = text.indexOf(':');
         String target = colon < 0 ? text : text.substring(0, colon);
-        Optional<BlockDraft> mount = VolumesConverter.mount(written, "tmpfs", "tmpfs", target, place);
+        Optional<BlockDraft> mount = VolumesConverter.addMount(service, "tmpfs", "tmpfs", target, location);
         for (String option :
                 colon < 0 ? new String[0] : text.substring(colon + 1).split(",", -1)) {
             if (option.startsWith("size=")) {
-                mount.ifPresent(each -> put(each, "size", Values.text(option.substring(5)), place));
+                mount.ifPresent(draft -> putOption(draft, "size", Values.text(option.substring(5)), location));
             } else if (option.startsWith("mode=")) {
-                Value mode = FilesConverter.octal(YamlNode.text(option.substring(5), place));
-                mount.ifPresent(each -> put(each, "mode", mode, place));
+                Value mode = FilesConverter.toOctal(YamlNode.text(option.substring(5), location));
+                mount.ifPresent(draft -> putOption(draft, "mode", mode, location));
             } else {
-                written.leftOut("tmpfs", "A tmpfs mount in a stack supports only size= and mode=, not \"" + option + "\".", place);
+                service.reportUnsupported("tmpfs", "A tmpfs mount in a stack supports only size= and mode=, not \"" + option + "\".", location);
             }
         }
     }
 
-    private static void put(BlockDraft mount, String option, Value value, SourceRange place) {
-        mount.block("tmpfs", "tmpfs", place).ifPresent(tmpfs -> tmpfs.put(option, value, option, place));
+    private static void putOption(BlockDraft mount, String option, Value value, SourceRange location) {
+        mount.block("tmpfs", "tmpfs", location).ifPresent(tmpfs -> tmpfs.put(option, value, option, location));
     }
 }

@@ -13,29 +13,29 @@ import java.util.Map;
 public final class UnsupportedKeys {
 
     private final boolean strict;
-    private final Diagnostics problems;
+    private final Diagnostics diagnostics;
 
-    public UnsupportedKeys(boolean strict, Diagnostics problems) {
+    public UnsupportedKeys(boolean strict, Diagnostics diagnostics) {
         this.strict = strict;
-        this.problems = problems;
+        this.diagnostics = diagnostics;
     }
 
-    Diagnostics problems() {
-        return problems;
+    Diagnostics diagnostics() {
+        return diagnostics;
     }
 
     /**
      * Reports one key.
      *
      * @param path the key's path in the file, such as {@code services.web.build}
-     * @param why a sentence that gives the reason and what to do instead
+     * @param reason a sentence that gives the reason and what to do instead
      */
-    void tell(String path, String why, SourceRange place) {
-        problems.add(new Diagnostic(
+    void report(String path, String reason, SourceRange location) {
+        diagnostics.add(new Diagnostic(
                 strict ? Severity.ERROR : Severity.WARNING,
                 strict ? "Not supported in a swarm" : "Ignored in a swarm",
-                "\"" + path + "\": " + why,
-                place,
+                "\"" + path + "\": " + reason,
+                location,
                 List.of(),
                 null));
     }
@@ -44,19 +44,19 @@ public final class UnsupportedKeys {
      * Reports the unsupported keys of a mapping.
      *
      * @param path the mapping's path in the file
-     * @param why the explanation for each unsupported key
+     * @param reason the explanation for each unsupported key
      */
-    void tell(String path, Mapping from, Map<String, String> why) {
-        from.entries().forEach((key, entry) -> {
-            String words = why.get(key);
-            if (words != null && harms(entry.value())) {
-                tell(path + "." + key, words, entry.place());
+    void report(String path, Mapping mapping, Map<String, String> reason) {
+        mapping.entries().forEach((key, entry) -> {
+            String explanation = reason.get(key);
+            if (explanation != null && hasEffect(entry.value())) {
+                report(path + "." + key, explanation, entry.keyRange());
             }
         });
     }
 
     /** Returns whether ignoring the value changes anything. Null and false select the default. */
-    private static boolean harms(YamlNode value) {
-        return !YamlNode.nothing(value) && !YamlNode.text(value).filter("false"::equals).isPresent();
+    private static boolean hasEffect(YamlNode value) {
+        return !YamlNode.isNull(value) && !YamlNode.text(value).filter("false"::equals).isPresent();
     }
 }

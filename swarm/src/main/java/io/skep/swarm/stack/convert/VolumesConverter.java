@@ -18,171 +18,171 @@ import java.util.Set;
  */
 final class VolumesConverter {
 
-    private static final String RELABELLED = "A swarm does not relabel files for SELinux. Label them on the nodes.";
-    private static final String CONSISTENCY = "A swarm does not keep this setting, which has no effect on Linux.";
-    private static final String IMAGES = "A swarm does not mount images. Build the files into the service's image.";
+    private static final String RELABEL_UNSUPPORTED = "A swarm does not relabel files for SELinux. Label them on the nodes.";
+    private static final String CONSISTENCY_UNSUPPORTED = "A swarm does not keep this setting, which has no effect on Linux.";
+    private static final String IMAGE_UNSUPPORTED = "A swarm does not mount images. Build the files into the service's image.";
 
     private static final Set<String> PROPAGATIONS =
             Set.of("private", "rprivate", "shared", "rshared", "slave", "rslave");
 
-    private static final Map<String, String> WITHOUT_SHORT = Map.of(
-            "z", RELABELLED,
-            "Z", RELABELLED,
-            "cached", CONSISTENCY,
-            "consistent", CONSISTENCY,
-            "delegated", CONSISTENCY);
-    private static final Map<String, String> WITHOUT = Map.of("consistency", CONSISTENCY, "image", IMAGES);
-    private static final Map<String, String> WITHOUT_IN_BIND = Map.of(
+    private static final Map<String, String> UNSUPPORTED_SHORT_OPTIONS = Map.of(
+            "z", RELABEL_UNSUPPORTED,
+            "Z", RELABEL_UNSUPPORTED,
+            "cached", CONSISTENCY_UNSUPPORTED,
+            "consistent", CONSISTENCY_UNSUPPORTED,
+            "delegated", CONSISTENCY_UNSUPPORTED);
+    private static final Map<String, String> UNSUPPORTED_KEYS = Map.of("consistency", CONSISTENCY_UNSUPPORTED, "image", IMAGE_UNSUPPORTED);
+    private static final Map<String, String> UNSUPPORTED_BIND_KEYS = Map.of(
             "create_host_path",
             "A swarm does not create host directories, and a task fails if one is missing. Create it on the nodes first.",
             "selinux",
-            RELABELLED);
+            RELABEL_UNSUPPORTED);
 
     private VolumesConverter() {}
 
-    static void lower(ComposeService written) {
-        for (YamlNode volume : written.service().get("volumes").map(YamlNode::items).orElse(List.of())) {
+    static void convert(ComposeService service) {
+        for (YamlNode volume : service.definition().get("volumes").map(YamlNode::items).orElse(List.of())) {
             if (volume instanceof Mapping mapping) {
-                one(written, mapping);
+                convertMount(service, mapping);
             } else {
-                one(written, ShortVolume.parse(YamlNode.text(volume).orElse("")), volume.range());
+                convertMount(service, ShortVolume.parse(YamlNode.text(volume).orElse("")), volume.range());
             }
         }
     }
 
-    private static void one(ComposeService written, ShortVolume volume, SourceRange place) {
+    private static void convertMount(ComposeService service, ShortVolume volume, SourceRange location) {
         String type = volume.source().filter(ShortVolume::isPath).isPresent() ? "bind" : "volume";
-        Optional<BlockDraft> mount = mount(written, "volumes", type, volume.target(), place);
+        Optional<BlockDraft> mount = addMount(service, "volumes", type, volume.target(), location);
         if (mount.isEmpty()) {
             return;
         }
-        volume.source().ifPresent(source -> source(written, mount.get(), type, source, place));
+        volume.source().ifPresent(source -> convertSource(service, mount.get(), type, source, location));
         if (volume.options().lastIndexOf("ro") > volume.options().lastIndexOf("rw")) {
-            mount.get().put("read_only", Values.bool(true), "read_only", place);
+            mount.get().put("read_only", Values.bool(true), "read_only", location);
         }
         for (String option : volume.options()) {
-            String why = WITHOUT_SHORT.get(option);
+            String reason = UNSUPPORTED_SHORT_OPTIONS.get(option);
             if (PROPAGATIONS.contains(option)) {
-                inner(mount.get(), "bind", place)
-                        .ifPresent(bind -> bind.put("propagation", Values.text(option), "propagation", place));
+                optionsBlock(mount.get(), "bind", location)
+                        .ifPresent(bind -> bind.put("propagation", Values.text(option), "propagation", location));
             } else if (option.equals("nocopy")) {
-                inner(mount.get(), "volume", place)
-                        .ifPresent(inner -> inner.put("no_copy", Values.bool(true), "nocopy", place));
-            } else if (why != null) {
-                written.leftOut("volumes", "\"" + option + "\": " + why, place);
+                optionsBlock(mount.get(), "volume", location)
+                        .ifPresent(optionsDraft -> optionsDraft.put("no_copy", Values.bool(true), "nocopy", location));
+            } else if (reason != null) {
+                service.reportUnsupported("volumes", "\"" + option + "\": " + reason, location);
             } else if (!option.equals("ro") && !option.equals("rw")) {
-                written.wrong("volumes", "Unknown mount option \"" + option + "\".", place);
+                service.reportError("volumes", "Unknown mount option \"" + option + "\".", location);
             }
         }
     }
 
-    private static void one(ComposeService written, Mapping volume) {
-        SourceRange place = volume.range();
+    private static void convertMount(ComposeService service, Mapping volume) {
+        SourceRange location = volume.range();
         String type = volume.text("type").orElse("volume");
         if (type.equals("image")) {
-            written.leftOut("volumes.type", IMAGES, volume.place("type"));
+            service.reportUnsupported("volumes.type", IMAGE_UNSUPPORTED, volume.keyRange("type"));
             return;
         }
-        Optional<BlockDraft> made =
-                mount(written, "volumes", type, volume.text("target").orElse(""), place);
-        if (made.isEmpty()) {
+        Optional<BlockDraft> started =
+                addMount(service, "volumes", type, volume.text("target").orElse(""), location);
+        if (started.isEmpty()) {
             return;
         }
-        BlockDraft mount = made.get();
-        volume.text("source").ifPresent(source -> source(written, mount, type, source, volume.place("source")));
-        ComposeService.scalars(volume, mount, "read_only");
-        written.stack().leftOut().tell(written.path("volumes"), volume, WITHOUT);
-        ComposeService.inner(volume, "bind").ifPresent(from -> bind(written, from, mount));
-        ComposeService.inner(volume, "volume")
-                .ifPresent(from -> inner(mount, "volume", place).ifPresent(inner -> {
-                    ComposeService.scalar(from, "nocopy", "nocopy", inner, "no_copy");
-                    ComposeService.scalars(from, inner, "subpath");
-                    from.get("labels")
+        BlockDraft mount = started.get();
+        volume.text("source").ifPresent(source -> convertSource(service, mount, type, source, volume.keyRange("source")));
+        ComposeService.copyScalars(volume, mount, "read_only");
+        service.stack().unsupportedKeys().report(service.path("volumes"), volume, UNSUPPORTED_KEYS);
+        ComposeService.nestedMapping(volume, "bind").ifPresent(settings -> convertBindOptions(service, settings, mount));
+        ComposeService.nestedMapping(volume, "volume")
+                .ifPresent(settings -> optionsBlock(mount, "volume", location).ifPresent(optionsDraft -> {
+                    ComposeService.copyScalar(settings, "nocopy", "nocopy", optionsDraft, "no_copy");
+                    ComposeService.copyScalars(settings, optionsDraft, "subpath");
+                    settings.get("labels")
                             .ifPresent(labels ->
-                                    inner.add("labels", ComposeService.dictionary(labels), "labels", from.place("labels")));
+                                    optionsDraft.add("labels", ComposeService.dictionary(labels), "labels", settings.keyRange("labels")));
                 }));
-        ComposeService.inner(volume, "tmpfs")
-                .ifPresent(from -> inner(mount, "tmpfs", place).ifPresent(inner -> {
-                    ComposeService.scalars(from, inner, "size");
-                    from.get("mode")
-                            .ifPresent(mode -> inner.put(
-                                    "mode", FilesConverter.mode(written, "volumes.tmpfs", mode), "mode", mode.range()));
+        ComposeService.nestedMapping(volume, "tmpfs")
+                .ifPresent(settings -> optionsBlock(mount, "tmpfs", location).ifPresent(optionsDraft -> {
+                    ComposeService.copyScalars(settings, optionsDraft, "size");
+                    settings.get("mode")
+                            .ifPresent(mode -> optionsDraft.put(
+                                    "mode", FilesConverter.convertMode(service, "volumes.tmpfs", mode), "mode", mode.range()));
                 }));
     }
 
-    private static void bind(ComposeService written, Mapping from, BlockDraft mount) {
-        written.stack().leftOut().tell(written.path("volumes.bind"), from, WITHOUT_IN_BIND);
-        if (from.text("propagation").isPresent()) {
-            inner(mount, "bind", from.range()).ifPresent(bind -> ComposeService.scalars(from, bind, "propagation"));
+    private static void convertBindOptions(ComposeService service, Mapping settings, BlockDraft mount) {
+        service.stack().unsupportedKeys().report(service.path("volumes.bind"), settings, UNSUPPORTED_BIND_KEYS);
+        if (settings.text("propagation").isPresent()) {
+            optionsBlock(mount, "bind", settings.range()).ifPresent(bind -> ComposeService.copyScalars(settings, bind, "propagation"));
         }
-        String recursive = from.text("recursive").orElse("enabled");
-        SourceRange place = from.place("recursive");
+        String recursive = settings.text("recursive").orElse("enabled");
+        SourceRange location = settings.keyRange("recursive");
         if (recursive.equals("disabled")) {
-            inner(mount, "bind", place)
-                    .ifPresent(bind -> bind.put("non_recursive", Values.bool(true), "recursive", place));
+            optionsBlock(mount, "bind", location)
+                    .ifPresent(bind -> bind.put("non_recursive", Values.bool(true), "recursive", location));
         } else if (!recursive.equals("enabled")) {
-            written.leftOut("volumes.bind.recursive", "A swarm supports only \"enabled\" and \"disabled\".", place);
+            service.reportUnsupported("volumes.bind.recursive", "A swarm supports only \"enabled\" and \"disabled\".", location);
         }
     }
 
     /** Starts a {@code mount} block for a key of the service. */
-    static Optional<BlockDraft> mount(ComposeService written, String key, String type, String target, SourceRange place) {
+    static Optional<BlockDraft> addMount(ComposeService service, String key, String type, String target, SourceRange location) {
         if (target.isEmpty()) {
-            written.wrong(key, "A mount needs a target, the path in the container.", place);
+            service.reportError(key, "A mount needs a target, the path in the container.", location);
         }
-        Optional<BlockDraft> mount = written.draft().block("mount", key, place);
-        mount.ifPresent(draft -> draft.put("type", Values.text(type), "type", place)
-                .put("target", Values.text(target), "target", place));
+        Optional<BlockDraft> mount = service.draft().block("mount", key, location);
+        mount.ifPresent(draft -> draft.put("type", Values.text(type), "type", location)
+                .put("target", Values.text(target), "target", location));
         return mount;
     }
 
-    private static Optional<BlockDraft> inner(BlockDraft mount, String name, SourceRange place) {
-        return mount.block(name, name, place);
+    private static Optional<BlockDraft> optionsBlock(BlockDraft mount, String name, SourceRange location) {
+        return mount.block(name, name, location);
     }
 
-    private static void source(ComposeService written, BlockDraft mount, String type, String source, SourceRange place) {
+    private static void convertSource(ComposeService service, BlockDraft mount, String type, String source, SourceRange location) {
         if (type.equals("bind") || type.equals("npipe")) {
             if (type.equals("bind") && !ShortVolume.isAbsolute(source)) {
-                ofThisMachine(written, source, place);
+                reportLocalPath(service, source, location);
             }
-            mount.put("source", Values.text(source), "source", place);
+            mount.put("source", Values.text(source), "source", location);
             return;
         }
-        Optional<Mapping> declared = written.stack().declared("volumes", source);
+        Optional<Mapping> declared = service.stack().findDefinition("volumes", source);
         if (declared.isEmpty()) {
-            written.wrong("volumes", "The volume \"" + source + "\" is not defined in the top-level volumes.", place);
+            service.reportError("volumes", "The volume \"" + source + "\" is not defined in the top-level volumes.", location);
             return;
         }
-        volume(written.stack(), mount, source, declared.get(), place);
+        convertNamedVolume(service.stack(), mount, source, declared.get(), location);
     }
 
-    private static void ofThisMachine(ComposeService written, String source, SourceRange place) {
-        written.stack()
-                .leftOut()
-                .problems()
+    private static void reportLocalPath(ComposeService service, String source, SourceRange location) {
+        service.stack()
+                .unsupportedKeys()
+                .diagnostics()
                 .add(Diagnostic.error(
                                 "Local path in a bind mount",
-                                "\"" + written.path("volumes") + "\" mounts " + source + ", a path relative to the Compose file. The nodes of a swarm do not have that path.",
-                                place)
+                                "\"" + service.path("volumes") + "\" mounts " + source + ", a path relative to the Compose file. The nodes of a swarm do not have that path.",
+                                location)
                         .withHint("Use a config or secret for a file, a volume for data, or an absolute path" + " that exists on every node."));
     }
 
-    private static void volume(StackModel stack, BlockDraft mount, String key, Mapping declared, SourceRange place) {
+    private static void convertNamedVolume(StackModel stack, BlockDraft mount, String key, Mapping declared, SourceRange location) {
         boolean external = StackNames.external(declared);
         String name = external
                 ? StackNames.external("volume", key, declared).name()
                 : declared.text("name").orElse(stack.names().name(key));
-        mount.put("source", Values.text(name), "source", place);
+        mount.put("source", Values.text(name), "source", location);
         if (external) {
             return;
         }
-        inner(mount, "volume", place).ifPresent(volume -> {
+        optionsBlock(mount, "volume", location).ifPresent(volume -> {
             volume.put("labels", stack.names().labels(declared.get("labels")), "labels", declared.range());
-            ComposeService.scalars(declared, volume, "driver");
+            ComposeService.copyScalars(declared, volume, "driver");
             declared.get("driver_opts").ifPresent(options -> {
-                volume.put("options", ComposeService.dictionary(options), "driver_opts", declared.place("driver_opts"));
+                volume.put("options", ComposeService.dictionary(options), "driver_opts", declared.keyRange("driver_opts"));
                 if (declared.text("driver").isEmpty()) {
-                    volume.put("driver", Values.text("local"), "driver", declared.place("driver_opts"));
+                    volume.put("driver", Values.text("local"), "driver", declared.keyRange("driver_opts"));
                 }
             });
         });

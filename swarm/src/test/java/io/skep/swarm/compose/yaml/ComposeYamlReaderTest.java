@@ -6,7 +6,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.text.SourceFile;
 import io.skep.swarm.compose.yaml.YamlNode.Kind;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import io.skep.swarm.compose.yaml.YamlNode.Merging;
+import io.skep.swarm.compose.yaml.YamlNode.MergeTag;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ComposeYamlReaderTest {
 
-    private final Diagnostics problems = new Diagnostics();
+    private final Diagnostics diagnostics = new Diagnostics();
 
     private Mapping read(String text) {
-        return ComposeYamlReader.read(new SourceFile("a.yaml", text), problems).orElseThrow();
+        return ComposeYamlReader.read(new SourceFile("a.yaml", text), diagnostics).orElseThrow();
     }
 
     @Test
@@ -26,7 +26,7 @@ class ComposeYamlReaderTest {
         Mapping file = read("services:\n  web:\n    image: \"nginx\"\n    ports: [80]\n");
 
         Mapping web = file.mapping("services").mapping("web");
-        assertThat(web.place("image")).hasToString("a.yaml:3:5");
+        assertThat(web.keyRange("image")).hasToString("a.yaml:3:5");
         assertThat(web.get("image").orElseThrow().range()).hasToString("a.yaml:3:12");
         assertThat(YamlNode.items(web.get("ports").orElseThrow()).getFirst().range())
                 .hasToString("a.yaml:4:13");
@@ -48,8 +48,8 @@ class ComposeYamlReaderTest {
         "1.5, NUMBER",
         "'\"1\"', TEXT"
     })
-    void resolves_scalars_as_yaml_1_2(String written, Kind kind) {
-        assertThat(in(read("a: " + written), "a").value())
+    void resolves_scalars_as_yaml_1_2(String yaml, Kind kind) {
+        assertThat(entry(read("a: " + yaml), "a").value())
                 .isInstanceOfSatisfying(
                         Scalar.class, scalar -> assertThat(scalar.kind()).isEqualTo(kind));
     }
@@ -68,16 +68,16 @@ class ComposeYamlReaderTest {
         assertThat(both.text("a")).contains("1");
         assertThat(both.text("b")).contains("1");
         assertThat(both.text("c")).contains("own");
-        assertThat(both.place("a")).hasToString("a.yaml:1:13");
+        assertThat(both.keyRange("a")).hasToString("a.yaml:1:13");
     }
 
     @Test
     void keeps_compose_tags_and_rejects_other_tags() {
         Mapping file = read("a: !reset null\nb: !override [1]\nc: !mine x\n");
 
-        assertThat(in(file, "a").value().merging()).isEqualTo(Merging.RESET);
-        assertThat(in(file, "b").value().merging()).isEqualTo(Merging.OVERRIDE);
-        assertThat(problems.list())
+        assertThat(entry(file, "a").value().mergeTag()).isEqualTo(MergeTag.RESET);
+        assertThat(entry(file, "b").value().mergeTag()).isEqualTo(MergeTag.OVERRIDE);
+        assertThat(diagnostics.list())
                 .singleElement()
                 .hasToString("a.yaml:3:4: Unknown tag; Compose knows the tags !reset and !override.");
     }
@@ -93,11 +93,11 @@ class ComposeYamlReaderTest {
                 "a: 1\\n---\\nb: 2 | Several documents"
             })
     void reports_invalid_documents(String text, String summary) {
-        ComposeYamlReader.read(new SourceFile("a.yaml", text.replace("\\n", "\n")), problems);
+        ComposeYamlReader.read(new SourceFile("a.yaml", text.replace("\\n", "\n")), diagnostics);
 
-        assertThat(problems.list())
+        assertThat(diagnostics.list())
                 .singleElement()
-                .extracting(each -> each.summary())
+                .extracting(diagnostic -> diagnostic.summary())
                 .isEqualTo(summary);
     }
 
@@ -108,15 +108,15 @@ class ComposeYamlReaderTest {
             bomb.append("a%d: &a%d [*a%d, *a%d, *a%d, *a%d, *a%d]%n"
                     .formatted(level, level, level - 1, level - 1, level - 1, level - 1, level - 1));
         }
-        ComposeYamlReader.read(new SourceFile("a.yaml", bomb.toString()), problems);
+        ComposeYamlReader.read(new SourceFile("a.yaml", bomb.toString()), diagnostics);
 
-        assertThat(problems.list())
+        assertThat(diagnostics.list())
                 .singleElement()
-                .extracting(each -> each.summary())
+                .extracting(diagnostic -> diagnostic.summary())
                 .isEqualTo("Too many aliases");
     }
 
-    private static YamlNode.Entry in(Mapping mapping, String key) {
+    private static YamlNode.Entry entry(Mapping mapping, String key) {
         return Objects.requireNonNull(mapping.entries().get(key), key);
     }
 }

@@ -34,22 +34,22 @@ class DrainForUpgradeTest {
 
     @Test
     void a_node_is_drained_and_its_tasks_run_elsewhere() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        makes(fleet, "web", 2, "stop-first", true);
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        createService(fleet, "web", 2, "stop-first", true);
 
-        fleet.world.run(way(B, "start-first"));
+        fleet.context.run(drainSteps(B, "start-first"));
 
         assertThat(availability(fleet, B)).isEqualTo("drain");
-        assertThat(running(fleet)).hasSize(2).allMatch(node -> node.equals(id(fleet, A)));
+        assertThat(runningTaskNodes(fleet)).hasSize(2).allMatch(node -> node.equals(id(fleet, A)));
         assertThat(replicas(fleet, "web")).isEqualTo(2);
     }
 
     @Test
     void a_start_first_service_is_scaled_up_before_any_task_is_stopped() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=worker", "c=worker");
-        makes(fleet, "web", 3, "start-first", true);
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=worker", "c=worker");
+        createService(fleet, "web", 3, "start-first", true);
 
-        fleet.world.run(way(B, "start-first"));
+        fleet.context.run(drainSteps(B, "start-first"));
 
         assertThat(fleet.engine("a").writes().stream()
                         .filter(write -> write.contains("/update"))
@@ -57,39 +57,39 @@ class DrainForUpgradeTest {
                         .toList())
                 .satisfiesExactly(
                         pause -> assertThat(pause).contains("/nodes/"),
-                        more -> assertThat(more).contains("/services/"),
+                        scaleUp -> assertThat(scaleUp).contains("/services/"),
                         drain -> assertThat(drain).contains("/nodes/"),
-                        asBefore -> assertThat(asBefore).contains("/services/"));
-        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("scaling up service web by 1"));
+                        scaleDown -> assertThat(scaleDown).contains("/services/"));
+        assertThat(fleet.context.lines()).anyMatch(line -> line.contains("scaling up service web by 1"));
         assertThat(replicas(fleet, "web")).isEqualTo(3);
-        assertThat(running(fleet)).hasSize(3).doesNotContain(id(fleet, B));
+        assertThat(runningTaskNodes(fleet)).hasSize(3).doesNotContain(id(fleet, B));
     }
 
     @Test
     void overlay_connectivity_must_return_if_it_existed_before() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         fleet.engine("a")
                 .answers(
-                        OverlayProbe.ADDRESS,
+                        OverlayProbe.SHOW_ADDRESSES,
                         new CommandResult(0, "7: eth0 inet 10.0.0.2/24\n7: eth0 inet 10.0.0.9/32\n", ""));
-        fleet.engine("b").answers(OverlayProbe.ADDRESS, new CommandResult(0, "7: eth0 inet 10.0.0.3/24\n", ""));
+        fleet.engine("b").answers(OverlayProbe.SHOW_ADDRESSES, new CommandResult(0, "7: eth0 inet 10.0.0.3/24\n", ""));
         CommandResult refused = new CommandResult(1, "", "bash: connect: Connection refused\n");
-        fleet.engine("b").answers(OverlayProbe.knock("10.0.0.2"), refused);
-        fleet.world.run(way(B, "none"));
+        fleet.engine("b").answers(OverlayProbe.connectCommand("10.0.0.2"), refused);
+        fleet.context.run(drainSteps(B, "none"));
 
-        fleet.engine("b").answers(OverlayProbe.knock("10.0.0.2"), new CommandResult(124, "", ""));
-        assertThatThrownBy(() -> new CheckUpgraded(B, "").run(fleet.world))
+        fleet.engine("b").answers(OverlayProbe.connectCommand("10.0.0.2"), new CommandResult(124, "", ""));
+        assertThatThrownBy(() -> new CheckUpgraded(B, "").run(fleet.context))
                 .hasMessageContainingAll("no overlay traffic flows", "The upgrade has stopped");
 
-        fleet.engine("b").answers(OverlayProbe.knock("10.0.0.2"), refused);
-        new CheckUpgraded(B, "").run(fleet.world);
-        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("overlay traffic flows to and from b"));
+        fleet.engine("b").answers(OverlayProbe.connectCommand("10.0.0.2"), refused);
+        new CheckUpgraded(B, "").run(fleet.context);
+        assertThat(fleet.context.lines()).anyMatch(line -> line.contains("overlay traffic flows to and from b"));
     }
 
     @Test
     void a_surge_left_by_an_interrupted_run_is_undone_first() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=worker", "c=worker");
-        makes(fleet, "web", 4, "start-first", true);
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=worker", "c=worker");
+        createService(fleet, "web", 4, "start-first", true);
         String service =
                 fleet.swarmOf("a").objects("services").getFirst().path("ID").asString("");
         fleet.swarmOf("a")
@@ -99,7 +99,7 @@ class DrainForUpgradeTest {
                         object -> ((ObjectNode) object.path("Spec").path("Labels"))
                                 .put("io.skep.surge." + id(fleet, B), "1"));
 
-        fleet.world.run(way(B, "start-first"));
+        fleet.context.run(drainSteps(B, "start-first"));
 
         assertThat(replicas(fleet, "web")).isEqualTo(3);
         assertThat(fleet.swarmOf("a").objects("services").toString()).doesNotContain("io.skep.surge");
@@ -107,40 +107,40 @@ class DrainForUpgradeTest {
 
     @Test
     void does_not_surge_unmanaged_services_or_when_surge_is_none() throws Exception {
-        Fleet theirs = new Fleet("a", "b").formed("a=manager", "b=worker");
-        makes(theirs, "theirs", 2, "start-first", false);
-        theirs.world.run(way(B, "all"));
-        assertThat(theirs.engine("a").writes()).noneMatch(write -> write.contains("/services/"));
+        Fleet unmanagedFleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        createService(unmanagedFleet, "theirs", 2, "start-first", false);
+        unmanagedFleet.context.run(drainSteps(B, "all"));
+        assertThat(unmanagedFleet.engine("a").writes()).noneMatch(write -> write.contains("/services/"));
 
-        Fleet none = new Fleet("a", "b").formed("a=manager", "b=worker");
-        makes(none, "web", 2, "start-first", true);
-        none.world.run(way(B, "none"));
-        assertThat(none.engine("a").writes()).noneMatch(write -> write.contains("/services/"));
+        Fleet noSurgeFleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        createService(noSurgeFleet, "web", 2, "start-first", true);
+        noSurgeFleet.context.run(drainSteps(B, "none"));
+        assertThat(noSurgeFleet.engine("a").writes()).noneMatch(write -> write.contains("/services/"));
     }
 
     @Test
     void an_imported_service_surges_like_a_created_one() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=worker", "c=worker");
-        makes(fleet, "web", 3, "start-first", false);
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=worker", "c=worker");
+        createService(fleet, "web", 3, "start-first", false);
         String service =
                 fleet.swarmOf("a").objects("services").getFirst().path("ID").asString("");
-        fleet.world.learned(
+        fleet.context.addOutputs(
                 Address.of("service", "web"),
-                Entries.NONE.with("service_id", Values.text(service)).with(OwnerLabels.TAKEN_UP, Values.bool(true)));
+                Entries.NONE.with("service_id", Values.text(service)).with(OwnerLabels.IMPORTED, Values.bool(true)));
 
-        fleet.world.run(way(B, "start-first"));
+        fleet.context.run(drainSteps(B, "start-first"));
 
-        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("scaling up service web by 1"));
-        assertThat(SwarmStatusReader.of(fleet.world).orElseThrow().services()).allMatch(ServiceStatus::ours);
+        assertThat(fleet.context.lines()).anyMatch(line -> line.contains("scaling up service web by 1"));
+        assertThat(SwarmStatusReader.read(fleet.context).orElseThrow().services()).allMatch(ServiceStatus::managed);
     }
 
     @Test
     void the_drain_is_refused_if_no_node_can_run_an_extra_task() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        ObjectNode spec = makes(fleet, "web", 1, "start-first", true, "node.role==worker");
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        ObjectNode spec = createService(fleet, "web", 1, "start-first", true, "node.role==worker");
         assertThat(spec).isNotNull();
 
-        assertThatThrownBy(() -> fleet.world.run(way(B, "start-first")))
+        assertThatThrownBy(() -> fleet.context.run(drainSteps(B, "start-first")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContainingAll(
                         "b was not drained: service web starts new tasks first, but no other node can run an extra task",
@@ -152,62 +152,62 @@ class DrainForUpgradeTest {
 
     @Test
     void a_refused_drain_restores_the_previous_availability() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        makes(fleet, "web", 1, "start-first", true, "node.role==worker");
-        fleet.world.run(List.of(new SnapshotServices(B)));
-        PreDrainSnapshot noted = PreDrainSnapshot.required(fleet.world, B);
-        fleet.world.learned(B, new PreDrainSnapshot("pause", noted.running(), List.of(), false).outputs());
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        createService(fleet, "web", 1, "start-first", true, "node.role==worker");
+        fleet.context.run(List.of(new SnapshotServices(B)));
+        PreDrainSnapshot snapshot = PreDrainSnapshot.required(fleet.context, B);
+        fleet.context.addOutputs(B, new PreDrainSnapshot("pause", snapshot.running(), List.of(), false).outputs());
 
-        assertThatThrownBy(() -> fleet.world.run(List.of(new DrainForUpgrade(B, "start-first"))))
+        assertThatThrownBy(() -> fleet.context.run(List.of(new DrainForUpgrade(B, "start-first"))))
                 .hasMessageContaining("b was not drained");
         assertThat(availability(fleet, B)).isEqualTo("pause");
     }
 
     @Test
     void unschedulable_tasks_wait_for_their_node_with_a_warning() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        makes(fleet, "web", 1, "stop-first", true, "node.role==worker");
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        createService(fleet, "web", 1, "stop-first", true, "node.role==worker");
 
-        fleet.world.run(way(B, "start-first"));
+        fleet.context.run(drainSteps(B, "start-first"));
 
-        assertThat(fleet.world.lines())
+        assertThat(fleet.context.lines())
                 .anyMatch(line -> line.contains("web runs 0 of 1 tasks") && line.contains("until b is back"));
-        fleet.world.run(
+        fleet.context.run(
                 List.of(new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE), new CheckUpgraded(B, "10s")));
-        assertThat(running(fleet)).containsExactly(id(fleet, B));
+        assertThat(runningTaskNodes(fleet)).containsExactly(id(fleet, B));
     }
 
     @Test
     void a_retried_drain_still_waits_for_the_tasks_it_stopped() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        makes(fleet, "web", 2, "stop-first", true);
-        fleet.look(A, "manager");
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        createService(fleet, "web", 2, "stop-first", true);
+        fleet.readNode(A, "manager");
         fleet.swarmOf("a").lacks("img:1");
 
         for (int run = 1; run <= 2; run++) {
-            assertThatThrownBy(() -> fleet.world.run(way(B, "none")))
+            assertThatThrownBy(() -> fleet.context.run(drainSteps(B, "none")))
                     .isInstanceOfSatisfying(
                             RemoteException.class,
-                            late -> assertThat(late.retryable()).isFalse())
+                            timeout -> assertThat(timeout.retryable()).isFalse())
                     .hasMessageContainingAll(
                             "b: the node's tasks did not move to other nodes", "service web runs 1 of 2", "The upgrade has stopped");
         }
         assertThat(availability(fleet, B)).isEqualTo("drain");
 
         fleet.swarmOf("a").has("img:1");
-        fleet.world.run(way(B, "none"));
-        assertThat(running(fleet)).hasSize(2);
+        fleet.context.run(drainSteps(B, "none"));
+        assertThat(runningTaskNodes(fleet)).hasSize(2);
     }
 
     @Test
     void the_check_waits_for_a_service_degraded_by_an_interrupted_drain() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        makes(fleet, "web", 2, "stop-first", true);
-        fleet.look(A, "manager");
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        createService(fleet, "web", 2, "stop-first", true);
+        fleet.readNode(A, "manager");
         fleet.swarmOf("a").lacks("img:1");
-        assertThatThrownBy(() -> fleet.world.run(way(B, "none"))).isInstanceOf(RemoteException.class);
+        assertThatThrownBy(() -> fleet.context.run(drainSteps(B, "none"))).isInstanceOf(RemoteException.class);
 
-        assertThatThrownBy(() -> fleet.world.run(List.of(
+        assertThatThrownBy(() -> fleet.context.run(List.of(
                         new SnapshotServices(B),
                         new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE),
                         new CheckUpgraded(B, ""))))
@@ -216,62 +216,62 @@ class DrainForUpgradeTest {
 
     @Test
     void a_global_service_whose_task_never_ran_on_the_node_does_not_stop_the_upgrade() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        String agent = task(fleet, "agent", "pending");
-        task(fleet, "other", "running");
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        String agent = createGlobalService(fleet, "agent", "pending");
+        createGlobalService(fleet, "other", "running");
 
-        fleet.world.run(List.of(new SnapshotServices(B)));
-        fleet.world.run(List.of(new CheckUpgraded(B, "")));
+        fleet.context.run(List.of(new SnapshotServices(B)));
+        fleet.context.run(List.of(new CheckUpgraded(B, "")));
 
-        assertThat(fleet.world.lines())
+        assertThat(fleet.context.lines())
                 .anyMatch(line -> line.contains("a task of service agent on b is pending even before the node is drained"));
 
-        fleet.world.run(List.of(new SnapshotServices(B)));
+        fleet.context.run(List.of(new SnapshotServices(B)));
         fleet.swarmOf("a").objects("tasks").stream()
                 .filter(task -> !task.path("ServiceID").asString("").equals(agent))
-                .forEach(task -> state(fleet, task.path("ID").asString(""), "rejected"));
+                .forEach(task -> setTaskState(fleet, task.path("ID").asString(""), "rejected"));
 
-        assertThatThrownBy(() -> fleet.world.run(List.of(new CheckUpgraded(B, ""))))
+        assertThatThrownBy(() -> fleet.context.run(List.of(new CheckUpgraded(B, ""))))
                 .hasMessageContaining("after the engine restart on b, a task on the node is rejected");
     }
 
     @Test
     void an_interrupted_change_is_checked_only_if_it_drained_the_node()
             throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         Change.Update change = new Change.Update(B, Fleet.spec("worker"), Fleet.spec("worker"), List.of());
-        FakePlanContext planned = new FakePlanContext().began(B);
+        FakePlanContext planContext = new FakePlanContext().withInterrupted(B);
 
-        assertThat(fleet.node.steps(change, planned.saw(B, fleet.look(B, "worker"))))
+        assertThat(fleet.node.planSteps(change, planContext.withObserved(B, fleet.readNode(B, "worker"))))
                 .noneMatch(CheckUpgraded.class::isInstance);
 
-        fleet.world.run(way(B, "none"));
-        assertThat(fleet.node.steps(change, planned.saw(B, fleet.look(B, "worker"))))
+        fleet.context.run(drainSteps(B, "none"));
+        assertThat(fleet.node.planSteps(change, planContext.withObserved(B, fleet.readNode(B, "worker"))))
                 .last()
                 .isInstanceOf(CheckUpgraded.class);
 
-        fleet.world.run(fleet.node.steps(change, planned));
-        assertThat(fleet.node.steps(change, planned.saw(B, fleet.look(B, "worker"))))
+        fleet.context.run(fleet.node.planSteps(change, planContext));
+        assertThat(fleet.node.planSteps(change, planContext.withObserved(B, fleet.readNode(B, "worker"))))
                 .noneMatch(CheckUpgraded.class::isInstance);
     }
 
     @Test
     void the_only_node_keeps_its_tasks() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
-        makes(fleet, "web", 1, "stop-first", true);
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
+        createService(fleet, "web", 1, "stop-first", true);
 
-        fleet.world.run(way(A, "all"));
+        fleet.context.run(drainSteps(A, "all"));
 
         assertThat(availability(fleet, A)).isEqualTo("active");
-        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("a is the only node"));
+        assertThat(fleet.context.lines()).anyMatch(line -> line.contains("a is the only node"));
     }
 
     @Test
     void a_manager_is_not_drained_while_the_others_have_no_quorum() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=manager", "c=manager");
         fleet.engine("c").silence();
 
-        assertThatThrownBy(() -> fleet.world.run(way(B, "none")))
+        assertThatThrownBy(() -> fleet.context.run(drainSteps(B, "none")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("b was not changed: the other managers have no quorum without it");
         assertThat(availability(fleet, B)).isEqualTo("active");
@@ -279,9 +279,9 @@ class DrainForUpgradeTest {
 
     @Test
     void a_service_that_loses_tasks_stops_the_upgrade() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        makes(fleet, "web", 2, "stop-first", true);
-        fleet.world.run(way(B, "none"));
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        createService(fleet, "web", 2, "stop-first", true);
+        fleet.context.run(drainSteps(B, "none"));
         fleet.swarmOf("a").lacks("img:2");
         fleet.swarmOf("a")
                 .byHand(
@@ -292,7 +292,7 @@ class DrainForUpgradeTest {
                                         .path("ContainerSpec"))
                                 .put("Image", "img:2"));
 
-        assertThatThrownBy(() -> fleet.world.run(List.of(
+        assertThatThrownBy(() -> fleet.context.run(List.of(
                         new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE), new CheckUpgraded(B, ""))))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContainingAll(
@@ -301,28 +301,28 @@ class DrainForUpgradeTest {
 
     @Test
     void does_not_wait_for_a_service_that_was_already_degraded() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         fleet.swarmOf("a").lacks("img:1");
-        makes(fleet, "web", 2, "stop-first", true);
+        createService(fleet, "web", 2, "stop-first", true);
 
-        fleet.world.run(List.of(
+        fleet.context.run(List.of(
                 new SnapshotServices(B),
                 new DrainForUpgrade(B, "none"),
                 new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE),
                 new CheckUpgraded(B, "")));
 
-        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("web runs 0 of 2 tasks even before b is drained"));
+        assertThat(fleet.context.lines()).anyMatch(line -> line.contains("web runs 0 of 2 tasks even before b is drained"));
         assertThat(availability(fleet, B)).isEqualTo("active");
     }
 
     @Test
     void an_engine_rollback_is_reported_after_the_node_is_active_again() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        fleet.world.run(way(B, "none"));
-        fleet.world.learned(
-                B.as("engine"), Entries.NONE.with(CheckUpgraded.HELD_BACK, Values.text("b: it did not start")));
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        fleet.context.run(drainSteps(B, "none"));
+        fleet.context.addOutputs(
+                B.as("engine"), Entries.NONE.with(CheckUpgraded.ROLLBACK_REASON_OUTPUT, Values.text("b: it did not start")));
 
-        assertThatThrownBy(() -> fleet.world.run(List.of(
+        assertThatThrownBy(() -> fleet.context.run(List.of(
                         new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE), new CheckUpgraded(B, ""))))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll("b: it did not start", "accepts tasks again", "The upgrade has stopped");
@@ -330,55 +330,55 @@ class DrainForUpgradeTest {
     }
 
     /** Creates a global service with one task on b, and returns the service ID. */
-    private static String task(Fleet fleet, String name, String state) {
+    private static String createGlobalService(Fleet fleet, String name, String state) {
         ObjectNode spec = EngineJson.object().put("Name", name);
         spec.set("Mode", EngineJson.object().set("Global", EngineJson.object()));
-        ObjectNode placed = EngineJson.object();
-        placed.set("Constraints", EngineJson.array().add("node.role==nobody"));
-        spec.set("TaskTemplate", EngineJson.object().set("Placement", placed));
+        ObjectNode placement = EngineJson.object();
+        placement.set("Constraints", EngineJson.array().add("node.role==nobody"));
+        spec.set("TaskTemplate", EngineJson.object().set("Placement", placement));
         String service = fleet.swarmOf("a").makeByHand("services", spec);
         String id = fleet.swarmOf("a").makeByHand("tasks", EngineJson.object().put("Name", name + ".1"));
         fleet.swarmOf("a").byHand("tasks", id, task -> {
             task.put("ServiceID", service).put("NodeID", id(fleet, B));
             task.set("Spec", spec.path("TaskTemplate").deepCopy());
         });
-        state(fleet, id, state);
+        setTaskState(fleet, id, state);
         return service;
     }
 
-    private static void state(Fleet fleet, String task, String state) {
+    private static void setTaskState(Fleet fleet, String task, String state) {
         fleet.swarmOf("a").byHand("tasks", task, object -> {
             object.put("DesiredState", "running");
             object.set("Status", EngineJson.object().put("State", state));
         });
     }
 
-    private static List<Step> way(Address node, String surge) {
+    private static List<Step> drainSteps(Address node, String surge) {
         return List.of(new SnapshotServices(node), new DrainForUpgrade(node, surge));
     }
 
-    private static ObjectNode makes(
-            Fleet fleet, String name, int replicas, String order, boolean ours, String... constraints) {
+    private static ObjectNode createService(
+            Fleet fleet, String name, int replicas, String order, boolean managed, String... constraints) {
         ObjectNode spec = EngineJson.object().put("Name", name);
         ObjectNode labels = EngineJson.object();
-        if (ours) {
-            OwnerLabels.write(labels, Fleet.OURS, Address.of("service", name), Entries.NONE);
+        if (managed) {
+            OwnerLabels.write(labels, Fleet.OWNERSHIP, Address.of("service", name), Entries.NONE);
         }
         spec.set("Labels", labels);
         spec.set("Mode", EngineJson.object().set("Replicated", EngineJson.object().put("Replicas", replicas)));
         spec.set("UpdateConfig", EngineJson.object().put("Order", order));
         ObjectNode template = EngineJson.object();
         template.set("ContainerSpec", EngineJson.object().put("Image", "img:1"));
-        ArrayNode placed = EngineJson.array();
-        List.of(constraints).forEach(placed::add);
-        template.set("Placement", EngineJson.object().set("Constraints", placed));
+        ArrayNode constraintArray = EngineJson.array();
+        List.of(constraints).forEach(constraintArray::add);
+        template.set("Placement", EngineJson.object().set("Constraints", constraintArray));
         spec.set("TaskTemplate", template);
         FakeSwarm swarm = fleet.swarmOf("a");
         swarm.makeByHand("services", spec);
         return spec;
     }
 
-    private static List<String> running(Fleet fleet) {
+    private static List<String> runningTaskNodes(Fleet fleet) {
         return fleet.swarmOf("a").objects("tasks").stream()
                 .filter(task -> task.path("Status").path("State").asString("").equals("running"))
                 .map(task -> task.path("NodeID").asString(""))
@@ -406,6 +406,6 @@ class DrainForUpgradeTest {
     }
 
     private static String id(Fleet fleet, Address node) {
-        return Values.textOf(fleet.world.outputs(node), "node_id").orElseThrow();
+        return Values.textOf(fleet.context.outputs(node), "node_id").orElseThrow();
     }
 }

@@ -12,14 +12,14 @@ class AddressRedirectTest {
 
     @Test
     void redirects_the_stale_address_to_the_current_one() {
-        StaleAddress former = new StaleAddress(NODE, "10.0.0.1", "2377", "10.9.0.1");
+        StaleAddress stale = new StaleAddress(NODE, "10.0.0.1", "2377", "10.9.0.1");
 
-        assertThat(AddressRedirect.rule("-I", former, true).line())
+        assertThat(AddressRedirect.ruleCommand("-I", stale, true).line())
                 .isEqualTo(
                         "iptables -w 10 -t nat -I OUTPUT -p tcp -d 10.0.0.1 --dport 2377 -m comment --comment skep-detour"
                                 + " -j DNAT --to-destination 10.9.0.1:2377");
-        assertThat(AddressRedirect.rule("-C", former, false).changes()).isFalse();
-        assertThat(AddressRedirect.rule("-I", new StaleAddress(NODE, "fd00::1", "2377", "fd00::2"), true)
+        assertThat(AddressRedirect.ruleCommand("-C", stale, false).mutates()).isFalse();
+        assertThat(AddressRedirect.ruleCommand("-I", new StaleAddress(NODE, "fd00::1", "2377", "fd00::2"), true)
                         .line())
                 .startsWith("ip6tables ")
                 .endsWith("--to-destination '[fd00::2]:2377'");
@@ -27,13 +27,13 @@ class AddressRedirectTest {
 
     @Test
     void deletes_only_its_own_rules_exactly_as_listed() {
-        String listed = """
+        String listing = """
                 -P OUTPUT ACCEPT
                 -A OUTPUT -d 10.0.0.1/32 -p tcp -m tcp --dport 2377 -m comment --comment skep-detour -j DNAT --to-destination 10.9.0.1:2377
                 -A OUTPUT ! -d 127.0.0.0/8 -m addrtype --dst-type LOCAL -j DOCKER
                 """;
 
-        assertThat(AddressRedirect.ending("iptables", listed))
+        assertThat(AddressRedirect.deleteCommands("iptables", listing))
                 .extracting(Command::line)
                 .containsExactly(
                         "iptables -w 10 -t nat -D OUTPUT -d 10.0.0.1/32 -p tcp -m tcp --dport 2377 -m comment --comment"

@@ -38,33 +38,33 @@ class QuorumTest {
         "wrru,   3, 2, true",
     })
     void a_majority_of_the_remaining_managers_must_be_reachable(
-            String states, int left, int reachable, boolean holds) {
+            String states, int remaining, int reachable, boolean hasQuorum) {
         List<ObjectNode> entries = new ArrayList<>();
         for (int index = 0; index < states.length(); index++) {
             entries.add(entry("n" + index, states.charAt(index)));
         }
         Quorum quorum = Quorum.of(entries, "n0");
-        assertThat(quorum.left()).isEqualTo(left);
+        assertThat(quorum.remaining()).isEqualTo(remaining);
         assertThat(quorum.reachable()).isEqualTo(reachable);
-        assertThat(quorum.holds()).isEqualTo(holds);
+        assertThat(quorum.hasQuorum()).isEqualTo(hasQuorum);
     }
 
     @Test
     void a_manager_is_demoted_while_the_others_have_a_quorum() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
-        fleet.world.run(fleet.role(C, "manager", "worker"));
-        fleet.world.run(fleet.role(B, "manager", "worker"));
-        assertThat(fleet.swarmOf("a").objects("nodes").stream().filter(NodeDocument::manager))
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=manager", "c=manager");
+        fleet.context.run(fleet.role(C, "manager", "worker"));
+        fleet.context.run(fleet.role(B, "manager", "worker"));
+        assertThat(fleet.swarmOf("a").objects("nodes").stream().filter(NodeDocument::isManager))
                 .hasSize(1);
     }
 
     @Test
     void a_demotion_that_would_lose_quorum_is_refused_without_any_write() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=manager", "c=manager");
         fleet.engine("c").silence();
         int writes = fleet.engine("a").writes().size();
 
-        assertThatThrownBy(() -> fleet.world.run(fleet.role(B, "manager", "worker")))
+        assertThatThrownBy(() -> fleet.context.run(fleet.role(B, "manager", "worker")))
                 .isInstanceOfSatisfying(
                         RemoteException.class,
                         error -> assertThat(error.retryable()).isFalse())
@@ -75,35 +75,35 @@ class QuorumTest {
 
     @Test
     void a_dead_manager_can_be_removed_while_the_others_have_a_quorum() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=manager", "c=manager");
         fleet.engine("c").silence();
-        fleet.world.silence("c");
-        fleet.world.run(fleet.removal(C, "manager"));
+        fleet.context.makeUnreachable("c");
+        fleet.context.run(fleet.removalSteps(C, "manager"));
         assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(2);
     }
 
     @Test
     void the_only_manager_is_not_demoted_while_the_swarm_stays() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        assertThatThrownBy(() -> fleet.world.run(fleet.removal(A, "manager")))
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        assertThatThrownBy(() -> fleet.context.run(fleet.removalSteps(A, "manager")))
                 .hasMessageContaining("Cannot demote a: it is the only manager");
         assertThat(fleet.engine("a").member().state()).isEqualTo("active");
     }
 
     @Test
     void waits_while_nodes_are_unknown_after_a_leader_change() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=manager", "c=manager");
         fleet.swarmOf("a").forgetStates(4);
-        fleet.world.run(fleet.role(C, "manager", "worker"));
-        assertThat(fleet.swarmOf("a").objects("nodes").stream().filter(NodeDocument::manager))
+        fleet.context.run(fleet.role(C, "manager", "worker"));
+        assertThat(fleet.swarmOf("a").objects("nodes").stream().filter(NodeDocument::isManager))
                 .hasSize(2);
     }
 
     @Test
     void a_promoted_worker_becomes_a_reachable_manager() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        fleet.world.run(fleet.role(B, "worker", "manager"));
-        assertThat(fleet.world.outputs(B).get("role"))
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        fleet.context.run(fleet.role(B, "worker", "manager"));
+        assertThat(fleet.context.outputs(B).get("role"))
                 .isEqualTo(Fleet.spec("manager").get("role"));
     }
 

@@ -33,8 +33,8 @@ class ConstraintTest {
         "node.platform.os==linux, true",
         "node.platform.arch==arm64, false",
     })
-    void evaluates_constraints_like_the_scheduler(String text, boolean fits) {
-        assertThat(Constraint.parse(text).orElseThrow().fits(EngineJson.parse(NODE))).isEqualTo(fits);
+    void evaluates_constraints_like_the_scheduler(String text, boolean expected) {
+        assertThat(Constraint.parse(text).orElseThrow().matches(EngineJson.parse(NODE))).isEqualTo(expected);
     }
 
     @Test
@@ -44,7 +44,7 @@ class ConstraintTest {
         ((ObjectNode) down.path("Status")).put("State", "down");
         ObjectNode drained = ready.deepCopy();
         ((ObjectNode) drained.path("Spec")).put("Availability", "drain");
-        assertThat(Constraint.eligible(List.of(ready, down, drained), List.of("node.role==worker")))
+        assertThat(Constraint.eligibleNodes(List.of(ready, down, drained), List.of("node.role==worker")))
                 .containsExactly(ready);
     }
 }

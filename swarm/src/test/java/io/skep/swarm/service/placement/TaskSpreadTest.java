@@ -17,19 +17,19 @@ class TaskSpreadTest {
 
     @Test
     void a_difference_of_one_is_even_and_one_of_two_is_not() {
-        node("a", "x", 3);
-        node("b", "x", 2);
+        addNode("a", "x", 3);
+        addNode("b", "x", 2);
 
         assertThat(spread("{}").even()).isTrue();
-        node("c", "x", 0);
+        addNode("c", "x", 0);
         assertThat(spread("{}").even()).isFalse();
         assertThat(spread("{}").counts()).isEqualTo(Map.of("a", 3L, "b", 2L, "c", 0L));
     }
 
     @Test
     void ignores_ineligible_nodes() {
-        node("a", "x", 2);
-        node("b", "y", 0);
+        addNode("a", "x", 2);
+        addNode("b", "y", 0);
 
         assertThat(spread("{\"Placement\":{\"Constraints\":[\"node.labels.zone==x\"]}}")
                         .even())
@@ -37,15 +37,15 @@ class TaskSpreadTest {
         assertThat(spread("{\"Placement\":{\"Platforms\":[{\"OS\":\"linux\",\"Architecture\":\"arm64\"}]}}")
                         .even())
                 .isTrue();
-        availability("b", "pause");
+        setAvailability("b", "pause");
         assertThat(spread("{}").even()).isTrue();
     }
 
     @Test
     void ignores_nodes_without_capacity_for_another_task() {
-        node("a", "x", 4);
-        node("b", "x", 1);
-        node("c", "x", 2);
+        addNode("a", "x", 4);
+        addNode("b", "x", 1);
+        addNode("c", "x", 2);
 
         assertThat(spread("{\"Placement\":{\"MaxReplicas\":2}}").even()).isFalse();
         assertThat(spread("{\"Placement\":{\"MaxReplicas\":1}}").even()).isTrue();
@@ -62,21 +62,21 @@ class TaskSpreadTest {
 
     @Test
     void applies_spread_preferences_before_comparing_nodes() {
-        node("a", "x", 3);
-        node("b", "y", 1);
-        node("c", "y", 1);
+        addNode("a", "x", 3);
+        addNode("b", "y", 1);
+        addNode("c", "y", 1);
         String zones = "{\"Placement\":{\"Preferences\":[{\"Spread\":{\"SpreadDescriptor\":\"node.labels.zone\"}}]}}";
 
         assertThat(spread("{}").even()).isFalse();
         assertThat(spread(zones).even()).isTrue();
-        node("d", "y", 4);
+        addNode("d", "y", 4);
         assertThat(spread(zones).even()).isFalse();
     }
 
     @Test
     void ignores_finished_tasks_and_tasks_of_other_services() {
-        node("a", "x", 1);
-        node("b", "x", 0);
+        addNode("a", "x", 1);
+        addNode("b", "x", 0);
         tasks.add((ObjectNode) EngineJson.parse("{\"ServiceID\":\"s\",\"NodeID\":\"a\",\"DesiredState\":\"shutdown\"}"));
         tasks.add((ObjectNode) EngineJson.parse("{\"ServiceID\":\"t\",\"NodeID\":\"a\",\"DesiredState\":\"running\"}"));
 
@@ -89,7 +89,7 @@ class TaskSpreadTest {
     }
 
     /** Adds a node with 999 bytes of memory and two CPUs, and tasks on it that each reserve 100 bytes. */
-    private void node(String id, String zone, int count) {
+    private void addNode(String id, String zone, int count) {
         nodes.add((ObjectNode) EngineJson.parse("""
                 {"ID":"%s","Spec":{"Role":"worker","Availability":"active","Labels":{"zone":"%s"}},
                  "Status":{"State":"ready"},
@@ -104,9 +104,9 @@ class TaskSpreadTest {
         }
     }
 
-    private void availability(String id, String word) {
+    private void setAvailability(String id, String availability) {
         nodes.stream()
                 .filter(node -> node.path("ID").asString("").equals(id))
-                .forEach(node -> ((ObjectNode) node.path("Spec")).put("Availability", word));
+                .forEach(node -> ((ObjectNode) node.path("Spec")).put("Availability", availability));
     }
 }

@@ -25,8 +25,8 @@ class DnsProbeTest {
 
     @Test
     void queries_with_one_read_only_command_in_the_task_network_namespace() {
-        assertThat(DnsQuery.to(4711, "web.shop").changes()).isFalse();
-        assertThat(DnsQuery.to(4711, "web.shop"))
+        assertThat(DnsQuery.command(4711, "web.shop").mutates()).isFalse();
+        assertThat(DnsQuery.command(4711, "web.shop"))
                 .hasToString(
                         "timeout 3 nsenter --net=/proc/4711/ns/net bash -c 'exec 3<>/dev/udp/127.0.0.11/53 && printf '\\''"
                                 + "\\x12\\x67\\x01\\x00\\x00\\x01\\x00\\x00\\x00\\x00\\x00\\x00\\x03web\\x04shop\\x00\\x00\\x01\\x00\\x01"
@@ -36,61 +36,61 @@ class DnsProbeTest {
 
     @Test
     void parses_a_reply() {
-        assertThat(DnsQuery.reply(ONE_ADDRESS)).contains(new DnsQuery.Reply(0, 1));
-        assertThat(DnsQuery.reply(UNKNOWN)).contains(new DnsQuery.Reply(3, 0));
-        assertThat(DnsQuery.reply("")).isEmpty();
-        assertThat(DnsQuery.reply(" 12 67 81")).isEmpty();
+        assertThat(DnsQuery.parseReply(ONE_ADDRESS)).contains(new DnsQuery.Reply(0, 1));
+        assertThat(DnsQuery.parseReply(UNKNOWN)).contains(new DnsQuery.Reply(3, 0));
+        assertThat(DnsQuery.parseReply("")).isEmpty();
+        assertThat(DnsQuery.parseReply(" 12 67 81")).isEmpty();
     }
 
     @Test
     void reports_a_name_that_resolves() throws Exception {
-        assertThat(said(Optional.of(new CommandResult(0, ONE_ADDRESS, ""))))
+        assertThat(progressLines(Optional.of(new CommandResult(0, ONE_ADDRESS, ""))))
                 .contains("the name web resolves in its task on a")
                 .noneMatch(line -> line.contains("does not resolve"));
     }
 
     @Test
     void warns_and_suggests_a_workaround_when_the_name_server_does_not_respond() throws Exception {
-        assertThat(said(Optional.of(new CommandResult(1, "", "bash: connect: Connection refused\nmore"))))
+        assertThat(progressLines(Optional.of(new CommandResult(1, "", "bash: connect: Connection refused\nmore"))))
                 .contains("warning: service web runs, but its name does not resolve in its task on a:"
                         + " the engine's name server at 127.0.0.11 does not answer there (bash: connect: Connection refused);"
                         + " the kernel may lack NAT in network namespaces (iptable_nat)."
                         + " Until that is mended, publish a port with mode = \"host\" and use the host's address");
-        assertThat(said(Optional.empty())).anyMatch(line -> line.contains("does not answer there; the kernel"));
+        assertThat(progressLines(Optional.empty())).anyMatch(line -> line.contains("does not answer there; the kernel"));
     }
 
     @Test
     void warns_when_the_name_is_unknown_on_the_network() throws Exception {
-        assertThat(said(Optional.of(new CommandResult(0, UNKNOWN, ""))))
+        assertThat(progressLines(Optional.of(new CommandResult(0, UNKNOWN, ""))))
                 .anyMatch(line -> line.startsWith("warning: service web runs, but its name does not resolve")
                         && line.contains("port 7946, TCP and UDP"));
-        assertThat(said(Optional.of(new CommandResult(0, FAILED, ""))))
+        assertThat(progressLines(Optional.of(new CommandResult(0, FAILED, ""))))
                 .anyMatch(line -> line.contains("the engine's name server failed"));
     }
 
     @Test
     void skips_the_query_for_a_service_without_networks() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
-        fleet.world.run(create(List.of()));
-        assertThat(fleet.world.lines()).noneMatch(line -> line.contains("resolve"));
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
+        fleet.context.run(create(List.of()));
+        assertThat(fleet.context.lines()).noneMatch(line -> line.contains("resolve"));
         assertThat(fleet.engine("a").commands()).noneMatch(line -> line.contains("nsenter"));
     }
 
-    private static List<String> said(Optional<CommandResult> answer) throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
-        fleet.world.run(new NetworkType()
-                .steps(new Change.Create(Address.of("network", "n"), Entries.NONE, false), new FakePlanContext()));
-        answer.ifPresent(output -> fleet.engine("a").answers(DnsQuery.to(4711, "web"), output));
-        fleet.world.run(create(List.of("n")));
-        return fleet.world.lines();
+    private static List<String> progressLines(Optional<CommandResult> result) throws Exception {
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
+        fleet.context.run(new NetworkType()
+                .planSteps(new Change.Create(Address.of("network", "n"), Entries.NONE, false), new FakePlanContext()));
+        result.ifPresent(output -> fleet.engine("a").answers(DnsQuery.command(4711, "web"), output));
+        fleet.context.run(create(List.of("n")));
+        return fleet.context.lines();
     }
 
     private static List<Step> create(List<String> networks) {
-        Entries spec = ServiceDocument.settled(Entries.NONE
+        Entries spec = ServiceDocument.normalize(Entries.NONE
                 .with("image", Values.text("web:1"))
                 .with("replicas", Values.number(1))
                 .with("networks", Values.texts(networks))
                 .with("endpoint_mode", Values.text("dnsrr")));
-        return new ServiceType().steps(new Change.Create(Address.of("service", "web"), spec, false), new FakePlanContext());
+        return new ServiceType().planSteps(new Change.Create(Address.of("service", "web"), spec, false), new FakePlanContext());
     }
 }

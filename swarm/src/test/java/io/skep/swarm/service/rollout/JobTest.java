@@ -31,31 +31,31 @@ class JobTest {
 
     @Test
     void a_job_finishes_when_enough_tasks_complete_and_matches_its_spec() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         Entries job = job(3);
 
-        fleet.world.run(create(job));
+        fleet.context.run(create(job));
 
-        assertThat(fleet.world.lines()).contains("migrate.3 on a complete");
+        assertThat(fleet.context.lines()).contains("migrate.3 on a complete");
         assertThat(EngineJson.write(fleet.swarmOf("a")
                         .objects("services")
                         .getFirst()
                         .path("Spec")
                         .path("Mode")))
                 .isEqualTo("{\"ReplicatedJob\":{\"TotalCompletions\":3,\"MaxConcurrent\":1}}");
-        assertThat(((Observed.Present) fleet.world.look(type, MIGRATE, Optional.of(job))).values())
+        assertThat(((Observed.Present) fleet.context.connectReadOnly(type, MIGRATE, Optional.of(job))).values())
                 .isEqualTo(job);
     }
 
     @Test
     void a_global_job_has_no_replicas() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        Entries job = ServiceDocument.settled(bare("global-job"));
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        Entries job = ServiceDocument.normalize(minimalSpec("global-job"));
 
-        fleet.world.run(create(job));
+        fleet.context.run(create(job));
 
-        assertThat(fleet.world.lines()).contains("migrate on a complete", "migrate on b complete");
-        assertThat(((Observed.Present) fleet.world.look(type, MIGRATE, Optional.of(job)))
+        assertThat(fleet.context.lines()).contains("migrate on a complete", "migrate on b complete");
+        assertThat(((Observed.Present) fleet.context.connectReadOnly(type, MIGRATE, Optional.of(job)))
                         .values()
                         .entries())
                 .doesNotContainKey("replicas")
@@ -64,36 +64,36 @@ class JobTest {
 
     @Test
     void a_job_with_a_running_task_is_not_finished() {
-        RolloutMonitor watch = new RolloutMonitor("migrate", job(1), Set.of(), START, _ -> {});
+        RolloutMonitor monitor = new RolloutMonitor("migrate", job(1), Set.of(), START, _ -> {});
 
-        assertThat(watch.judge(reading("running"), START.plusSeconds(9))).isEqualTo(new RolloutStatus.Underway());
-        assertThat(watch.judge(reading("complete"), START.plusSeconds(10))).isEqualTo(new RolloutStatus.Converged());
+        assertThat(monitor.evaluate(snapshot("running"), START.plusSeconds(9))).isEqualTo(new RolloutStatus.InProgress());
+        assertThat(monitor.evaluate(snapshot("complete"), START.plusSeconds(10))).isEqualTo(new RolloutStatus.Converged());
     }
 
     @Test
     void reports_a_job_specific_error_when_tasks_keep_failing() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
         fleet.swarmOf("a").lacks("tool:1");
 
-        assertThatThrownBy(() -> fleet.world.run(create(job(2))))
+        assertThatThrownBy(() -> fleet.context.run(create(job(2))))
                 .hasMessageContaining("Job migrate did not finish")
                 .hasMessageContaining("0 of 2 tasks are complete");
     }
 
-    private static RolloutSnapshot reading(String state) {
+    private static RolloutSnapshot snapshot(String state) {
         TaskSnapshot task = new TaskSnapshot("t1", "1", "n1", state, "complete", "", 0);
         return new RolloutSnapshot(1, List.of(task), 0, "", "", Map.of("n1", "a"));
     }
 
     private List<Step> create(Entries spec) {
-        return type.steps(new Change.Create(MIGRATE, spec, false), new FakePlanContext());
+        return type.planSteps(new Change.Create(MIGRATE, spec, false), new FakePlanContext());
     }
 
     private static Entries job(long tasks) {
-        return ServiceDocument.settled(bare("replicated-job").with("replicas", Values.number(tasks)));
+        return ServiceDocument.normalize(minimalSpec("replicated-job").with("replicas", Values.number(tasks)));
     }
 
-    private static Entries bare(String mode) {
+    private static Entries minimalSpec(String mode) {
         return Entries.NONE
                 .with("image", Values.text("tool:1"))
                 .with("mode", Values.text(mode))

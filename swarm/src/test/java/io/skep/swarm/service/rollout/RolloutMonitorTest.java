@@ -15,103 +15,103 @@ import org.junit.jupiter.api.Test;
 class RolloutMonitorTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
-    private final List<String> told = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
 
     @Test
     void converges_after_tasks_run_for_the_stability_period() {
-        RolloutMonitor watch = watch(Set.of());
-        assertThat(watch.judge(reading(1, running("t1", 1)), START)).isEqualTo(new RolloutStatus.Underway());
-        assertThat(watch.judge(reading(1, running("t1", 1)), START.plusSeconds(4)))
-                .isEqualTo(new RolloutStatus.Underway());
-        assertThat(watch.judge(reading(1, running("t1", 1)), START.plusSeconds(5)))
+        RolloutMonitor monitor = monitor(Set.of());
+        assertThat(monitor.evaluate(snapshot(1, runningTask("t1", 1)), START)).isEqualTo(new RolloutStatus.InProgress());
+        assertThat(monitor.evaluate(snapshot(1, runningTask("t1", 1)), START.plusSeconds(4)))
+                .isEqualTo(new RolloutStatus.InProgress());
+        assertThat(monitor.evaluate(snapshot(1, runningTask("t1", 1)), START.plusSeconds(5)))
                 .isEqualTo(new RolloutStatus.Converged());
     }
 
     @Test
     void restarts_the_stability_period_when_a_task_is_replaced() {
-        RolloutMonitor watch = watch(Set.of());
-        watch.judge(reading(1, running("t1", 1)), START);
-        assertThat(watch.judge(reading(1, running("t2", 1)), START.plusSeconds(6)))
-                .isEqualTo(new RolloutStatus.Underway());
-        assertThat(watch.judge(reading(1, running("t2", 1)), START.plusSeconds(11)))
+        RolloutMonitor monitor = monitor(Set.of());
+        monitor.evaluate(snapshot(1, runningTask("t1", 1)), START);
+        assertThat(monitor.evaluate(snapshot(1, runningTask("t2", 1)), START.plusSeconds(6)))
+                .isEqualTo(new RolloutStatus.InProgress());
+        assertThat(monitor.evaluate(snapshot(1, runningTask("t2", 1)), START.plusSeconds(11)))
                 .isEqualTo(new RolloutStatus.Converged());
     }
 
     @Test
     void converges_immediately_when_the_engine_completed_the_update() {
-        assertThat(watch(Set.of()).judge(updated("completed", running("t1", 1)), START))
+        assertThat(monitor(Set.of()).evaluate(updateSnapshot("completed", runningTask("t1", 1)), START))
                 .isEqualTo(new RolloutStatus.Converged());
     }
 
     @Test
     void does_not_converge_while_an_update_is_in_progress() {
-        RolloutMonitor watch = watch(Set.of());
-        watch.judge(updated("updating", running("t1", 1)), START);
-        assertThat(watch.judge(updated("updating", running("t1", 1)), START.plusSeconds(20)))
-                .isEqualTo(new RolloutStatus.Underway());
+        RolloutMonitor monitor = monitor(Set.of());
+        monitor.evaluate(updateSnapshot("updating", runningTask("t1", 1)), START);
+        assertThat(monitor.evaluate(updateSnapshot("updating", runningTask("t1", 1)), START.plusSeconds(20)))
+                .isEqualTo(new RolloutStatus.InProgress());
     }
 
     @Test
     void fails_with_the_task_errors_when_an_update_is_paused_or_rolled_back() {
-        Map<String, String> endings =
+        Map<String, String> outcomes =
                 Map.of("paused", "paused", "rollback_completed", "rolled-back", "rollback_paused", "paused");
-        endings.forEach((end, ending) -> {
-            RolloutMonitor watch = watch(Set.of());
-            watch.judge(updated("updating", broken("t1", 1, "task: non-zero exit (1)")), START);
-            assertThat(watch.judge(updated(end), START.plusSeconds(1)))
+        outcomes.forEach((updateState, outcome) -> {
+            RolloutMonitor monitor = monitor(Set.of());
+            monitor.evaluate(updateSnapshot("updating", failedTask("t1", 1, "task: non-zero exit (1)")), START);
+            assertThat(monitor.evaluate(updateSnapshot(updateState), START.plusSeconds(1)))
                     .isEqualTo(new RolloutStatus.Failed(
-                            "Service web did not converge because the update ended in state " + end + " (said so): 0 of 1 tasks are running." + " web.1 on charlie: failed: task: non-zero exit (1)",
-                            ending));
+                            "Service web did not converge because the update ended in state " + updateState + " (said so): 0 of 1 tasks are running." + " web.1 on charlie: failed: task: non-zero exit (1)",
+                            outcome));
         });
     }
 
     @Test
     void converges_when_the_tasks_of_a_paused_update_stay_running() {
-        RolloutMonitor watch = watch(Set.of());
-        assertThat(watch.judge(updated("paused", running("t1", 1)), START)).isEqualTo(new RolloutStatus.Underway());
-        assertThat(watch.judge(updated("paused", running("t1", 1)), START.plusSeconds(5)))
+        RolloutMonitor monitor = monitor(Set.of());
+        assertThat(monitor.evaluate(updateSnapshot("paused", runningTask("t1", 1)), START)).isEqualTo(new RolloutStatus.InProgress());
+        assertThat(monitor.evaluate(updateSnapshot("paused", runningTask("t1", 1)), START.plusSeconds(5)))
                 .isEqualTo(new RolloutStatus.Converged());
     }
 
     @Test
     void fails_after_three_identical_failures_in_one_slot() {
-        RolloutMonitor watch = watch(Set.of());
+        RolloutMonitor monitor = monitor(Set.of());
         for (int attempt = 1; attempt <= 2; attempt++) {
-            assertThat(watch.judge(reading(1, broken("t" + attempt, 1, "oops 0123456789ab" + attempt)), START))
-                    .isEqualTo(new RolloutStatus.Underway());
+            assertThat(monitor.evaluate(snapshot(1, failedTask("t" + attempt, 1, "oops 0123456789ab" + attempt)), START))
+                    .isEqualTo(new RolloutStatus.InProgress());
         }
-        assertThat(watch.judge(reading(1, broken("t3", 1, "oops 0123456789ab3")), START))
+        assertThat(monitor.evaluate(snapshot(1, failedTask("t3", 1, "oops 0123456789ab3")), START))
                 .isInstanceOfSatisfying(
                         RolloutStatus.Failed.class,
-                        failed -> assertThat(failed.why())
+                        failed -> assertThat(failed.reason())
                                 .contains("web.1 on charlie: failed: oops 0123456789ab3 (3 times)"));
     }
 
     @Test
     void tolerates_one_failure_in_each_of_three_slots() {
-        RolloutMonitor watch = watch(Set.of());
-        assertThat(watch.judge(
-                        reading(3, broken("t1", 1, "no net"), broken("t2", 2, "no net"), broken("t3", 3, "no net")),
+        RolloutMonitor monitor = monitor(Set.of());
+        assertThat(monitor.evaluate(
+                        snapshot(3, failedTask("t1", 1, "no net"), failedTask("t2", 2, "no net"), failedTask("t3", 3, "no net")),
                         START))
-                .isEqualTo(new RolloutStatus.Underway());
+                .isEqualTo(new RolloutStatus.InProgress());
     }
 
     @Test
     void ignores_tasks_that_failed_before_the_rollout() {
-        RolloutMonitor watch = watch(Set.of("t1", "t2", "t3"));
-        assertThat(watch.judge(reading(1, broken("t1", 1, "x"), broken("t2", 1, "x"), broken("t3", 1, "x")), START))
-                .isEqualTo(new RolloutStatus.Underway());
-        assertThat(told).isEmpty();
+        RolloutMonitor monitor = monitor(Set.of("t1", "t2", "t3"));
+        assertThat(monitor.evaluate(snapshot(1, failedTask("t1", 1, "x"), failedTask("t2", 1, "x"), failedTask("t3", 1, "x")), START))
+                .isEqualTo(new RolloutStatus.InProgress());
+        assertThat(messages).isEmpty();
     }
 
     @Test
     void times_out_without_progress_and_resets_the_timeout_on_progress() {
-        RolloutMonitor watch = watch(Set.of());
-        watch.judge(reading(2, task("t1", 1, "preparing", "")), START);
-        watch.judge(reading(2, running("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(50));
-        assertThat(watch.judge(reading(2, running("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(100)))
-                .isEqualTo(new RolloutStatus.Underway());
-        assertThat(watch.judge(reading(2, running("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(111)))
+        RolloutMonitor monitor = monitor(Set.of());
+        monitor.evaluate(snapshot(2, task("t1", 1, "preparing", "")), START);
+        monitor.evaluate(snapshot(2, runningTask("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(50));
+        assertThat(monitor.evaluate(snapshot(2, runningTask("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(100)))
+                .isEqualTo(new RolloutStatus.InProgress());
+        assertThat(monitor.evaluate(snapshot(2, runningTask("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(111)))
                 .isEqualTo(new RolloutStatus.Failed(
                         "Service web did not converge because it made no progress for 1m: 1 of 2 tasks are running." + " web.2 on charlie: preparing",
                         "not-converged"));
@@ -119,11 +119,11 @@ class RolloutMonitorTest {
 
     @Test
     void eventually_fails_when_tasks_never_stay_running() {
-        RolloutMonitor watch = watch(Set.of());
-        watch.judge(reading(1, running("t0", 1)), START);
-        assertThat(watch.judge(reading(1, running("t1", 1)), START.plusSeconds(64)))
-                .isEqualTo(new RolloutStatus.Underway());
-        assertThat(watch.judge(reading(1, running("t2", 1)), START.plusSeconds(66)))
+        RolloutMonitor monitor = monitor(Set.of());
+        monitor.evaluate(snapshot(1, runningTask("t0", 1)), START);
+        assertThat(monitor.evaluate(snapshot(1, runningTask("t1", 1)), START.plusSeconds(64)))
+                .isEqualTo(new RolloutStatus.InProgress());
+        assertThat(monitor.evaluate(snapshot(1, runningTask("t2", 1)), START.plusSeconds(66)))
                 .isEqualTo(new RolloutStatus.Failed(
                         "Service web did not converge because its tasks do not stay running for 5s:" + " 1 of 1 tasks are running",
                         "not-converged"));
@@ -131,79 +131,79 @@ class RolloutMonitorTest {
 
     @Test
     void fails_when_a_task_crashes_three_times_between_snapshots() {
-        RolloutMonitor watch = watch(Set.of());
-        assertThat(watch.judge(
-                        reading(1, broken("t1", 1, "x"), broken("t2", 1, "x"), broken("t3", 1, "x"), running("t4", 1)),
+        RolloutMonitor monitor = monitor(Set.of());
+        assertThat(monitor.evaluate(
+                        snapshot(1, failedTask("t1", 1, "x"), failedTask("t2", 1, "x"), failedTask("t3", 1, "x"), runningTask("t4", 1)),
                         START))
                 .isInstanceOf(RolloutStatus.Failed.class);
     }
 
     @Test
     void reports_each_task_state_once() {
-        RolloutMonitor watch = watch(Set.of());
-        watch.judge(reading(1, task("t1", 1, "preparing", "")), START);
-        watch.judge(reading(1, running("t1", 1)), START);
-        watch.judge(reading(1, running("t1", 1)), START);
-        assertThat(told).containsExactly("web.1 on charlie running");
+        RolloutMonitor monitor = monitor(Set.of());
+        monitor.evaluate(snapshot(1, task("t1", 1, "preparing", "")), START);
+        monitor.evaluate(snapshot(1, runningTask("t1", 1)), START);
+        monitor.evaluate(snapshot(1, runningTask("t1", 1)), START);
+        assertThat(messages).containsExactly("web.1 on charlie running");
     }
 
     @Test
     void counts_a_completed_task_that_is_not_restarted() {
         Entries spec = Entries.NONE.with("restart", Entries.NONE.with("condition", Values.text("none")));
-        RolloutMonitor watch = new RolloutMonitor("web", spec, Set.of(), START, told::add);
-        RolloutSnapshot ended = reading(1, task("t1", 1, "complete", ""));
-        watch.judge(ended, START);
-        assertThat(watch.judge(ended, START.plusSeconds(5))).isEqualTo(new RolloutStatus.Converged());
+        RolloutMonitor monitor = new RolloutMonitor("web", spec, Set.of(), START, messages::add);
+        RolloutSnapshot completed = snapshot(1, task("t1", 1, "complete", ""));
+        monitor.evaluate(completed, START);
+        assertThat(monitor.evaluate(completed, START.plusSeconds(5))).isEqualTo(new RolloutStatus.Converged());
     }
 
     @Test
     void extends_the_scheduling_timeout_by_the_stop_grace_period() {
-        RolloutMonitor watch =
-                new RolloutMonitor("web", Entries.NONE.with("stop_grace_period", Values.text("2m")), Set.of(), START, told::add);
+        RolloutMonitor monitor =
+                new RolloutMonitor("web", Entries.NONE.with("stop_grace_period", Values.text("2m")), Set.of(), START, messages::add);
         RolloutSnapshot waiting =
-                updated("updating", task("t1", 1, "pending", "no suitable node (host-mode port already in use)"));
+                updateSnapshot("updating", task("t1", 1, "pending", "no suitable node (host-mode port already in use)"));
 
-        watch.judge(waiting, START);
+        monitor.evaluate(waiting, START);
 
-        assertThat(watch.judge(waiting, START.plusSeconds(130))).isInstanceOf(RolloutStatus.Underway.class);
-        assertThat(watch.judge(waiting, START.plusSeconds(160))).isInstanceOf(RolloutStatus.Failed.class);
+        assertThat(monitor.evaluate(waiting, START.plusSeconds(130))).isInstanceOf(RolloutStatus.InProgress.class);
+        assertThat(monitor.evaluate(waiting, START.plusSeconds(160))).isInstanceOf(RolloutStatus.Failed.class);
     }
 
     @Test
     void a_crash_is_reported_even_if_the_update_completes() {
-        RolloutMonitor watch = watch(Set.of("old"));
-        watch.judge(updated("updating", broken("old", 1, "an earlier failure")), START);
-        assertThat(watch.crashes()).isEmpty();
-        assertThat(watch.judge(
-                        updated("completed", broken("t1", 1, "task: non-zero exit (3)"), running("t2", 1)), START))
+        RolloutMonitor monitor = monitor(Set.of("old"));
+        monitor.evaluate(updateSnapshot("updating", failedTask("old", 1, "an earlier failure")), START);
+        assertThat(monitor.crashWarning()).isEmpty();
+        assertThat(monitor.evaluate(
+                        updateSnapshot("completed", failedTask("t1", 1, "task: non-zero exit (3)"), runningTask("t2", 1)), START))
                 .isEqualTo(new RolloutStatus.Converged());
-        assertThat(watch.crashes().orElseThrow()).contains("1 new task failed", "non-zero exit (3)", "skep logs web");
+        assertThat(monitor.crashWarning().orElseThrow()).contains("1 new task failed", "non-zero exit (3)", "skep logs web");
     }
 
     @Test
     void a_stuck_update_counts_new_and_old_tasks_separately() {
         RolloutSnapshot stuck = new RolloutSnapshot(2, List.of(), 2, "paused", "said so", Map.of());
-        assertThat(watch(Set.of()).judge(stuck, START).toString())
+        assertThat(monitor(Set.of()).evaluate(stuck, START).toString())
                 .contains("0 of 2 updated tasks are running, plus 2 of the previous version");
     }
 
-    private RolloutMonitor watch(Set<String> old) {
-        return new RolloutMonitor("web", Entries.NONE.with("wait", Values.text("1m")), old, START, told::add);
+    private RolloutMonitor monitor(Set<String> ignoredTaskIds) {
+        return new RolloutMonitor("web", Entries.NONE.with("wait", Values.text("1m")), ignoredTaskIds, START, messages::add);
     }
 
-    private static RolloutSnapshot reading(long wanted, TaskSnapshot... tasks) {
-        return new RolloutSnapshot(wanted, List.of(tasks), 0, "", "", Map.of("n1", "charlie"));
+    private static RolloutSnapshot snapshot(long desired, TaskSnapshot... tasks) {
+        return new RolloutSnapshot(desired, List.of(tasks), 0, "", "", Map.of("n1", "charlie"));
     }
 
-    private static RolloutSnapshot updated(String state, TaskSnapshot... tasks) {
+    private static RolloutSnapshot updateSnapshot(String state, TaskSnapshot... tasks) {
         return new RolloutSnapshot(1, List.of(tasks), 0, state, "said so", Map.of("n1", "charlie"));
     }
 
-    private static TaskSnapshot running(String id, int slot) {
+    private static TaskSnapshot runningTask(String id, int slot) {
         return task(id, slot, "running", "");
     }
 
-    private static TaskSnapshot broken(String id, int slot, String error) {
+    private static TaskSnapshot failedTask(String id, int slot, String error) {
         return new TaskSnapshot(id, Integer.toString(slot), "n1", "failed", "shutdown", error, 0);
     }
 

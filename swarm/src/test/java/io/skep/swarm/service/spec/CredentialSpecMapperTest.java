@@ -7,7 +7,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.Replan;
+import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.service.CreateService;
 import io.skep.swarm.service.ServiceType;
@@ -19,26 +19,26 @@ import tools.jackson.databind.JsonNode;
 class CredentialSpecMapperTest {
 
     private static final Address IIS = Address.of("service", "iis");
-    private static final Entries BARE =
+    private static final Entries MINIMAL_SPEC =
             Entries.NONE.with("image", Values.text("iis:1")).with("config", new Value.Items(List.of()));
 
     @Test
     void writes_reads_and_removes_a_credential_spec() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
         String id = fleet.swarmOf("a").makeByHand("configs", EngineJson.object().put("Name", "gmsa"));
         Entries credentials = Entries.NONE.with("config", Values.text("gmsa"));
-        Entries spec = BARE.with("privileges", Entries.NONE.with("credential_spec", credentials));
+        Entries spec = MINIMAL_SPEC.with("privileges", Entries.NONE.with("credential_spec", credentials));
 
-        fleet.world.run(List.of(new CreateService(IIS, spec)));
+        fleet.context.run(List.of(new CreateService(IIS, spec)));
 
         assertThat(EngineJson.write(container(fleet).path("Configs")))
                 .isEqualTo("[{\"Runtime\":{},\"ConfigID\":\"" + id + "\",\"ConfigName\":\"gmsa\"}]");
         assertThat(EngineJson.write(container(fleet).path("Privileges")))
                 .isEqualTo("{\"CredentialSpec\":{\"Config\":\"" + id + "\"}}");
-        Replan replan = new Replan(fleet.world, new ServiceType(), IIS, spec);
+        ResourceUpdateFixture replan = new ResourceUpdateFixture(fleet.context, new ServiceType(), IIS, spec);
         assertThat(replan.differences(spec)).isEmpty();
 
-        fleet.world.run(List.of(replan.steps(BARE).getFirst()));
+        fleet.context.run(List.of(replan.steps(MINIMAL_SPEC).getFirst()));
 
         assertThat(container(fleet).has("Configs")).isFalse();
         assertThat(container(fleet).has("Privileges")).isFalse();
@@ -48,7 +48,7 @@ class CredentialSpecMapperTest {
     void a_service_depends_on_its_credential_spec_config() {
         Entries credentials = Entries.NONE.with("config", Values.text("gmsa"));
 
-        assertThat(FileMapper.needs(BARE.with("privileges", Entries.NONE.with("credential_spec", credentials))))
+        assertThat(FileMapper.dependencies(MINIMAL_SPEC.with("privileges", Entries.NONE.with("credential_spec", credentials))))
                 .containsExactly(Address.of("config", "gmsa"));
     }
 

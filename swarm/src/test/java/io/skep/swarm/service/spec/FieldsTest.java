@@ -11,7 +11,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.Replan;
+import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.service.CreateService;
@@ -42,19 +42,19 @@ class FieldsTest {
 
         ServiceSchema.FIELDS.write(service, spec);
 
-        assertThat(service.at(field.place()).isMissingNode()).isFalse();
-        ObjectNode told = (ObjectNode) EngineJson.parse(EngineJson.write(service));
-        assertThat(ServiceSchema.FIELDS.read(told, spec, Entries.NONE)).isEqualTo(spec);
-        assertThat(ServiceSchema.FIELDS.read(told, Entries.NONE, Entries.NONE)).isEqualTo(spec);
+        assertThat(service.at(field.pointer()).isMissingNode()).isFalse();
+        ObjectNode reparsed = (ObjectNode) EngineJson.parse(EngineJson.write(service));
+        assertThat(ServiceSchema.FIELDS.read(reparsed, spec, Entries.NONE)).isEqualTo(spec);
+        assertThat(ServiceSchema.FIELDS.read(reparsed, Entries.NONE, Entries.NONE)).isEqualTo(spec);
     }
 
     @ParameterizedTest
     @MethodSource("fields")
     void an_unset_or_default_field_creates_no_object(MappedField field) {
         ObjectNode service = EngineJson.object();
-        Value usual = field.attribute().otherwise();
+        Value defaultValue = field.attribute().otherwise();
 
-        ServiceSchema.FIELDS.write(service, usual instanceof Value.Nothing ? Entries.NONE : spec(field, usual));
+        ServiceSchema.FIELDS.write(service, defaultValue instanceof Value.Nothing ? Entries.NONE : spec(field, defaultValue));
 
         assertThat(service.isEmpty()).isTrue();
     }
@@ -81,18 +81,18 @@ class FieldsTest {
 
     @Test
     void field_pointers_and_paths_are_unique() {
-        assertThat(ServiceSchema.FIELDS.rows().stream().map(MappedField::place)).doesNotHaveDuplicates();
+        assertThat(ServiceSchema.FIELDS.rows().stream().map(MappedField::pointer)).doesNotHaveDuplicates();
         assertThat(ServiceSchema.FIELDS.rows().stream().map(MappedField::path)).doesNotHaveDuplicates();
     }
 
     @Test
     void rejects_an_attribute_that_the_engine_would_ignore() throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
         fleet.engine("a").speaks("1.41");
         Entries spec = Entries.NONE.with("image", Values.text("nginx")).with("oom_score_adj", Values.number(500));
 
-        assertThatThrownBy(() -> fleet.world.run(
-                        new ServiceType().steps(new Change.Create(WEB, spec, false), new FakePlanContext())))
+        assertThatThrownBy(() -> fleet.context.run(
+                        new ServiceType().planSteps(new Change.Create(WEB, spec, false), new FakePlanContext())))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("service.web: oom_score_adj requires Engine API 1.46");
         assertThat(fleet.swarmOf("a").objects("services")).isEmpty();
@@ -106,9 +106,9 @@ class FieldsTest {
     @ParameterizedTest
     @MethodSource("mountFields")
     void the_swarm_accepts_and_stores_every_mount_field(MappedField field) throws Exception {
-        Fleet fleet = new Fleet("a").formed("a=manager");
-        Value value = field.attribute().type() instanceof Type.OneOf(List<String> words)
-                ? Values.text(words.getLast())
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
+        Value value = field.attribute().type() instanceof Type.OneOf(List<String> choices)
+                ? Values.text(choices.getLast())
                 : sample(field);
         Entries mount = Entries.NONE
                 .with("type", Values.text("volume"))
@@ -116,46 +116,46 @@ class FieldsTest {
                 .overlaidWith(spec(field, value));
         Entries spec = Entries.NONE.with("image", Values.text("nginx")).with("mount", new Value.Items(List.of(mount)));
 
-        fleet.world.run(List.of(new CreateService(WEB, spec)));
+        fleet.context.run(List.of(new CreateService(WEB, spec)));
 
-        assertThat(new Replan(fleet.world, new ServiceType(), WEB, spec).differences(spec))
+        assertThat(new ResourceUpdateFixture(fleet.context, new ServiceType(), WEB, spec).differences(spec))
                 .isEmpty();
     }
 
     @Test
     void every_field_is_in_the_schema() {
-        TreeSet<String> known = new TreeSet<>();
-        ServiceSchema.SCHEMA.attributes().forEach(each -> known.add(each.name()));
+        TreeSet<String> schemaPaths = new TreeSet<>();
+        ServiceSchema.SCHEMA.attributes().forEach(attribute -> schemaPaths.add(attribute.name()));
         ServiceSchema.SCHEMA.blocks().forEach(block -> {
-            block.schema().attributes().forEach(each -> known.add(block.name() + "." + each.name()));
+            block.schema().attributes().forEach(attribute -> schemaPaths.add(block.name() + "." + attribute.name()));
             block.schema()
                     .blocks()
-                    .forEach(inner -> inner.schema()
+                    .forEach(nested -> nested.schema()
                             .attributes()
-                            .forEach(each -> known.add(block.name() + "." + inner.name() + "." + each.name())));
+                            .forEach(attribute -> schemaPaths.add(block.name() + "." + nested.name() + "." + attribute.name())));
         });
-        assertThat(known)
+        assertThat(schemaPaths)
                 .containsAll(
                         ServiceSchema.FIELDS.rows().stream().map(MappedField::path).toList());
     }
 
     private static Value sample(MappedField field) {
-        return switch (field.shape()) {
-            case ScalarCodec shape ->
-                switch (shape) {
+        return switch (field.codec()) {
+            case ScalarCodec codec ->
+                switch (codec) {
                     case TEXT, BASE64 -> Values.text("process");
                     case NUMBER -> Values.number(7);
                     case OCTAL -> Values.text("0640");
                     case CPUS -> new Value.Numeric(new BigDecimal("0.5"));
-                    case TRUTH -> Values.bool(true);
-                    case CHOICE -> Values.bool(false);
+                    case BOOLEAN -> Values.bool(true);
+                    case OPTIONAL_BOOLEAN -> Values.bool(false);
                     case NANOS -> Values.text("1m30s");
                     case TEXTS -> Values.texts(List.of("b", "a"));
-                    case NAMES -> Values.texts(List.of("a", "b"));
+                    case SORTED_TEXTS -> Values.texts(List.of("a", "b"));
                     case MAP -> Values.textEntries(Map.of("a", "1"));
                 };
-            case ListCodec shape ->
-                switch (shape) {
+            case ListCodec codec ->
+                switch (codec) {
                     case HOSTS -> Values.texts(List.of("a:10.0.0.5", "b:fe80::1"));
                     case ULIMITS -> Values.textEntries(Map.of("nofile", "1024:2048", "nproc", "100"));
                     case GENERIC -> Entries.NONE.with("gpu", Values.number(2));
@@ -169,8 +169,8 @@ class FieldsTest {
     private static Entries spec(MappedField field, Value value) {
         Entries spec = Entries.NONE.with(field.attribute().name(), value);
         if (!field.block().isEmpty()) {
-            for (String word : List.of(field.block().split("\\.", -1)).reversed()) {
-                spec = Entries.NONE.with(word, spec);
+            for (String segment : List.of(field.block().split("\\.", -1)).reversed()) {
+                spec = Entries.NONE.with(segment, spec);
             }
         }
         return spec;

@@ -14,7 +14,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.Replan;
+import io.skep.swarm.ResourceUpdateFixture;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.service.ServiceType;
@@ -39,67 +39,67 @@ class ImageTest {
     @Test
     void the_plan_pins_the_image_to_a_digest() throws Exception {
         Fleet fleet = fleet();
-        fleet.engine("a").registry().offers(NAME, FIRST);
+        fleet.engine("a").registry().stubImage(NAME, FIRST);
 
-        assertThat(pinned(fleet, spec(NAME), Optional.empty()))
+        assertThat(pin(fleet, spec(NAME), Optional.empty()))
                 .isEqualTo(new PinnedSpec(image(NAME + "@" + FIRST), List.of()));
     }
 
     @Test
     void applies_the_planned_digest_even_if_the_tag_has_moved() throws Exception {
         Fleet fleet = fleet();
-        fleet.engine("a").registry().offers(NAME, FIRST);
-        Entries planned = planned(fleet, spec(NAME), Optional.empty());
-        fleet.engine("a").registry().offers(NAME, SECOND);
+        fleet.engine("a").registry().stubImage(NAME, FIRST);
+        Entries planned = plan(fleet, spec(NAME), Optional.empty());
+        fleet.engine("a").registry().stubImage(NAME, SECOND);
         create(fleet, planned);
 
         assertThat(imageOf(fleet)).isEqualTo(NAME + "@" + FIRST);
-        assertThat(new Replan(fleet.world, type, WEB, planned).differences(planned))
+        assertThat(new ResourceUpdateFixture(fleet.context, type, WEB, planned).differences(planned))
                 .isEmpty();
     }
 
     @Test
     void keeps_the_digest_while_the_image_name_is_unchanged() throws Exception {
         Fleet fleet = fleet();
-        fleet.engine("a").registry().offers(NAME, FIRST);
-        Entries planned = planned(fleet, spec(NAME), Optional.empty());
+        fleet.engine("a").registry().stubImage(NAME, FIRST);
+        Entries planned = plan(fleet, spec(NAME), Optional.empty());
         create(fleet, planned);
-        fleet.engine("a").registry().offers(NAME, SECOND);
-        int asked = fleet.engine("a").requests().size();
+        fleet.engine("a").registry().stubImage(NAME, SECOND);
+        int requestCount = fleet.engine("a").requests().size();
 
-        Entries again = planned(fleet, spec(NAME), Optional.of(planned));
+        Entries replanned = plan(fleet, spec(NAME), Optional.of(planned));
 
-        assertThat(again).isEqualTo(planned);
+        assertThat(replanned).isEqualTo(planned);
         assertThat(fleet.engine("a")
                         .requests()
-                        .subList(asked, fleet.engine("a").requests().size()))
+                        .subList(requestCount, fleet.engine("a").requests().size()))
                 .noneMatch(request -> request.contains("/distribution/"));
     }
 
     @Test
     void resolve_image_always_follows_the_tag() throws Exception {
         Fleet fleet = fleet();
-        fleet.engine("a").registry().offers(NAME, FIRST);
+        fleet.engine("a").registry().stubImage(NAME, FIRST);
         Entries always = spec(NAME).with("resolve_image", Values.text("always"));
-        Entries planned = planned(fleet, always, Optional.empty());
+        Entries planned = plan(fleet, always, Optional.empty());
         create(fleet, planned);
-        assertThat(planned(fleet, always, Optional.of(planned))).isEqualTo(planned);
+        assertThat(plan(fleet, always, Optional.of(planned))).isEqualTo(planned);
 
-        fleet.engine("a").registry().offers(NAME, SECOND);
-        Entries next = planned(fleet, always, Optional.of(planned));
+        fleet.engine("a").registry().stubImage(NAME, SECOND);
+        Entries next = plan(fleet, always, Optional.of(planned));
 
         assertThat(Values.textOf(next, "image")).contains(NAME + "@" + SECOND);
-        new Replan(fleet.world, type, WEB, planned).to(next);
+        new ResourceUpdateFixture(fleet.context, type, WEB, planned).apply(next);
         assertThat(imageOf(fleet)).isEqualTo(NAME + "@" + SECOND);
     }
 
     @Test
     void resolve_image_never_sends_the_name_as_written() throws Exception {
         Fleet fleet = fleet();
-        fleet.engine("a").registry().offers(NAME, FIRST);
+        fleet.engine("a").registry().stubImage(NAME, FIRST);
         Entries never = spec(NAME).with("resolve_image", Values.text("never"));
 
-        assertThat(pinned(fleet, never, Optional.empty())).isEqualTo(PinnedSpec.NOTHING);
+        assertThat(pin(fleet, never, Optional.empty())).isEqualTo(PinnedSpec.NONE);
         create(fleet, never);
         assertThat(imageOf(fleet)).isEqualTo(NAME);
     }
@@ -107,115 +107,115 @@ class ImageTest {
     @Test
     void warns_but_deploys_when_the_image_cannot_be_resolved() throws Exception {
         Fleet fleet = fleet();
-        fleet.engine("a").registry().refuses(NAME, "denied: requested access to the resource is denied");
+        fleet.engine("a").registry().denyImage(NAME, "denied: requested access to the resource is denied");
 
-        PinnedSpec pinned = pinned(fleet, spec(NAME), Optional.empty());
+        PinnedSpec pinned = pin(fleet, spec(NAME), Optional.empty());
 
-        assertThat(pinned.exactly()).isEqualTo(Entries.NONE);
-        assertThat(pinned.said()).singleElement().satisfies(said -> {
-            assertThat(said.severity()).isEqualTo(Severity.WARNING);
-            assertThat(said.detail()).contains("service.web (main.hcl:7:1)", NAME, "requested access");
+        assertThat(pinned.overrides()).isEqualTo(Entries.NONE);
+        assertThat(pinned.diagnostics()).singleElement().satisfies(diagnostic -> {
+            assertThat(diagnostic.severity()).isEqualTo(Severity.WARNING);
+            assertThat(diagnostic.detail()).contains("service.web (main.hcl:7:1)", NAME, "requested access");
         });
         create(fleet, spec(NAME));
         assertThat(imageOf(fleet)).isEqualTo(NAME);
-        assertThat(fleet.world.lines())
+        assertThat(fleet.context.lines())
                 .anyMatch(line -> line.startsWith("Warning: image " + NAME + " could not be resolved to a digest"));
     }
 
     @Test
     void resolves_during_apply_if_no_manager_was_available_during_planning() throws Exception {
         Fleet fleet = new Fleet("a");
-        assertThat(pinned(fleet, spec(NAME), Optional.empty())).isEqualTo(PinnedSpec.NOTHING);
+        assertThat(pin(fleet, spec(NAME), Optional.empty())).isEqualTo(PinnedSpec.NONE);
 
-        fleet.formed("a=manager");
-        fleet.engine("a").registry().offers(NAME, FIRST);
+        fleet.formSwarm("a=manager");
+        fleet.engine("a").registry().stubImage(NAME, FIRST);
         create(fleet, spec(NAME));
 
         assertThat(imageOf(fleet)).isEqualTo(NAME + "@" + FIRST);
-        Entries again = planned(fleet, spec(NAME), Optional.of(spec(NAME)));
-        assertThat(new Replan(fleet.world, type, WEB, spec(NAME)).differences(again))
+        Entries replanned = plan(fleet, spec(NAME), Optional.of(spec(NAME)));
+        assertThat(new ResourceUpdateFixture(fleet.context, type, WEB, spec(NAME)).differences(replanned))
                 .isEmpty();
     }
 
     @Test
     void sends_registry_credentials_only_where_needed_and_never_leaks_them() throws Exception {
         Fleet fleet = fleet();
-        fleet.world.keeps("registry.shop", RegistryCredentials.of("ann", "s3cret"));
-        fleet.engine("a").registry().offers(NAME, FIRST);
-        Entries planned = planned(fleet, spec(NAME), Optional.empty());
+        fleet.context.addCredentials("registry.shop", RegistryCredentials.of("ann", "s3cret"));
+        fleet.engine("a").registry().stubImage(NAME, FIRST);
+        Entries planned = plan(fleet, spec(NAME), Optional.empty());
         create(fleet, planned);
-        new Replan(fleet.world, type, WEB, planned).to(planned.with("replicas", Values.number(2)));
+        new ResourceUpdateFixture(fleet.context, type, WEB, planned).apply(planned.with("replicas", Values.number(2)));
 
-        String login = Base64.getUrlEncoder()
+        String authHeader = Base64.getUrlEncoder()
                 .encodeToString("{\"serveraddress\":\"registry.shop\",\"username\":\"ann\",\"password\":\"s3cret\"}"
                         .getBytes(StandardCharsets.UTF_8));
-        assertThat(fleet.engine("a").registry().told())
-                .anyMatch(told -> told.startsWith("/distribution/registry.shop/web%3A2/json "))
-                .contains("/services/create " + login)
-                .anyMatch(told -> told.endsWith("/update " + login));
-        assertThat(planned.toString() + fleet.engine("a").requests() + fleet.world.lines())
+        assertThat(fleet.engine("a").registry().authHeaders())
+                .anyMatch(request -> request.startsWith("/distribution/registry.shop/web%3A2/json "))
+                .contains("/services/create " + authHeader)
+                .anyMatch(request -> request.endsWith("/update " + authHeader));
+        assertThat(planned.toString() + fleet.engine("a").requests() + fleet.context.lines())
                 .doesNotContain("s3cret")
-                .doesNotContain(login);
+                .doesNotContain(authHeader);
     }
 
     @Test
     void registry_auth_false_sends_no_credentials() throws Exception {
         Fleet fleet = fleet();
-        fleet.world.keeps("registry.shop", RegistryCredentials.byToken("t0ken"));
-        Entries without = spec(NAME).with("registry_auth", Values.bool(false));
-        create(fleet, planned(fleet, without, Optional.empty()));
+        fleet.context.addCredentials("registry.shop", RegistryCredentials.ofToken("t0ken"));
+        Entries withoutAuth = spec(NAME).with("registry_auth", Values.bool(false));
+        create(fleet, plan(fleet, withoutAuth, Optional.empty()));
 
-        assertThat(fleet.engine("a").registry().told()).isEmpty();
+        assertThat(fleet.engine("a").registry().authHeaders()).isEmpty();
     }
 
     @Test
     void rejects_an_image_that_no_eligible_node_can_run() throws Exception {
         Fleet fleet = fleet();
-        platform(fleet, "a", "x86_64");
-        platform(fleet, "b", "x86_64");
-        fleet.engine("a").registry().offers(NAME, FIRST, "linux/arm64", "unknown/unknown");
+        setPlatform(fleet, "a", "x86_64");
+        setPlatform(fleet, "b", "x86_64");
+        fleet.engine("a").registry().stubImage(NAME, FIRST, "linux/arm64", "unknown/unknown");
 
-        Diagnostic refused = pinned(fleet, spec(NAME), Optional.empty()).said().getFirst();
+        Diagnostic error = pin(fleet, spec(NAME), Optional.empty()).diagnostics().getFirst();
 
-        assertThat(refused.severity()).isEqualTo(Severity.ERROR);
-        assertThat(refused.detail())
+        assertThat(error.severity()).isEqualTo(Severity.ERROR);
+        assertThat(error.detail())
                 .isEqualTo("service.web (main.hcl:7:1): image " + NAME + " supports only linux/arm64, but a is linux/amd64, b is linux/amd64.");
     }
 
     @Test
     void warns_about_incompatible_nodes_unless_the_service_excludes_them() throws Exception {
         Fleet fleet = fleet();
-        platform(fleet, "a", "x86_64");
-        platform(fleet, "b", "aarch64");
-        fleet.engine("a").registry().offers(NAME, FIRST, "linux/amd64");
+        setPlatform(fleet, "a", "x86_64");
+        setPlatform(fleet, "b", "aarch64");
+        fleet.engine("a").registry().stubImage(NAME, FIRST, "linux/amd64");
 
-        Diagnostic warned = pinned(fleet, spec(NAME), Optional.empty()).said().getFirst();
-        assertThat(warned.severity()).isEqualTo(Severity.WARNING);
-        assertThat(warned.detail()).contains("b is linux/arm64").doesNotContain("a is");
-        assertThat(warned.hint())
+        Diagnostic warning = pin(fleet, spec(NAME), Optional.empty()).diagnostics().getFirst();
+        assertThat(warning.severity()).isEqualTo(Severity.WARNING);
+        assertThat(warning.detail()).contains("b is linux/arm64").doesNotContain("a is");
+        assertThat(warning.hint())
                 .hasValueSatisfying(hint -> assertThat(hint).contains("platforms = [\"linux/amd64\"]"));
 
-        Entries held = spec(NAME).with("platforms", Values.texts(List.of("linux/amd64")));
-        assertThat(pinned(fleet, held, Optional.empty()).said()).isEmpty();
-        Entries there = spec(NAME).with("constraints", Values.texts(List.of("node.hostname == a")));
-        assertThat(pinned(fleet, there, Optional.empty()).said()).isEmpty();
+        Entries withPlatforms = spec(NAME).with("platforms", Values.texts(List.of("linux/amd64")));
+        assertThat(pin(fleet, withPlatforms, Optional.empty()).diagnostics()).isEmpty();
+        Entries withConstraint = spec(NAME).with("constraints", Values.texts(List.of("node.hostname == a")));
+        assertThat(pin(fleet, withConstraint, Optional.empty()).diagnostics()).isEmpty();
     }
 
-    private PinnedSpec pinned(Fleet fleet, Entries wanted, Optional<Entries> recorded) throws InterruptedException {
-        RefreshTarget target = new RefreshTarget(WEB, Optional.of(wanted), recorded, fleet.world.outputs(WEB));
-        return type.pinned(
-                fleet.world,
-                new Resource(WEB, wanted, new TreeSet<>(), "main.hcl:7:1"),
+    private PinnedSpec pin(Fleet fleet, Entries desired, Optional<Entries> prior) throws InterruptedException {
+        RefreshTarget target = new RefreshTarget(WEB, Optional.of(desired), prior, fleet.context.outputs(WEB));
+        return type.pin(
+                fleet.context,
+                new Resource(WEB, desired, new TreeSet<>(), "main.hcl:7:1"),
                 target,
-                type.look(fleet.world, target));
+                type.read(fleet.context, target));
     }
 
-    private Entries planned(Fleet fleet, Entries wanted, Optional<Entries> recorded) throws InterruptedException {
-        return wanted.overlaidWith(pinned(fleet, wanted, recorded).exactly());
+    private Entries plan(Fleet fleet, Entries desired, Optional<Entries> prior) throws InterruptedException {
+        return desired.overlaidWith(pin(fleet, desired, prior).overrides());
     }
 
     private void create(Fleet fleet, Entries spec) throws Exception {
-        fleet.world.run(type.steps(new Change.Create(WEB, spec, false), new FakePlanContext()));
+        fleet.context.run(type.planSteps(new Change.Create(WEB, spec, false), new FakePlanContext()));
     }
 
     private static String imageOf(Fleet fleet) {
@@ -226,15 +226,15 @@ class ImageTest {
                 .asString("");
     }
 
-    private static void platform(Fleet fleet, String host, String processor) {
+    private static void setPlatform(Fleet fleet, String host, String architecture) {
         fleet.swarmOf("a").objects("nodes").stream()
                 .filter(node -> node.at("/Description/Hostname").asString("").equals(host))
                 .forEach(node -> ((ObjectNode) node.path("Description"))
-                        .set("Platform", EngineJson.object().put("OS", "linux").put("Architecture", processor)));
+                        .set("Platform", EngineJson.object().put("OS", "linux").put("Architecture", architecture)));
     }
 
     private static Fleet fleet() throws Exception {
-        return new Fleet("a", "b").formed("a=manager", "b=worker");
+        return new Fleet("a", "b").formSwarm("a=manager", "b=worker");
     }
 
     private static Entries image(String text) {
@@ -243,7 +243,7 @@ class ImageTest {
 
     private static Entries spec(String image) {
         Value none = Values.texts(List.of());
-        return ServiceDocument.settled(image(image)
+        return ServiceDocument.normalize(image(image)
                 .with("mode", Values.text("replicated"))
                 .with("replicas", Values.number(1))
                 .with("networks", none)

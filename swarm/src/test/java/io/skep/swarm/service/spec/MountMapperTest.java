@@ -42,7 +42,7 @@ class MountMapperTest {
                 {"Type":"volume","Source":"data","Target":"/data","VolumeOptions":{"NoCopy":true,\
                 "DriverConfig":{"Name":"local","Options":{"type":"nfs"}},"Subpath":"a"}},\
                 {"Type":"bind","Source":"/var/log","Target":"/logs","BindOptions":{"Propagation":"rslave"}}]}""");
-        assertThat(seen(container, spec)).isEqualTo(spec(CACHE, DATA, LOGS));
+        assertThat(read(container, spec)).isEqualTo(spec(CACHE, DATA, LOGS));
     }
 
     @Test
@@ -50,18 +50,18 @@ class MountMapperTest {
         ObjectNode container = EngineJson.object();
         MountMapper.write(container, spec(DATA));
         ((ObjectNode) container.path("Mounts").get(0)).put("Newer", "1");
-        Entries bare = mount("volume", "/data").with("source", Values.text("data"));
-        MountMapper.write(container, spec(bare));
+        Entries withoutOptions = mount("volume", "/data").with("source", Values.text("data"));
+        MountMapper.write(container, spec(withoutOptions));
 
         assertThat(EngineJson.write(container)).isEqualTo("""
                 {"Mounts":[{"Newer":"1","Type":"volume","Source":"data","Target":"/data"}]}""");
-        assertThat(seen(container, spec(bare))).isEqualTo(spec(bare));
+        assertThat(read(container, spec(withoutOptions))).isEqualTo(spec(withoutOptions));
     }
 
-    private static Entries seen(ObjectNode container, Entries like) {
-        ObservedValues seeing = new ObservedValues();
-        MountMapper.read(container, like, seeing);
-        return seeing.entries();
+    private static Entries read(ObjectNode container, Entries reference) {
+        ObservedValues values = new ObservedValues();
+        MountMapper.read(container, reference, values);
+        return values.entries();
     }
 
     private static Entries spec(Entries... mounts) {

@@ -19,7 +19,7 @@ class NetworkMapperTest {
 
     private static final Map<String, String> IDS = Map.of("back", "n1", "front", "n2");
     private static final Map<String, String> NAMES = Map.of("n1", "back", "n2", "front");
-    private static final Entries SPEC = NetworkMapper.settled(Entries.NONE
+    private static final Entries SPEC = NetworkMapper.normalize(Entries.NONE
             .with("networks", Values.texts(List.of("front")))
             .with(
                     "network",
@@ -35,9 +35,9 @@ class NetworkMapperTest {
 
         assertThat(task.path("Networks"))
                 .hasSize(2)
-                .anySatisfy(each -> assertThat(EngineJson.write(each))
+                .anySatisfy(attachment -> assertThat(EngineJson.write(attachment))
                         .isEqualTo("{\"Target\":\"n1\",\"Aliases\":[\"db\",\"store\"],\"DriverOpts\":{\"a\":\"1\"}}"));
-        assertThat(seen(task, SPEC)).isEqualTo(SPEC);
+        assertThat(read(task, SPEC)).isEqualTo(SPEC);
     }
 
     @Test
@@ -45,7 +45,7 @@ class NetworkMapperTest {
         ObjectNode task = EngineJson.object();
         NetworkMapper.write(task, SPEC, IDS, Set.of());
         List<String> before = ObservedValues.texts(task.path("Networks")).stream().toList();
-        Entries plain = NetworkMapper.settled(Entries.NONE
+        Entries plain = NetworkMapper.normalize(Entries.NONE
                 .with("networks", Values.texts(List.of()))
                 .with(
                         "network",
@@ -57,7 +57,7 @@ class NetworkMapperTest {
 
         assertThat(before).hasSize(2);
         assertThat(EngineJson.write(task)).isEqualTo("{\"Networks\":[{\"Target\":\"n1\"}]}");
-        assertThat(seen(task, plain)).isEqualTo(plain);
+        assertThat(read(task, plain)).isEqualTo(plain);
     }
 
     @Test
@@ -68,23 +68,23 @@ class NetworkMapperTest {
                 .put("Target", "n2")
                 .putArray("Aliases")
                 .add("theirs");
-        Entries plain = NetworkMapper.settled(Entries.NONE.with("networks", Values.texts(List.of("front"))));
+        Entries plain = NetworkMapper.normalize(Entries.NONE.with("networks", Values.texts(List.of("front"))));
         NetworkMapper.write(task, plain, Map.of("front", "n2"), Set.of());
 
         assertThat(EngineJson.write(task)).contains("theirs");
-        assertThat(seen(task, plain)).isEqualTo(plain);
+        assertThat(read(task, plain)).isEqualTo(plain);
     }
 
     @Test
     void both_the_attribute_and_the_block_create_dependencies() {
-        assertThat(NetworkMapper.needs(SPEC))
+        assertThat(NetworkMapper.dependencies(SPEC))
                 .containsExactlyInAnyOrder(Address.of("network", "back"), Address.of("network", "front"));
     }
 
-    private static Entries seen(ObjectNode task, Entries like) {
-        ObservedValues seeing = new ObservedValues();
-        NetworkMapper.read(task, like, NAMES, seeing);
-        return seeing.entries();
+    private static Entries read(ObjectNode task, Entries reference) {
+        ObservedValues values = new ObservedValues();
+        NetworkMapper.read(task, reference, NAMES, values);
+        return values.entries();
     }
 
     @Test
@@ -95,8 +95,8 @@ class NetworkMapperTest {
         NetworkMapper.write(task, plain, Map.of("front", "new"), Set.of("old"));
 
         assertThat(EngineJson.write(task)).isEqualTo("{\"Networks\":[{\"Target\":\"old\"},{\"Target\":\"new\"}]}");
-        ObservedValues seeing = new ObservedValues();
-        NetworkMapper.read(task, plain, Map.of("old", "front", "new", "front"), seeing);
-        assertThat(seeing.entries().get("networks")).isEqualTo(plain.get("networks"));
+        ObservedValues values = new ObservedValues();
+        NetworkMapper.read(task, plain, Map.of("old", "front", "new", "front"), values);
+        assertThat(values.entries().get("networks")).isEqualTo(plain.get("networks"));
     }
 }

@@ -74,7 +74,7 @@ class ServiceDocumentTest {
 
     @Test
     void writes_the_full_document_for_a_new_service() {
-        assertThat(EngineJson.write(patched(EngineJson.object(), REDIS_SPEC))).isEqualTo("""
+        assertThat(EngineJson.write(patch(EngineJson.object(), REDIS_SPEC))).isEqualTo("""
                         {"Name":"redis","Labels":{"io.skep.topology":"shop","io.skep.lineage":"3f0c6f3e-0000-4000-8000-000000000001",\
                         "io.skep.address":"service.redis","tier":"db"},\
                         "TaskTemplate":{"ContainerSpec":{"Image":"redis:3.0.7","Env":["A=1","B=2=2"],\
@@ -94,18 +94,18 @@ class ServiceDocumentTest {
 
     @Test
     void round_trips_a_spec() {
-        assertThat(seen(patched(EngineJson.object(), REDIS_SPEC), REDIS_SPEC)).isEqualTo(REDIS_SPEC);
+        assertThat(read(patch(EngineJson.object(), REDIS_SPEC), REDIS_SPEC)).isEqualTo(REDIS_SPEC);
     }
 
     @Test
     void writing_again_changes_nothing() {
-        ObjectNode once = patched(EngineJson.object(), REDIS_SPEC);
-        assertThat(EngineJson.write(patched(once.deepCopy(), REDIS_SPEC))).isEqualTo(EngineJson.write(once));
+        ObjectNode once = patch(EngineJson.object(), REDIS_SPEC);
+        assertThat(EngineJson.write(patch(once.deepCopy(), REDIS_SPEC))).isEqualTo(EngineJson.write(once));
     }
 
     @Test
     void an_update_preserves_fields_set_by_the_engine_and_other_tools() {
-        ObjectNode current = patched(EngineJson.object(), REDIS_SPEC);
+        ObjectNode current = patch(EngineJson.object(), REDIS_SPEC);
         ObjectNode container = (ObjectNode) current.path("TaskTemplate").path("ContainerSpec");
         container.put("Image", "redis:3.0.7@sha256:aa").put("Isolation", "default");
         ((ObjectNode) current.path("TaskTemplate").path("Networks").path(0))
@@ -113,39 +113,39 @@ class ServiceDocumentTest {
                 .add("cache");
         ((ObjectNode) current.path("TaskTemplate")).put("ForceUpdate", 3).put("Runtime", "container");
 
-        ObjectNode after = patched(current.deepCopy(), REDIS_SPEC.with("replicas", Values.number(2)));
+        ObjectNode after = patch(current.deepCopy(), REDIS_SPEC.with("replicas", Values.number(2)));
 
         ObjectNode expected = current.deepCopy();
         expected.set("Mode", EngineJson.parse("{\"Replicated\":{\"Replicas\":2}}"));
         assertThat(EngineJson.write(after)).isEqualTo(EngineJson.write(expected));
-        assertThat(seen(after, REDIS_SPEC).get("image")).isEqualTo(Values.text("redis:3.0.7"));
+        assertThat(read(after, REDIS_SPEC).get("image")).isEqualTo(Values.text("redis:3.0.7"));
     }
 
     @Test
     void removes_lists_that_become_empty() {
-        Entries bare = REDIS_SPEC
+        Entries emptied = REDIS_SPEC
                 .with("args", Values.texts(List.of()))
                 .with("env", Entries.NONE)
                 .with("port", new Items(List.of()))
                 .with("mount", new Items(List.of()))
                 .with("constraints", Values.texts(List.of()));
-        String document = EngineJson.write(patched(patched(EngineJson.object(), REDIS_SPEC), bare));
+        String document = EngineJson.write(patch(patch(EngineJson.object(), REDIS_SPEC), emptied));
         assertThat(document).doesNotContain("Args", "Env", "Ports", "Mounts", "node.role");
     }
 
     @Test
     void a_global_service_has_no_replicas() {
-        Entries global = ServiceDocument.settled(REDIS_SPEC.with("mode", Values.text("global")));
+        Entries global = ServiceDocument.normalize(REDIS_SPEC.with("mode", Values.text("global")));
         assertThat(global.entries()).doesNotContainKey("replicas");
-        assertThat(EngineJson.write(patched(EngineJson.object(), global))).contains("\"Mode\":{\"Global\":{}}");
+        assertThat(EngineJson.write(patch(EngineJson.object(), global))).contains("\"Mode\":{\"Global\":{}}");
     }
 
     @Test
     void sorts_ports_and_always_manages_mounts() {
-        Entries settled = ServiceDocument.settled(
+        Entries normalized = ServiceDocument.normalize(
                 Entries.NONE.with("port", new Items(List.of(port(443, 8443, "host"), port(80, 8080, "host")))));
-        assertThat(Values.itemsOf(settled, "port")).containsExactly(port(80, 8080, "host"), port(443, 8443, "host"));
-        assertThat(settled.entries()).containsKey("mount");
+        assertThat(Values.itemsOf(normalized, "port")).containsExactly(port(80, 8080, "host"), port(443, 8443, "host"));
+        assertThat(normalized.entries()).containsKey("mount");
     }
 
     @Test
@@ -153,24 +153,24 @@ class ServiceDocumentTest {
         Value.Source source = new Value.Source("var.password", Entries.NONE);
         Entries secret =
                 REDIS_SPEC.with("env", Entries.NONE.with("PASSWORD", new Value.Secret(Values.text("hunter2"), source)));
-        Entries seen = seen(patched(EngineJson.object(), secret), secret);
-        assertThat(seen).isEqualTo(secret);
-        assertThat(seen.toString()).doesNotContain("hunter2");
+        Entries observed = read(patch(EngineJson.object(), secret), secret);
+        assertThat(observed).isEqualTo(secret);
+        assertThat(observed.toString()).doesNotContain("hunter2");
 
         Entries masked = REDIS_SPEC.with("env", Entries.NONE.with("PASSWORD", new Value.Masked("digest", source)));
-        assertThat(seen(patched(EngineJson.object(), secret), masked).toString()).doesNotContain("hunter2");
+        assertThat(read(patch(EngineJson.object(), secret), masked).toString()).doesNotContain("hunter2");
     }
 
     @Test
     void keeps_the_spelling_of_a_duration() {
         Entries spelled = REDIS_SPEC.with("update", update().with("delay", Values.text("600s")));
-        Entries seen = seen(patched(EngineJson.object(), spelled), spelled);
-        assertThat(Values.entriesOf(seen, "update").get("delay")).isEqualTo(Values.text("600s"));
+        Entries observed = read(patch(EngineJson.object(), spelled), spelled);
+        assertThat(Values.entriesOf(observed, "update").get("delay")).isEqualTo(Values.text("600s"));
     }
 
     @Test
     void mounts_secrets_and_configs_as_files_and_reads_them_by_reference() {
-        Entries wanted = ServiceDocument.settled(REDIS_SPEC
+        Entries desired = ServiceDocument.normalize(REDIS_SPEC
                 .with(
                         "secret",
                         blocks(Entries.NONE.with("source", Values.text("db")).with("mode", Values.text("400"))))
@@ -188,7 +188,7 @@ class ServiceDocumentTest {
                         ContentKind.CONFIG,
                         Map.of("page", outputs("c1", "page-0b"))));
 
-        ObjectNode document = ServiceDocument.patch(EngineJson.object(), REDIS, wanted, references, Fleet.OURS);
+        ObjectNode document = ServiceDocument.patch(EngineJson.object(), REDIS, desired, references, Fleet.OWNERSHIP);
 
         JsonNode container = document.path("TaskTemplate").path("ContainerSpec");
         assertThat(EngineJson.write(container.path("Secrets")))
@@ -199,16 +199,16 @@ class ServiceDocumentTest {
                         "[{\"File\":{\"Name\":\"/index.html\",\"UID\":\"33\",\"GID\":\"0\",\"Mode\":292},\"ConfigID\":\"c1\",\"ConfigName\":\"page-0b\"}]");
         ObjectNode service = EngineJson.object();
         service.set("Spec", EngineJson.parse(EngineJson.write(document)));
-        Entries seen =
-                ServiceDocument.seen(service, wanted, Map.of("net1", "showcase"), Map.of("s1", "db", "c1", "page"));
-        assertThat(seen.get("secret"))
+        Entries observed =
+                ServiceDocument.read(service, desired, Map.of("net1", "showcase"), Map.of("s1", "db", "c1", "page"));
+        assertThat(observed.get("secret"))
                 .isEqualTo(blocks(Entries.NONE
                         .with("source", Values.text("db"))
                         .with("target", Values.text("db"))
                         .with("uid", Values.text("0"))
                         .with("gid", Values.text("0"))
                         .with("mode", Values.text("0400"))));
-        Entries moved = ServiceDocument.seen(service, wanted, Map.of(), Map.of());
+        Entries moved = ServiceDocument.read(service, desired, Map.of(), Map.of());
         assertThat(((Entries) Values.itemsOf(moved, "secret").getFirst()).get("source"))
                 .isEqualTo(Values.text("db-0a"));
     }
@@ -221,19 +221,19 @@ class ServiceDocumentTest {
         return Entries.NONE.with(ContentKind.ID, Values.text(id)).with("name", Values.text(name));
     }
 
-    private static ObjectNode patched(ObjectNode current, Entries spec) {
+    private static ObjectNode patch(ObjectNode current, Entries spec) {
         return ServiceDocument.patch(
-                current, REDIS, spec, new ServiceReferences(Map.of("showcase", "net1"), Map.of()), Fleet.OURS);
+                current, REDIS, spec, new ServiceReferences(Map.of("showcase", "net1"), Map.of()), Fleet.OWNERSHIP);
     }
 
     /**
      * Reads a document after serializing and parsing it, so that its numbers have the same types as in an engine's
      * response.
      */
-    private static Entries seen(ObjectNode document, Entries like) {
+    private static Entries read(ObjectNode document, Entries reference) {
         ObjectNode service = EngineJson.object();
         service.set("Spec", EngineJson.parse(EngineJson.write(document)));
-        return ServiceDocument.seen(service, like, Map.of("net1", "showcase"), Map.of());
+        return ServiceDocument.read(service, reference, Map.of("net1", "showcase"), Map.of());
     }
 
     private static Entries update() {
@@ -256,12 +256,12 @@ class ServiceDocumentTest {
 
     @Test
     void removes_fields_deleted_from_the_spec() {
-        ObjectNode current = patched(EngineJson.object(), REDIS_SPEC.with("user", Values.text("redis")));
-        Entries dropped = RemovedFields.of(List.of(
-                gone("user"), gone("update.delay"), gone("health.interval"), gone("labels[\"tier\"]"), gone("wait")));
-        RemovedFields.from(current, dropped);
+        ObjectNode current = patch(EngineJson.object(), REDIS_SPEC.with("user", Values.text("redis")));
+        Entries removed = RemovedFields.of(List.of(
+                removal("user"), removal("update.delay"), removal("health.interval"), removal("labels[\"tier\"]"), removal("wait")));
+        RemovedFields.removeFrom(current, removed);
         Entries health = Entries.NONE.with("command", Values.texts(List.of("redis-cli", "ping")));
-        String after = EngineJson.write(patched(
+        String after = EngineJson.write(patch(
                 current,
                 REDIS_SPEC.with("update", Value.NOTHING).with("health", health).with("labels", Entries.NONE)));
         assertThat(after)
@@ -269,7 +269,7 @@ class ServiceDocumentTest {
                 .contains("\"Healthcheck\":{\"Test\":[\"CMD\",\"redis-cli\",\"ping\"]}", "RestartPolicy");
     }
 
-    private static Difference gone(String path) {
+    private static Difference removal(String path) {
         return new Difference(path, Values.text("was"), Value.NOTHING, false);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.stack.Stacked;
+import io.skep.swarm.stack.StackFixture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,10 +28,10 @@ class SecurityConverterTest {
                 "apparmor=docker-default | null"
             })
     void converts_a_nondefault_option_to_a_privilege(String option, String privileges) {
-        Stacked stacked = Stacked.service("security_opt: [\"" + option + "\"]");
+        StackFixture stack = StackFixture.service("security_opt: [\"" + option + "\"]");
 
-        assertThat(stacked.web("privileges")).isEqualTo(privileges);
-        assertThat(stacked.said())
+        assertThat(stack.webAttribute("privileges")).isEqualTo(privileges);
+        assertThat(stack.messages())
                 .hasSize(privileges.equals("null") ? 0 : 1)
                 .allMatch(warning -> warning.contains("docker stack deploy ignores it"));
     }
@@ -39,32 +39,32 @@ class SecurityConverterTest {
     @ParameterizedTest
     @ValueSource(strings = {"apparmor=own", "label=filetype:a", "systempaths=unconfined"})
     void warns_about_an_unsupported_option(String option) {
-        Stacked stacked = Stacked.service("security_opt: [\"" + option + "\"]");
+        StackFixture stack = StackFixture.service("security_opt: [\"" + option + "\"]");
 
-        assertThat(stacked.web("privileges")).isEqualTo("null");
-        assertThat(stacked.said())
+        assertThat(stack.webAttribute("privileges")).isEqualTo("null");
+        assertThat(stack.messages())
                 .containsExactly(
                         "compose.yaml:4:20: Ignored in a swarm; \"services.web.security_opt\": Swarm services do not support the option \"" + option + "\".");
     }
 
     @Test
     void reads_a_seccomp_profile_relative_to_the_compose_file() {
-        Stacked stacked = new Stacked().put("compose", Values.text("deploy/a.yaml"));
-        stacked.beside
-                .with("deploy/a.yaml", "services: { web: { image: nginx, security_opt: [\"seccomp:own.json\"] } }")
-                .with("deploy/own.json", "own");
+        StackFixture stack = new StackFixture().put("compose", Values.text("deploy/a.yaml"));
+        stack.files
+                .withFile("deploy/a.yaml", "services: { web: { image: nginx, security_opt: [\"seccomp:own.json\"] } }")
+                .withFile("deploy/own.json", "own");
 
-        assertThat(stacked.web("privileges")).isEqualTo("{ seccomp = { mode = \"custom\", profile = \"own\" } }");
+        assertThat(stack.webAttribute("privileges")).isEqualTo("{ seccomp = { mode = \"custom\", profile = \"own\" } }");
     }
 
     @Test
     void a_credential_spec_can_refer_to_a_config() {
-        Stacked stacked = Stacked.of("""
+        StackFixture stack = StackFixture.of("""
                 services: { web: { image: iis, credential_spec: { config: gmsa } } }
                 configs: { gmsa: { content: own } }
                 """);
 
-        assertThat(stacked.web("privileges")).isEqualTo("{ credential_spec = { config = \"shop_gmsa\" } }");
-        assertThat(stacked.resource("service.shop_web").needs()).contains(Address.of("config", "shop_gmsa"));
+        assertThat(stack.webAttribute("privileges")).isEqualTo("{ credential_spec = { config = \"shop_gmsa\" } }");
+        assertThat(stack.resource("service.shop_web").dependencies()).contains(Address.of("config", "shop_gmsa"));
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.compose.ComposeSchema;
-import io.skep.swarm.stack.Stacked;
+import io.skep.swarm.stack.StackFixture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 class ServiceKeysTest {
 
     /** Examples of nested keys. Each key under test is in angle brackets, in a context where it has an effect. */
-    private static final String NESTED = """
+    private static final String NESTED_KEY_EXAMPLES = """
             service.deploy | deploy: { <mode: global,> }
             service.deploy | deploy: { <endpoint_mode: dnsrr,> <replicas: 3,> <labels: { a: b },> }
             service.deploy.placement | deploy: { placement: { <constraints: [node.role == manager],> <max_replicas_per_node: 2,> } }
@@ -73,16 +73,16 @@ class ServiceKeysTest {
     private static final Pattern KEY = Pattern.compile("<(\\w+):[^>]*>");
 
     /** A nested key's path, with two files that differ only in that key. */
-    record Nested(String path, String with, String without) {
+    record NestedKey(String path, String with, String without) {
         @Override
         public String toString() {
             return path;
         }
     }
 
-    static List<Nested> nested() {
-        List<Nested> nested = new ArrayList<>();
-        for (String line : NESTED.lines().toList()) {
+    static List<NestedKey> nested() {
+        List<NestedKey> nested = new ArrayList<>();
+        for (String line : NESTED_KEY_EXAMPLES.lines().toList()) {
             int bar = line.indexOf('|');
             String path = line.substring(0, bar).strip();
             Matcher key = KEY.matcher(line);
@@ -90,7 +90,7 @@ class ServiceKeysTest {
                 // Replace the key with spaces, so that all other keys keep their locations.
                 String without =
                         line.substring(0, key.start()) + " ".repeat(key.group().length()) + line.substring(key.end());
-                nested.add(new Nested(
+                nested.add(new NestedKey(
                         path + "." + key.group(1),
                         file(path, line.substring(bar + 1)),
                         file(path, without.substring(bar + 1))));
@@ -113,54 +113,54 @@ class ServiceKeysTest {
 
     @ParameterizedTest
     @MethodSource("nested")
-    void every_nested_key_is_converted_or_reported(Nested key) {
-        Stacked with = stacked(key.with());
-        Stacked without = stacked(key.without());
+    void every_nested_key_is_converted_or_reported(NestedKey key) {
+        StackFixture with = stackOf(key.with());
+        StackFixture without = stackOf(key.without());
         Map<String, Entries> specs = specs(with);
 
-        assertThat(with.problems().hasErrors()).as(with.said().toString()).isFalse();
-        assertThat(specs.equals(specs(without)) && with.said().equals(without.said()))
+        assertThat(with.diagnostics().hasErrors()).as(with.messages().toString()).isFalse();
+        assertThat(specs.equals(specs(without)) && with.messages().equals(without.messages()))
                 .as("whether the key has no effect")
                 .isFalse();
     }
 
-    private static Stacked stacked(String compose) {
-        Stacked stacked = Stacked.of(compose);
-        stacked.beside.with("a.txt", "a").with("a.env", "A=\"1\"\n").set("A", "a");
-        return stacked;
+    private static StackFixture stackOf(String compose) {
+        StackFixture stack = StackFixture.of(compose);
+        stack.files.withFile("a.txt", "a").withFile("a.env", "A=\"1\"\n").withVariable("A", "a");
+        return stack;
     }
 
-    private static Map<String, Entries> specs(Stacked stacked) {
+    private static Map<String, Entries> specs(StackFixture stack) {
         Map<String, Entries> specs = new TreeMap<>();
-        stacked.resources().forEach(each -> specs.put(each.address().toString(), each.spec()));
+        stack.resources().forEach(each -> specs.put(each.address().toString(), each.spec()));
         return specs;
     }
 
     @Test
     void every_service_key_in_the_schema_is_converted_or_reported() throws IOException {
-        TreeSet<String> all = new TreeSet<>();
-        schema().at("/definitions/service/properties").propertyNames().forEach(all::add);
-        all.remove("extends"); // resolved before conversion
+        TreeSet<String> schemaKeys = new TreeSet<>();
+        schema().at("/definitions/service/properties").propertyNames().forEach(schemaKeys::add);
+        schemaKeys.remove("extends"); // resolved before conversion
 
-        assertThat(ServiceKeys.known()).containsExactlyElementsOf(all);
+        assertThat(ServiceKeys.all()).containsExactlyElementsOf(schemaKeys);
     }
 
     @Test
     void the_examples_cover_every_nested_key() throws IOException {
         JsonNode schema = schema();
-        TreeSet<String> all = new TreeSet<>();
-        for (String key : ServiceKeys.LOWERED) {
+        TreeSet<String> schemaKeys = new TreeSet<>();
+        for (String key : ServiceKeys.CONVERTED) {
             String path = "service." + key;
-            all.addAll(innermost(schema, schema.at("/definitions/service/properties/" + key), path));
-            all.remove(path);
+            schemaKeys.addAll(leafPaths(schema, schema.at("/definitions/service/properties/" + key), path));
+            schemaKeys.remove(path);
         }
         for (String kind : List.of("network", "volume", "secret", "config")) {
-            all.addAll(innermost(schema, schema.at("/definitions/" + kind), kind));
+            schemaKeys.addAll(leafPaths(schema, schema.at("/definitions/" + kind), kind));
         }
-        List<String> tried = nested().stream().map(Nested::path).toList();
+        List<String> covered = nested().stream().map(NestedKey::path).toList();
 
-        assertThat(all).allMatch(key -> tried.stream().anyMatch(each -> (key + ".").startsWith(each + ".")));
-        assertThat(tried).allMatch(each -> all.stream().anyMatch(key -> (key + ".").startsWith(each + ".")));
+        assertThat(schemaKeys).allMatch(key -> covered.stream().anyMatch(each -> (key + ".").startsWith(each + ".")));
+        assertThat(covered).allMatch(each -> schemaKeys.stream().anyMatch(key -> (key + ".").startsWith(each + ".")));
     }
 
     private static JsonNode schema() throws IOException {
@@ -170,12 +170,12 @@ class ServiceKeysTest {
     }
 
     /** Returns the paths of the leaf keys below a key, or the key's own path if it has no children. */
-    private static Set<String> innermost(JsonNode schema, JsonNode key, String path) {
+    private static Set<String> leafPaths(JsonNode schema, JsonNode key, String path) {
         TreeSet<String> paths = new TreeSet<>();
         for (JsonNode form : forms(schema, key)) {
             form.path("properties")
                     .properties()
-                    .forEach(each -> paths.addAll(innermost(schema, each.getValue(), path + "." + each.getKey())));
+                    .forEach(each -> paths.addAll(leafPaths(schema, each.getValue(), path + "." + each.getKey())));
         }
         return paths.isEmpty() ? Set.of(path) : paths;
     }
@@ -183,10 +183,10 @@ class ServiceKeysTest {
     /** Returns every schema that applies to a key: references, alternatives, list items and map values. */
     private static List<JsonNode> forms(JsonNode schema, JsonNode key) {
         List<JsonNode> forms = new ArrayList<>(List.of(key));
-        for (int at = 0; at < forms.size(); at++) {
-            JsonNode form = forms.get(at);
-            for (String several : List.of("oneOf", "anyOf", "patternProperties")) {
-                form.path(several).forEach(forms::add);
+        for (int index = 0; index < forms.size(); index++) {
+            JsonNode form = forms.get(index);
+            for (String keyword : List.of("oneOf", "anyOf", "patternProperties")) {
+                form.path(keyword).forEach(forms::add);
             }
             if (form.has("items")) {
                 forms.add(form.path("items"));

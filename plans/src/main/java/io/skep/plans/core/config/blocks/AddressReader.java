@@ -34,122 +34,122 @@ public final class AddressReader {
      * The target of a reference.
      *
      * @param address the resource address; it has no key if the reference covers all instances
-     * @param path the attribute path after the address, with each step as {@code .name} or {@code ["key"]}
+     * @param readPath the attribute path after the address, with each step as {@code .name} or {@code ["key"]}
      */
-    public record Named(BlockType type, Address address, List<String> path) {}
+    public record Target(BlockType type, Address address, List<String> readPath) {}
 
     private final Map<String, BlockType> types;
-    private final ModuleLocation place;
+    private final ModuleLocation location;
     private final EvaluationState evaluation;
 
-    public AddressReader(Map<String, BlockType> types, ModuleLocation place, EvaluationState evaluation) {
+    public AddressReader(Map<String, BlockType> types, ModuleLocation location, EvaluationState evaluation) {
         this.types = types;
-        this.place = place;
+        this.location = location;
         this.evaluation = evaluation;
     }
 
     /** Returns whether an expression is exactly a module path, such as {@code module.shop["a"].module.db}. */
-    public boolean isModule(Expression written) {
-        Expression at = parsed(written);
-        if (!((at instanceof GetIndex index ? index.source() : at) instanceof GetAttribute name)) {
+    public boolean isModule(Expression expression) {
+        Expression current = parseIfString(expression);
+        if (!((current instanceof GetIndex index ? index.source() : current) instanceof GetAttribute name)) {
             return false;
         }
         return name.source() instanceof Variable root
                 ? root.name().equals("module")
-                : name.source() instanceof GetAttribute word && word.name().equals("module") && isModule(word.source());
+                : name.source() instanceof GetAttribute parent && parent.name().equals("module") && isModule(parent.source());
     }
 
     /**
      * Returns the address of an expression that {@link #isModule} accepts. Reports an error and returns empty if a key
      * is invalid.
      */
-    public Optional<Address> moduleAt(Expression written, Scope scope) {
-        Expression at = parsed(written);
-        if (at instanceof GetIndex index) {
-            return moduleAt(index.source(), scope)
-                    .flatMap(module -> key(index.key(), scope).map(key -> module.keyed(Optional.of(key))));
+    public Optional<Address> readModuleAddress(Expression expression, Scope scope) {
+        Expression current = parseIfString(expression);
+        if (current instanceof GetIndex index) {
+            return readModuleAddress(index.source(), scope)
+                    .flatMap(module -> readKey(index.key(), scope).map(key -> module.keyed(Optional.of(key))));
         }
-        GetAttribute name = (GetAttribute) at;
-        Optional<String> around = name.source() instanceof GetAttribute word
-                ? moduleAt(word.source(), scope).map(Address::toString)
-                : Optional.of(place.path());
-        return around.map(Address.of("module", name.name())::in);
+        GetAttribute name = (GetAttribute) current;
+        Optional<String> parentPath = name.source() instanceof GetAttribute parent
+                ? readModuleAddress(parent.source(), scope).map(Address::toString)
+                : Optional.of(location.path());
+        return parentPath.map(Address.of("module", name.name())::in);
     }
 
     /**
      * Returns the target of a reference. Reports an error and returns empty if the expression is not a valid address.
      */
-    public Optional<Named> read(Expression written, Scope scope) {
+    public Optional<Target> read(Expression expression, Scope scope) {
         Deque<Expression> steps = new ArrayDeque<>();
-        Expression at = parsed(written);
-        while (!(at instanceof Variable)) {
-            steps.push(at);
-            if (at instanceof GetAttribute get) {
-                at = get.source();
-            } else if (at instanceof GetIndex get) {
-                at = get.source();
+        Expression current = parseIfString(expression);
+        while (!(current instanceof Variable)) {
+            steps.push(current);
+            if (current instanceof GetAttribute access) {
+                current = access.source();
+            } else if (current instanceof GetIndex access) {
+                current = access.source();
             } else {
-                return wrong("Expected a resource address, such as host.web.", written);
+                return reportInvalid("Expected a resource address, such as host.web.", expression);
             }
         }
-        String word = ((Variable) at).name();
-        String module = place.path();
-        while (word.equals("module")) {
-            Optional<String> inner = module(steps, scope);
-            if (inner.isEmpty() || !(steps.peek() instanceof GetAttribute next)) {
-                return wrong("Expected a resource address, such as module.shop.host.web.", written);
+        String keyword = ((Variable) current).name();
+        String module = location.path();
+        while (keyword.equals("module")) {
+            Optional<String> moduleStep = readModuleStep(steps, scope);
+            if (moduleStep.isEmpty() || !(steps.peek() instanceof GetAttribute next)) {
+                return reportInvalid("Expected a resource address, such as module.shop.host.web.", expression);
             }
-            module = (module.isEmpty() ? "" : module + ".") + inner.get();
-            word = next.name();
+            module = (module.isEmpty() ? "" : module + ".") + moduleStep.get();
+            keyword = next.name();
             steps.pop();
         }
-        String kind = word;
-        BlockType type = Optional.ofNullable(types.get(word)).orElseGet(() -> holder(kind));
+        String kind = keyword;
+        BlockType type = Optional.ofNullable(types.get(keyword)).orElseGet(() -> findDeclaringType(kind));
         if (type == null) {
             Diagnostic diagnostic =
-                    Diagnostic.error("Invalid address", "There is no block type \"" + word + "\".", written.range());
-            evaluation.report(NameSuggester.hint(word, types.keySet())
+                    Diagnostic.error("Invalid address", "There is no block type \"" + keyword + "\".", expression.range());
+            evaluation.report(NameSuggester.hint(keyword, types.keySet())
                     .map(diagnostic::withHint)
                     .orElse(diagnostic));
             return Optional.empty();
         }
-        String name = Declarations.ONLY_NAME;
-        if (type.named()) {
-            if (!(steps.peek() instanceof GetAttribute get)) {
-                return wrong("Expected a name after \"" + word + "\", as in " + word + ".web.", written);
+        String name = Declarations.SINGLETON_NAME;
+        if (type.hasLabel()) {
+            if (!(steps.peek() instanceof GetAttribute access)) {
+                return reportInvalid("Expected a name after \"" + keyword + "\", as in " + keyword + ".web.", expression);
             }
-            name = get.name();
+            name = access.name();
             steps.pop();
         }
         Optional<String> key = Optional.empty();
-        if (steps.peek() instanceof GetIndex get) {
-            key = key(get.key(), scope);
+        if (steps.peek() instanceof GetIndex access) {
+            key = readKey(access.key(), scope);
             steps.pop();
             if (key.isEmpty()) {
                 return Optional.empty();
             }
         }
-        return Optional.of(new Named(
+        return Optional.of(new Target(
                 type,
                 Address.of(types.containsKey(kind) ? type.kind() : kind, name)
                         .in(module)
                         .keyed(key),
-                path(steps, scope)));
+                readPath(steps, scope)));
     }
 
     /**
      * Returns the block type that declares resources of the given kind in addition to its own, or null. For example, a
      * node is declared inside a {@code host} block.
      */
-    private @Nullable BlockType holder(String kind) {
+    private @Nullable BlockType findDeclaringType(String kind) {
         return types.values().stream()
-                .filter(each -> each.kinds().contains(kind))
+                .filter(type -> type.kinds().contains(kind))
                 .findFirst()
                 .orElse(null);
     }
 
     /** Consumes a module name and its optional key from the steps, and returns them in address syntax. */
-    private Optional<String> module(Deque<Expression> steps, Scope scope) {
+    private Optional<String> readModuleStep(Deque<Expression> steps, Scope scope) {
         if (!(steps.peek() instanceof GetAttribute name)) {
             return Optional.empty();
         }
@@ -158,46 +158,46 @@ public final class AddressReader {
             return Optional.of("module." + name.name());
         }
         steps.pop();
-        return key(index.key(), scope).map(key -> "module." + name.name() + "[" + key + "]");
+        return readKey(index.key(), scope).map(key -> "module." + name.name() + "[" + key + "]");
     }
 
     /**
      * Parses an attribute path, such as {@code update.delay} or {@code labels["size"]}. Each step is returned as {@code
      * .name} or {@code ["key"]}.
      */
-    public Optional<List<String>> path(Expression written, Scope scope) {
+    public Optional<List<String>> readPath(Expression expression, Scope scope) {
         Deque<Expression> steps = new ArrayDeque<>();
-        Expression at = parsed(written);
-        while (!(at instanceof Variable)) {
-            steps.push(at);
-            if (at instanceof GetAttribute get) {
-                at = get.source();
-            } else if (at instanceof GetIndex get && get.key() instanceof Literal.Text) {
-                at = get.source();
+        Expression current = parseIfString(expression);
+        while (!(current instanceof Variable)) {
+            steps.push(current);
+            if (current instanceof GetAttribute access) {
+                current = access.source();
+            } else if (current instanceof GetIndex access && access.key() instanceof Literal.Text) {
+                current = access.source();
             } else {
-                return wrong("Expected an attribute name, such as image or labels[\"size\"].", written);
+                return reportInvalid("Expected an attribute name, such as image or labels[\"size\"].", expression);
             }
         }
-        List<String> path = new ArrayList<>(List.of("." + ((Variable) at).name()));
-        path.addAll(path(steps, scope));
+        List<String> path = new ArrayList<>(List.of("." + ((Variable) current).name()));
+        path.addAll(readPath(steps, scope));
         return Optional.of(path);
     }
 
-    private List<String> path(Deque<Expression> steps, Scope scope) {
+    private List<String> readPath(Deque<Expression> steps, Scope scope) {
         List<String> path = new ArrayList<>();
         for (Expression step : steps) {
-            if (step instanceof GetAttribute get) {
-                path.add("." + get.name());
-            } else if (step instanceof GetIndex get) {
-                key(get.key(), scope).ifPresent(key -> path.add("[" + key + "]"));
+            if (step instanceof GetAttribute access) {
+                path.add("." + access.name());
+            } else if (step instanceof GetIndex access) {
+                readKey(access.key(), scope).ifPresent(key -> path.add("[" + key + "]"));
             }
         }
         return path;
     }
 
     /** Evaluates an instance key and returns it in address syntax. */
-    private Optional<String> key(Expression written, Scope scope) {
-        Optional<Value> value = evaluation.value(written, scope);
+    private Optional<String> readKey(Expression expression, Scope scope) {
+        Optional<Value> value = evaluation.evaluate(expression, scope);
         if (value.isEmpty()) {
             return Optional.empty();
         }
@@ -211,7 +211,7 @@ public final class AddressReader {
                     Value.Entries _,
                     Value.Later _,
                     Value.Secret _,
-                    Value.Masked _ -> wrong("A key must be a string or a number that is known at plan time.", written);
+                    Value.Masked _ -> reportInvalid("A key must be a string or a number that is known at plan time.", expression);
         };
     }
 
@@ -219,18 +219,18 @@ public final class AddressReader {
      * Parses a string literal as an expression, because YAML and JSON write references as strings. Returns any other
      * expression unchanged.
      */
-    private Expression parsed(Expression written) {
-        if (!(written instanceof Literal.Text text)) {
-            return written;
+    private Expression parseIfString(Expression expression) {
+        if (!(expression instanceof Literal.Text text)) {
+            return expression;
         }
-        Diagnostics problems = new Diagnostics();
-        return HclSyntax.parseExpression(new SourceFile(text.range().file(), text.value()), problems)
-                .filter(_ -> !problems.hasErrors())
-                .orElse(written);
+        Diagnostics diagnostics = new Diagnostics();
+        return HclSyntax.parseExpression(new SourceFile(text.range().file(), text.value()), diagnostics)
+                .filter(_ -> !diagnostics.hasErrors())
+                .orElse(expression);
     }
 
-    private <T> Optional<T> wrong(String detail, Expression place) {
-        evaluation.report(Diagnostic.error("Invalid address", detail, place.range()));
+    private <T> Optional<T> reportInvalid(String detail, Expression expression) {
+        evaluation.report(Diagnostic.error("Invalid address", detail, expression.range()));
         return Optional.empty();
     }
 }

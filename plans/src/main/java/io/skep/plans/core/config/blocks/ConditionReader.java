@@ -28,13 +28,13 @@ public final class ConditionReader {
     }
 
     /** Reads all nested blocks of the given type. Invalid blocks are reported and skipped. */
-    public List<Condition> all(Block outer, String word, Scope scope) {
-        return outer.body().blocks(word).stream()
-                .flatMap(block -> one(block, scope).stream())
+    public List<Condition> readAll(Block parent, String blockType, Scope scope) {
+        return parent.body().blocks(blockType).stream()
+                .flatMap(block -> read(block, scope).stream())
                 .toList();
     }
 
-    private Optional<Condition> one(Block block, Scope scope) {
+    private Optional<Condition> read(Block block, Scope scope) {
         AllowedNames.check(block, ATTRIBUTES, Set.of(), evaluation);
         Optional<AttributeSyntax> condition = block.body().attribute("condition");
         Optional<AttributeSyntax> message = block.body().attribute("error_message");
@@ -45,23 +45,23 @@ public final class ConditionReader {
                     block.header()));
             return Optional.empty();
         }
-        Optional<Value> holds =
-                evaluation.value(condition.get().expression(), scope).map(OpaqueValues::revealed);
-        if (holds.isPresent()
-                && !OpaqueValues.isLater(holds.get())
-                && Conversions.toBool(holds.get()).isEmpty()) {
+        Optional<Value> result =
+                evaluation.evaluate(condition.get().expression(), scope).map(OpaqueValues::reveal);
+        if (result.isPresent()
+                && !OpaqueValues.isUnknown(result.get())
+                && Conversions.toBool(result.get()).isEmpty()) {
             evaluation.report(Diagnostic.error(
                     "Invalid condition",
                     "A condition must be true or false.",
                     condition.get().expression().range()));
             return Optional.empty();
         }
-        Optional<Value> text = evaluation.value(message.get().expression(), scope);
-        return holds.isEmpty() || text.isEmpty()
+        Optional<Value> errorMessage = evaluation.evaluate(message.get().expression(), scope);
+        return result.isEmpty() || errorMessage.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Condition(
-                        holds.get(),
-                        text.get(),
+                        result.get(),
+                        errorMessage.get(),
                         condition.get().expression().range().toString()));
     }
 }

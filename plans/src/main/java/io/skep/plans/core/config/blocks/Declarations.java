@@ -30,10 +30,10 @@ import java.util.function.Supplier;
 /** The unevaluated declarations of a topology's documents, indexed by kind and name. */
 public final class Declarations {
     /** The resource name of a block without a label, as in {@code swarm.cluster}. */
-    public static final String ONLY_NAME = "cluster";
+    public static final String SINGLETON_NAME = "cluster";
 
 
-    private static final List<String> WORDS =
+    private static final List<String> BUILT_IN_BLOCK_TYPES =
             List.of("skep", "variable", "locals", "output", "module", "moved", "removed", "import", "check", "policy");
 
     private final SortedMap<String, BlockType> types = new TreeMap<>();
@@ -44,7 +44,7 @@ public final class Declarations {
     private final SortedMap<String, AttributeSyntax> locals = new TreeMap<>();
     private final SortedMap<String, SortedMap<String, Block>> blocks = new TreeMap<>();
     private final List<Block> settings = new ArrayList<>();
-    private final List<Block> directions = new ArrayList<>();
+    private final List<Block> directives = new ArrayList<>();
     private final SortedMap<String, Block> checks = new TreeMap<>();
     private final Diagnostics diagnostics;
 
@@ -52,12 +52,12 @@ public final class Declarations {
         this.diagnostics = diagnostics;
         types.forEach(type -> this.types.put(type.name(), type));
         documents.forEach(document -> collect(document.body()));
-        locals.values().forEach(local -> BareNumbers.warn(local.expression(), diagnostics::add));
+        locals.values().forEach(local -> BareNumbers.warnAboutLostSpelling(local.expression(), diagnostics::add));
         documents.forEach(document -> warnAboutForEach(document.body()));
     }
 
     private void warnAboutForEach(Body body) {
-        body.attribute("for_each").ifPresent(each -> BareNumbers.warn(each.expression(), diagnostics::add));
+        body.attribute("for_each").ifPresent(forEach -> BareNumbers.warnAboutLostSpelling(forEach.expression(), diagnostics::add));
         body.blocks().forEach(block -> warnAboutForEach(block.body()));
     }
 
@@ -93,7 +93,7 @@ public final class Declarations {
 
     /**
      * Returns the blocks of registered types by type and label. A block without a label is stored under {@link
-     * Declarations#ONLY_NAME}.
+     * Declarations#SINGLETON_NAME}.
      */
     public SortedMap<String, SortedMap<String, Block>> blocks() {
         return blocks;
@@ -105,8 +105,8 @@ public final class Declarations {
     }
 
     /** Returns the {@code moved}, {@code removed} and {@code import} blocks in source order. */
-    public List<Block> directions() {
-        return directions;
+    public List<Block> directives() {
+        return directives;
     }
 
     public SortedMap<String, Block> checks() {
@@ -119,7 +119,7 @@ public final class Declarations {
                     "Unexpected attribute",
                     "Only blocks are allowed at the top level of a topology, but \"" + attribute.name() + "\" is an attribute.",
                     attribute.nameRange());
-            diagnostics.add(NameSuggester.hint(attribute.name(), known())
+            diagnostics.add(NameSuggester.hint(attribute.name(), knownBlockTypes())
                     .map(diagnostic::withHint)
                     .orElse(diagnostic));
         }
@@ -130,70 +130,70 @@ public final class Declarations {
         switch (block.type()) {
             case "skep" -> addSettings(block);
             case "locals" -> addLocals(block);
-            case "variable" -> named(block, variables);
-            case "output" -> named(block, outputs);
-            case "module" -> named(block, modules);
-            case "policy" -> named(block, policies);
-            case "check" -> named(block, checks);
+            case "variable" -> addNamedBlock(block, variables);
+            case "output" -> addNamedBlock(block, outputs);
+            case "module" -> addNamedBlock(block, modules);
+            case "policy" -> addNamedBlock(block, policies);
+            case "check" -> addNamedBlock(block, checks);
             case "moved", "removed", "import" -> {
-                unlabelled(block);
-                directions.add(block);
+                rejectLabels(block);
+                directives.add(block);
             }
-            default -> typed(block);
+            default -> addRegisteredBlock(block);
         }
     }
 
     private void addSettings(Block block) {
-        unlabelled(block);
+        rejectLabels(block);
         if (!settings.isEmpty()) {
-            duplicate(block, settings.getFirst().header());
+            reportDuplicate(block, settings.getFirst().header());
         }
         settings.add(block);
     }
 
     private void addLocals(Block block) {
-        unlabelled(block);
+        rejectLabels(block);
         block.body()
                 .blocks()
-                .forEach(inner -> diagnostics.error(
+                .forEach(nested -> diagnostics.error(
                         "Unexpected block",
-                        "Local values must be attributes. Write " + inner.type() + " = { ... }.",
-                        inner.header()));
+                        "Local values must be attributes. Write " + nested.type() + " = { ... }.",
+                        nested.header()));
         for (AttributeSyntax attribute : block.body().attributes()) {
-            AttributeSyntax first = locals.putIfAbsent(attribute.name(), attribute);
-            if (first != null) {
+            AttributeSyntax existing = locals.putIfAbsent(attribute.name(), attribute);
+            if (existing != null) {
                 diagnostics.error(
                         "Duplicate local value",
-                        "local." + attribute.name() + " is already defined at " + first.nameRange() + ".",
+                        "local." + attribute.name() + " is already defined at " + existing.nameRange() + ".",
                         attribute.nameRange());
             }
         }
     }
 
-    private void typed(Block block) {
+    private void addRegisteredBlock(Block block) {
         BlockType type = types.get(block.type());
         if (type == null) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown block", "There is no block type \"" + block.type() + "\".", block.typeRange());
             diagnostics.add(TerraformBlocks.hint(block.type())
-                    .or(() -> NameSuggester.hint(block.type(), known()))
+                    .or(() -> NameSuggester.hint(block.type(), knownBlockTypes()))
                     .map(diagnostic::withHint)
                     .orElse(diagnostic));
             return;
         }
-        Map<String, Block> named = blocks.computeIfAbsent(block.type(), _ -> new TreeMap<>());
-        if (type.named()) {
-            named(block, named);
+        Map<String, Block> blocksByName = blocks.computeIfAbsent(block.type(), _ -> new TreeMap<>());
+        if (type.hasLabel()) {
+            addNamedBlock(block, blocksByName);
         } else {
-            unlabelled(block);
-            Block first = named.putIfAbsent(ONLY_NAME, block);
-            if (first != null) {
-                duplicate(block, first.header());
+            rejectLabels(block);
+            Block existing = blocksByName.putIfAbsent(SINGLETON_NAME, block);
+            if (existing != null) {
+                reportDuplicate(block, existing.header());
             }
         }
     }
 
-    private void named(Block block, Map<String, Block> into) {
+    private void addNamedBlock(Block block, Map<String, Block> blocksByName) {
         if (block.labels().size() != 1) {
             diagnostics.error(
                     "Wrong number of labels",
@@ -202,20 +202,20 @@ public final class Declarations {
             return;
         }
         String name = block.labels().getFirst().text();
-        if (!ValuePrinter.isName(name)) {
+        if (!ValuePrinter.isIdentifier(name)) {
             diagnostics.error(
                     "Invalid name",
                     "A name must start with a letter and may contain only letters, digits, underscores and dashes.",
                     block.labels().getFirst().range());
             return;
         }
-        Block first = into.putIfAbsent(name, block);
-        if (first != null) {
-            duplicate(block, first.header());
+        Block existing = blocksByName.putIfAbsent(name, block);
+        if (existing != null) {
+            reportDuplicate(block, existing.header());
         }
     }
 
-    private void unlabelled(Block block) {
+    private void rejectLabels(Block block) {
         if (!block.labels().isEmpty()) {
             diagnostics.error(
                     "Unexpected label",
@@ -224,13 +224,13 @@ public final class Declarations {
         }
     }
 
-    private void duplicate(Block block, SourceRange first) {
-        diagnostics.error("Duplicate block", block.title() + " is already declared at " + first + ".", block.header());
+    private void reportDuplicate(Block block, SourceRange existing) {
+        diagnostics.error("Duplicate block", block.title() + " is already declared at " + existing + ".", block.header());
     }
 
-    private Set<String> known() {
-        TreeSet<String> known = new TreeSet<>(WORDS);
-        known.addAll(types.keySet());
-        return known;
+    private Set<String> knownBlockTypes() {
+        TreeSet<String> names = new TreeSet<>(BUILT_IN_BLOCK_TYPES);
+        names.addAll(types.keySet());
+        return names;
     }
 }

@@ -28,8 +28,8 @@ import java.util.TreeMap;
  */
 public final class StateBlock {
     private static final String ENCRYPTION = "encryption";
-    private static final Set<String> KEYS = Set.of("passphrase", "passphrase_file", "program");
-    private static final Set<String> MAIN = Set.of("passphrase", "passphrase_file", "program", "enforced");
+    private static final Set<String> KEY_ATTRIBUTES = Set.of("passphrase", "passphrase_file", "program");
+    private static final Set<String> ENCRYPTION_ATTRIBUTES = Set.of("passphrase", "passphrase_file", "program", "enforced");
 
     private final EvaluationState evaluation;
     private final Scope scope;
@@ -41,14 +41,14 @@ public final class StateBlock {
     }
 
     /** Returns the state settings in the given {@code skep} blocks, and reports any errors in them. */
-    public StateSettings read(List<Block> settings, String topology, String workspace) {
-        List<Block> found = settings.stream()
-                .flatMap(each -> each.body().blocks("state").stream())
+    public StateSettings read(List<Block> skepBlocks, String topology, String workspace) {
+        List<Block> stateBlocks = skepBlocks.stream()
+                .flatMap(candidate -> candidate.body().blocks("state").stream())
                 .toList();
-        if (found.isEmpty()) {
-            return StateSettings.usual(topology, workspace);
+        if (stateBlocks.isEmpty()) {
+            return StateSettings.defaults(topology, workspace);
         }
-        Block state = only(found);
+        Block state = requireSingle(stateBlocks);
         state.body()
                 .attributes()
                 .forEach(attribute -> evaluation.report(Diagnostic.error(
@@ -57,81 +57,81 @@ public final class StateBlock {
                                 attribute.nameRange())
                         .withHint("Configure the backend as a block: state { postgres { url = ... } }")));
         List<Block> encryption = state.body().blocks(ENCRYPTION);
-        List<Block> places = state.body().blocks().stream()
-                .filter(each -> !each.type().equals(ENCRYPTION))
+        List<Block> backends = state.body().blocks().stream()
+                .filter(candidate -> !candidate.type().equals(ENCRYPTION))
                 .toList();
         return new StateSettings(
                 topology,
                 workspace,
-                places.isEmpty() ? Optional.empty() : Optional.of(place(only(places))),
-                encryption.isEmpty() ? Encryption.NONE : encryption(only(encryption)));
+                backends.isEmpty() ? Optional.empty() : Optional.of(readBackend(requireSingle(backends))),
+                encryption.isEmpty() ? Encryption.NONE : readEncryption(requireSingle(encryption)));
     }
 
-    private Block only(List<Block> blocks) {
+    private Block requireSingle(List<Block> blocks) {
         blocks.stream()
                 .skip(1)
-                .forEach(second -> evaluation.report(Diagnostic.error(
-                        "Duplicate block", blocks.getFirst().title() + " is already declared.", second.header())));
+                .forEach(duplicate -> evaluation.report(Diagnostic.error(
+                        "Duplicate block", blocks.getFirst().title() + " is already declared.", duplicate.header())));
         return blocks.getFirst();
     }
 
-    private StateSettings.Place place(Block block) {
-        TreeMap<String, String> words = new TreeMap<>();
+    private StateSettings.BackendConfig readBackend(Block block) {
+        TreeMap<String, String> attributes = new TreeMap<>();
         block.body()
                 .blocks()
-                .forEach(inner -> evaluation.report(
-                        Diagnostic.error("Unknown block", block.title() + " does not accept nested blocks.", inner.header())));
+                .forEach(nested -> evaluation.report(
+                        Diagnostic.error("Unknown block", block.title() + " does not accept nested blocks.", nested.header())));
         block.body()
                 .attributes()
-                .forEach(attribute -> text(attribute, false).ifPresent(text -> words.put(attribute.name(), text)));
-        return new StateSettings.Place(block.type(), words);
+                .forEach(attribute -> readString(attribute, false).ifPresent(text -> attributes.put(attribute.name(), text)));
+        return new StateSettings.BackendConfig(block.type(), attributes);
     }
 
-    private Encryption encryption(Block block) {
-        AllowedNames.check(block, MAIN, Set.of("fallback"), evaluation);
+    private Encryption readEncryption(Block block) {
+        AllowedNames.check(block, ENCRYPTION_ATTRIBUTES, Set.of("fallback"), evaluation);
         List<StateSettings.Key> fallbacks = new ArrayList<>();
         for (Block fallback : block.body().blocks("fallback")) {
-            AllowedNames.check(fallback, KEYS, Set.of(), evaluation);
-            key(fallback).ifPresent(fallbacks::add);
+            AllowedNames.check(fallback, KEY_ATTRIBUTES, Set.of(), evaluation);
+            readKey(fallback).ifPresent(fallbacks::add);
         }
         boolean enforced = block.body()
                 .attribute("enforced")
-                .flatMap(attribute -> value(attribute))
-                .map(value -> value instanceof Bool(boolean truth) && truth)
+                .flatMap(attribute -> evaluate(attribute))
+                .map(value -> value instanceof Bool(boolean enabled) && enabled)
                 .orElse(false);
-        return new Encryption(key(block), fallbacks, enforced);
+        return new Encryption(readKey(block), fallbacks, enforced);
     }
 
-    private Optional<StateSettings.Key> key(Block block) {
-        List<AttributeSyntax> given = block.body().attributes().stream()
-                .filter(attribute -> KEYS.contains(attribute.name()))
+    private Optional<StateSettings.Key> readKey(Block block) {
+        List<AttributeSyntax> keyAttributes = block.body().attributes().stream()
+                .filter(attribute -> KEY_ATTRIBUTES.contains(attribute.name()))
                 .toList();
-        if (given.size() > 1) {
+        if (keyAttributes.size() > 1) {
             evaluation.report(Diagnostic.error(
                     "Conflicting key sources",
                     "Set only one of passphrase, passphrase_file and program.",
-                    given.get(1).nameRange()));
+                    keyAttributes.get(1).nameRange()));
         }
-        return given.isEmpty() ? Optional.empty() : key(given.getFirst());
+        return keyAttributes.isEmpty() ? Optional.empty() : readKey(keyAttributes.getFirst());
     }
 
-    private Optional<StateSettings.Key> key(AttributeSyntax attribute) {
+    private Optional<StateSettings.Key> readKey(AttributeSyntax attribute) {
         return switch (attribute.name()) {
-            case "passphrase" -> text(attribute, true).map(StateSettings.Key.Passphrase::new);
-            case "passphrase_file" -> text(attribute, false).map(StateSettings.Key.PassphraseFile::new);
-            default -> program(attribute);
+            case "passphrase" -> readString(attribute, true).map(StateSettings.Key.Passphrase::new);
+            case "passphrase_file" -> readString(attribute, false).map(StateSettings.Key.PassphraseFile::new);
+            default -> readProgram(attribute);
         };
     }
 
-    private Optional<StateSettings.Key> program(AttributeSyntax attribute) {
-        Optional<Value> value = value(attribute);
+    private Optional<StateSettings.Key> readProgram(AttributeSyntax attribute) {
+        Optional<Value> value = evaluate(attribute);
         if (value.isPresent() && value.get() instanceof Items(List<Value> items)) {
-            List<String> words = items.stream()
+            List<String> command = items.stream()
                     .filter(Text.class::isInstance)
                     .map(item -> ((Text) item).text())
                     .toList();
-            if (!words.isEmpty() && words.size() == items.size()) {
-                return Optional.of(new StateSettings.Key.Program(words));
+            if (!command.isEmpty() && command.size() == items.size()) {
+                return Optional.of(new StateSettings.Key.Program(command));
             }
         }
         value.ifPresent(_ -> evaluation.report(Diagnostic.error(
@@ -144,17 +144,17 @@ public final class StateBlock {
     /**
      * Evaluates an attribute to a string, or returns empty if it is null or invalid.
      *
-     * @param secret true if the value must be sensitive, because saved plans contain the topology's source; false if it
+     * @param mustBeSensitive true if the value must be sensitive, because saved plans contain the topology's source; false if it
      *     must not be sensitive
      */
-    private Optional<String> text(AttributeSyntax attribute, boolean secret) {
-        Optional<Value> value = value(attribute).filter(each -> !(OpaqueValues.revealed(each) instanceof Nothing));
+    private Optional<String> readString(AttributeSyntax attribute, boolean mustBeSensitive) {
+        Optional<Value> value = evaluate(attribute).filter(candidate -> !(OpaqueValues.reveal(candidate) instanceof Nothing));
         if (value.isEmpty()) {
             return Optional.empty();
         }
-        if (value.get() instanceof Secret != secret) {
+        if (value.get() instanceof Secret != mustBeSensitive) {
             evaluation.report(
-                    secret
+                    mustBeSensitive
                             ? Diagnostic.error(
                                             "Secret in the topology",
                                             "The passphrase must not be written in a topology file, because saved plans contain these files.",
@@ -167,7 +167,7 @@ public final class StateBlock {
                                     attribute.expression().range()));
             return Optional.empty();
         }
-        Optional<String> text = Conversions.toText(OpaqueValues.revealed(value.get())).map(Text::text);
+        Optional<String> text = Conversions.toText(OpaqueValues.reveal(value.get())).map(Text::text);
         if (text.isEmpty()) {
             evaluation.report(Diagnostic.error(
                     "Invalid attribute",
@@ -177,7 +177,7 @@ public final class StateBlock {
         return text;
     }
 
-    private Optional<Value> value(AttributeSyntax attribute) {
-        return evaluation.value(attribute.expression(), scope);
+    private Optional<Value> evaluate(AttributeSyntax attribute) {
+        return evaluation.evaluate(attribute.expression(), scope);
     }
 }

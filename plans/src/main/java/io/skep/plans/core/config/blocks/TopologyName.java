@@ -16,34 +16,34 @@ import java.util.regex.Pattern;
 /** Determines a topology's name from {@code skep { name = "..." }}, or from its directory if no name is declared. */
 public final class TopologyName {
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,62}");
+    private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,62}");
 
 
-    private final List<Block> settings;
+    private final List<Block> skepBlocks;
     private final EvaluationState evaluation;
 
-    public TopologyName(List<Block> settings, EvaluationState evaluation) {
-        this.settings = settings;
+    public TopologyName(List<Block> skepBlocks, EvaluationState evaluation) {
+        this.skepBlocks = skepBlocks;
         this.evaluation = evaluation;
     }
 
     /**
      * Returns the declared name, or else the directory's, with the suffix of a workspace other than the default one.
      */
-    public String of(Path folder, String workspace) {
-        return StateSettings.nameInWorkspace(of(folder).text(), workspace);
+    public String resolve(Path directory, String workspace) {
+        return StateSettings.nameInWorkspace(resolve(directory).text(), workspace);
     }
 
 
     /** Returns the declared name, or else the directory's. */
-    public StateSettings.Name of(Path folder) {
-        settings.forEach(block -> AllowedNames.check(block, Set.of("name"), Set.of("state"), evaluation));
-        Optional<String> written = settings.stream()
+    public StateSettings.Name resolve(Path directory) {
+        skepBlocks.forEach(block -> AllowedNames.check(block, Set.of("name"), Set.of("state"), evaluation));
+        Optional<String> declared = skepBlocks.stream()
                 .flatMap(block -> block.body().attribute("name").stream())
                 .findFirst()
                 .flatMap(attribute -> switch (attribute.expression()) {
                     case Literal.Text(String text, SourceRange _)
-                    when NAME.matcher(text).matches() -> Optional.of(text);
+                    when VALID_NAME.matcher(text).matches() -> Optional.of(text);
                     default -> {
                         evaluation.report(Diagnostic.error(
                                 "Invalid name",
@@ -52,16 +52,16 @@ public final class TopologyName {
                         yield Optional.empty();
                     }
                 });
-        return new StateSettings.Name(written.orElseGet(() -> fromFolder(folder)), written.isPresent());
+        return new StateSettings.Name(declared.orElseGet(() -> fromDirectory(directory)), declared.isPresent());
     }
 
     /** Derives a valid topology name from the name of a directory. */
-    public static String fromFolder(Path folder) {
-        String name = Optional.ofNullable(folder.toAbsolutePath().normalize().getFileName())
+    public static String fromDirectory(Path directory) {
+        String name = Optional.ofNullable(directory.toAbsolutePath().normalize().getFileName())
                 .map(Path::toString)
                 .orElse("");
-        String clean = name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceAll("^[^A-Za-z0-9]+", "");
-        return clean.isEmpty() ? "topology" : StateSettings.shortened(clean, 63);
+        String sanitized = name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceAll("^[^A-Za-z0-9]+", "");
+        return sanitized.isEmpty() ? "topology" : StateSettings.truncate(sanitized, 63);
     }
 
 }

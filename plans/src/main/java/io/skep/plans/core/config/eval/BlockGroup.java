@@ -34,13 +34,13 @@ final class BlockGroup implements Root.Group {
 
     @Override
     public Optional<Value> member(String name, Optional<Value> element) {
-        return Optional.ofNullable(blocks.get(name)).map(block -> block.referred(element));
+        return Optional.ofNullable(blocks.get(name)).map(block -> block.referenceValue(element));
     }
 
     @Override
     public Value whole() {
-        TreeMap<String, Value> all = new TreeMap<>();
-        blocks.forEach((name, block) -> all.put(name, block.referred(Optional.empty())));
-        return new Entries(all);
+        TreeMap<String, Value> values = new TreeMap<>();
+        blocks.forEach((name, block) -> values.put(name, block.referenceValue(Optional.empty())));
+        return new Entries(values);
     }
 }

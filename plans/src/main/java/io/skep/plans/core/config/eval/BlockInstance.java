@@ -16,32 +16,32 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** One evaluated instance of a block. */
-record BlockInstance(Address address, DecodedBody decoded, SortedSet<Address> needs, Lifecycle lifecycle) {
+record BlockInstance(Address address, DecodedBody decoded, SortedSet<Address> dependencies, Lifecycle lifecycle) {
 
     /** Returns a copy with the given lifecycle and the additional dependencies of that lifecycle. */
-    BlockInstance with(Lifecycle read, SortedSet<Address> more) {
-        TreeSet<Address> all = new TreeSet<>(needs);
-        all.addAll(more);
-        return new BlockInstance(address, decoded, all, read);
+    BlockInstance withLifecycle(Lifecycle newLifecycle, SortedSet<Address> extraDependencies) {
+        TreeSet<Address> merged = new TreeSet<>(dependencies);
+        merged.addAll(extraDependencies);
+        return new BlockInstance(address, decoded, merged, newLifecycle);
     }
 
     /**
      * Returns the value of a reference to this instance: its attributes, its outputs as unknown values, its name, and
      * its address under {@link AttributeConversion#RESOURCE_KEY}.
      */
-    Entries referred(List<String> outputs) {
+    Entries referenceValue(List<String> outputs) {
         TreeMap<String, Value> value = new TreeMap<>(decoded.values().entries());
         for (String output : outputs) {
-            value.put(output, output(output));
+            value.put(output, unknownOutput(output));
         }
         value.putIfAbsent("name", new Text(address.plainName()));
         value.put(AttributeConversion.RESOURCE_KEY, new Text(address.toString()));
         return new Entries(value);
     }
 
-    private Later output(String name) {
-        TreeSet<Origin> origin = new TreeSet<>();
-        origin.add(new Origin(address.toString(), name));
-        return new Later(new Source(address + "." + name, Entries.NONE), origin);
+    private Later unknownOutput(String name) {
+        TreeSet<Origin> origins = new TreeSet<>();
+        origins.add(new Origin(address.toString(), name));
+        return new Later(new Source(address + "." + name, Entries.NONE), origins);
     }
 }

@@ -33,15 +33,15 @@ import java.util.function.Supplier;
 final class BlockInstances {
 
 
-    static final Set<String> META = Set.of("for_each", "count", "depends_on");
+    static final Set<String> META_ARGUMENTS = Set.of("for_each", "count", "depends_on");
 
     private final BlockType type;
     private final Block block;
-    private final ModuleLocation place;
+    private final ModuleLocation location;
     private final Supplier<Scope> scope;
     private final EvaluationState evaluation;
     private final DependsOn dependsOn;
-    private final LifecycleReader lifecycles;
+    private final LifecycleReader lifecycleReader;
     private final Lazy<List<BlockInstance>> instances;
     private final Lazy<References> references;
     private final Repetition repetition;
@@ -49,27 +49,27 @@ final class BlockInstances {
      * An index that is filled on first use, because thousands of blocks may each depend on one of thousands of
      * instances.
      */
-    private final Map<String, Address> byWrittenKey = new HashMap<>();
+    private final Map<String, Address> addressesByKey = new HashMap<>();
 
     BlockInstances(
             BlockType type,
             Block block,
-            ModuleLocation place,
+            ModuleLocation location,
             Supplier<Scope> scope,
             EvaluationState evaluation,
             DependsOn dependsOn,
-            LifecycleReader lifecycles) {
-        this.lifecycles = lifecycles;
+            LifecycleReader lifecycleReader) {
+        this.lifecycleReader = lifecycleReader;
         this.type = type;
         this.block = block;
-        this.place = place;
+        this.location = location;
         this.scope = scope;
         this.evaluation = evaluation;
         this.dependsOn = dependsOn;
         this.repetition = new Repetition(evaluation);
         String title = title();
-        this.instances = new Lazy<>(title, block.header(), evaluation, this::compute);
-        this.references = new Lazy<>(title, block.header(), evaluation, () -> Optional.of(references()));
+        this.instances = new Lazy<>(title, block.header(), evaluation, this::evaluateInstances);
+        this.references = new Lazy<>(title, block.header(), evaluation, () -> Optional.of(computeReferences()));
     }
 
     BlockType type() {
@@ -82,11 +82,11 @@ final class BlockInstances {
 
     /** Returns the block's name for messages, such as {@code host.web}. */
     private String title() {
-        return place.full(type.named() ? type.name() + "." + name() : type.name());
+        return location.qualify(type.hasLabel() ? type.name() + "." + name() : type.name());
     }
 
     private String name() {
-        return block.labels().isEmpty() ? Declarations.ONLY_NAME : block.labels().getFirst().text();
+        return block.labels().isEmpty() ? Declarations.SINGLETON_NAME : block.labels().getFirst().text();
     }
 
     /** Returns the instances. Reports errors and returns empty if any instance is invalid. */
@@ -106,38 +106,38 @@ final class BlockInstances {
      * #addresses}.
      */
     Optional<Address> address(String key) {
-        if (byWrittenKey.isEmpty()) {
-            addresses().forEach(each -> each.key().ifPresent(written -> byWrittenKey.put(written, each)));
+        if (addressesByKey.isEmpty()) {
+            addresses().forEach(address -> address.key().ifPresent(instanceKey -> addressesByKey.put(instanceKey, address)));
         }
-        return Optional.ofNullable(byWrittenKey.get(key));
+        return Optional.ofNullable(addressesByKey.get(key));
     }
 
     /**
      * Returns the value of a reference to this block. Records a dependency on the instance that {@code element}
      * selects, or else on all instances.
      */
-    Value referred(Optional<Value> element) {
-        References all = references.get();
-        Optional<Address> one =
-                element.flatMap(Conversions::toText).map(key -> all.byKey().get(key.text()));
-        if (one.isPresent()) {
-            evaluation.needs(one.get());
+    Value referenceValue(Optional<Value> element) {
+        References resolved = references.get();
+        Optional<Address> selected =
+                element.flatMap(Conversions::toText).map(key -> resolved.byKey().get(key.text()));
+        if (selected.isPresent()) {
+            evaluation.addDependency(selected.get());
         } else {
-            addresses().forEach(evaluation::needs);
+            addresses().forEach(evaluation::addDependency);
         }
-        return all.value();
+        return resolved.value();
     }
 
     /** The data that references to this block use, computed once and shared by all of them. */
     private record References(Value value, Map<String, Address> byKey) {}
 
-    private References references() {
-        List<BlockInstance> all = instances.get();
+    private References computeReferences() {
+        List<BlockInstance> allInstances = instances.get();
         Map<String, Address> byKey = new HashMap<>();
         TreeMap<String, Value> values = new TreeMap<>();
         List<Value> items = new ArrayList<>();
-        for (BlockInstance instance : all) {
-            Entries value = instance.referred(type.outputs());
+        for (BlockInstance instance : allInstances) {
+            Entries value = instance.referenceValue(type.outputs());
             items.add(value);
             instance.address().plainKey().ifPresent(key -> {
                 byKey.put(key, instance.address());
@@ -152,73 +152,73 @@ final class BlockInstances {
         return new References(value, byKey);
     }
 
-    private Optional<List<BlockInstance>> compute() {
-        Optional<List<Repetition.Turn>> turns =
-                repetition.turns(block, Address.of(type.kind(), name()).in(place.path()), scope.get());
-        if (turns.isEmpty()) {
+    private Optional<List<BlockInstance>> evaluateInstances() {
+        Optional<List<Repetition.Iteration>> iterations =
+                repetition.expand(block, Address.of(type.kind(), name()).in(location.path()), scope.get());
+        if (iterations.isEmpty()) {
             return Optional.empty();
         }
-        if (turns.get().isEmpty()) {
-            return unused() ? Optional.of(List.of()) : Optional.empty();
+        if (iterations.get().isEmpty()) {
+            return validateWithoutInstances() ? Optional.of(List.of()) : Optional.empty();
         }
-        SortedSet<Address> declared = dependsOn.addresses(block);
+        SortedSet<Address> explicitDependencies = dependsOn.addresses(block);
         List<BlockInstance> computed = new ArrayList<>();
-        boolean right = true;
-        for (Repetition.Turn turn : turns.get()) {
-            Diagnostics found = new Diagnostics();
+        boolean valid = true;
+        for (Repetition.Iteration iteration : iterations.get()) {
+            Diagnostics diagnostics = new Diagnostics();
             AtomicBoolean complete = new AtomicBoolean(true);
             Lazy<DecodedBody> body = new Lazy<>(
-                    turn.address().toString(),
+                    iteration.address().toString(),
                     block.header(),
                     evaluation,
-                    () -> Optional.of(decode(turn.scope(), found, complete)));
+                    () -> Optional.of(decode(iteration.scope(), diagnostics, complete)));
             Optional<DecodedBody> decoded = body.find();
-            found.forEach(evaluation::report);
-            right &= decoded.isPresent() && complete.get() && !found.hasErrors();
-            TreeSet<Address> needs = new TreeSet<>(declared);
-            needs.addAll(turn.needs());
-            needs.addAll(body.needs());
+            diagnostics.forEach(evaluation::report);
+            valid &= decoded.isPresent() && complete.get() && !diagnostics.hasErrors();
+            TreeSet<Address> dependencies = new TreeSet<>(explicitDependencies);
+            dependencies.addAll(iteration.dependencies());
+            dependencies.addAll(body.dependencies());
             decoded.ifPresent(values ->
-                    computed.add(guided(new BlockInstance(turn.address(), values, needs, Lifecycle.NONE), turn.scope())));
+                    computed.add(applyLifecycle(new BlockInstance(iteration.address(), values, dependencies, Lifecycle.NONE), iteration.scope())));
         }
-        return right ? Optional.of(computed) : Optional.empty();
+        return valid ? Optional.of(computed) : Optional.empty();
     }
 
     /**
      * Checks the attribute and block names of a block that has no instances, and returns whether they are valid. The
      * block may have instances later.
      */
-    private boolean unused() {
+    private boolean validateWithoutInstances() {
         Body body = bodyWithoutLifecycle();
-        if (DynamicBlocks.standsIn(body)) {
+        if (DynamicBlocks.containsDynamicBlock(body)) {
             return true; // the blocks that a dynamic block generates depend on its values
         }
-        Diagnostics found = new Diagnostics();
-        SchemaDecoder.decode(body, type.schema(), block.title(), block.header(), META, _ -> Optional.empty(), found);
-        found.forEach(evaluation::report);
-        return !found.hasErrors();
+        Diagnostics diagnostics = new Diagnostics();
+        SchemaDecoder.decode(body, type.schema(), block.title(), block.header(), META_ARGUMENTS, _ -> Optional.empty(), diagnostics);
+        diagnostics.forEach(evaluation::report);
+        return !diagnostics.hasErrors();
     }
 
     /**
      * Returns the instance with its evaluated lifecycle, whose expressions may reference the instance as {@code self}.
      */
-    private BlockInstance guided(BlockInstance instance, Scope inner) {
+    private BlockInstance applyLifecycle(BlockInstance instance, Scope instanceScope) {
         if (!hasLifecycle()) {
             return instance;
         }
         Lazy<Lifecycle> lifecycle = new Lazy<>(
-                instance.address() + "." + LifecycleReader.WORD,
+                instance.address() + "." + LifecycleReader.BLOCK_TYPE,
                 block.header(),
                 evaluation,
-                () -> Optional.of(lifecycles.read(block, type.schema(), inner, instance.referred(type.outputs()))));
+                () -> Optional.of(lifecycleReader.read(block, type.schema(), instanceScope, instance.referenceValue(type.outputs()))));
         return lifecycle
                 .find()
-                .map(read -> instance.with(read, lifecycle.needs()))
+                .map(evaluated -> instance.withLifecycle(evaluated, lifecycle.dependencies()))
                 .orElse(instance);
     }
 
     private boolean hasLifecycle() {
-        return !block.body().blocks(LifecycleReader.WORD).isEmpty();
+        return !block.body().blocks(LifecycleReader.BLOCK_TYPE).isEmpty();
     }
 
     private Body bodyWithoutLifecycle() {
@@ -226,25 +226,25 @@ final class BlockInstances {
             return block.body();
         }
         List<Block> blocks = new ArrayList<>(block.body().blocks());
-        blocks.removeIf(inner -> inner.type().equals(LifecycleReader.WORD));
+        blocks.removeIf(nested -> nested.type().equals(LifecycleReader.BLOCK_TYPE));
         return new Body(block.body().attributes(), blocks, block.body().range());
     }
 
-    private DecodedBody decode(Scope inner, Diagnostics found, AtomicBoolean complete) {
+    private DecodedBody decode(Scope instanceScope, Diagnostics diagnostics, AtomicBoolean complete) {
         DynamicBlocks dynamic = new DynamicBlocks(evaluation);
-        Body body = dynamic.written(bodyWithoutLifecycle(), inner);
-        complete.compareAndSet(true, dynamic.complete());
+        Body body = dynamic.expand(bodyWithoutLifecycle(), instanceScope);
+        complete.compareAndSet(true, dynamic.isComplete());
         return SchemaDecoder.decode(
                 body,
                 type.schema(),
                 block.title(),
                 block.header(),
-                META,
+                META_ARGUMENTS,
                 expression -> {
-                    Optional<Value> value = evaluation.value(expression, dynamic.scope(expression, inner));
+                    Optional<Value> value = evaluation.evaluate(expression, dynamic.scope(expression, instanceScope));
                     complete.compareAndSet(true, value.isPresent());
                     return value;
                 },
-                found);
+                diagnostics);
     }
 }

@@ -35,17 +35,17 @@ final class DependsOn {
 
     private final SortedMap<String, SortedMap<String, BlockInstances>> blocks;
     private final SortedMap<String, ModuleCalls> modules;
-    private final ModuleLocation place;
+    private final ModuleLocation location;
     private final EvaluationState evaluation;
 
     DependsOn(
             SortedMap<String, SortedMap<String, BlockInstances>> blocks,
             SortedMap<String, ModuleCalls> modules,
-            ModuleLocation place,
+            ModuleLocation location,
             EvaluationState evaluation) {
         this.blocks = blocks;
         this.modules = modules;
-        this.place = place;
+        this.location = location;
         this.evaluation = evaluation;
     }
 
@@ -53,52 +53,52 @@ final class DependsOn {
      * Returns the explicit dependencies of a block and of the modules that contain it. Invalid list items are reported.
      */
     SortedSet<Address> addresses(Block block) {
-        TreeSet<Address> addresses = new TreeSet<>(place.needs());
+        TreeSet<Address> addresses = new TreeSet<>(location.dependencies());
         Optional<AttributeSyntax> attribute = block.body().attribute("depends_on");
         if (attribute.isEmpty()) {
             return addresses;
         }
         if (!(attribute.get().expression() instanceof TupleConstructor list)) {
-            report(
+            reportInvalid(
                     "\"depends_on\" must be a list, as in depends_on = [host.web].",
                     attribute.get().expression());
             return addresses;
         }
-        list.items().forEach(item -> addresses.addAll(address(item)));
+        list.items().forEach(item -> addresses.addAll(resolve(item)));
         return addresses;
     }
 
-    private List<Address> address(Expression written) {
-        Expression item = written instanceof Literal.Text text ? parsed(text) : written;
-        List<Reference> references = ReferenceFinder.in(item);
+    private List<Address> resolve(Expression expression) {
+        Expression item = expression instanceof Literal.Text text ? parse(text) : expression;
+        List<Reference> references = ReferenceFinder.findAll(item);
         if (references.size() != 1 || !isTraversal(item)) {
-            report("Expected a reference to a block, such as host.web.", written);
+            reportInvalid("Expected a reference to a block, such as host.web.", expression);
             return List.of();
         }
         Reference reference = references.getFirst();
         if (reference.root().equals("module")) {
-            return module(reference, written);
+            return resolveModule(reference, expression);
         }
-        Map<String, BlockInstances> named = blocks.get(reference.root());
-        if (named == null) {
-            report("There is no block type \"" + reference.root() + "\" to depend on.", written);
+        Map<String, BlockInstances> blocksByName = blocks.get(reference.root());
+        if (blocksByName == null) {
+            reportInvalid("There is no block type \"" + reference.root() + "\" to depend on.", expression);
             return List.of();
         }
         String name = reference.names().isEmpty()
-                ? Declarations.ONLY_NAME
+                ? Declarations.SINGLETON_NAME
                 : reference.names().getFirst();
-        BlockInstances block = named.get(name);
+        BlockInstances block = blocksByName.get(name);
         if (block == null) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown " + reference.root(),
                     "There is no " + reference.root() + " named \"" + name + "\".",
-                    written.range());
-            evaluation.report(NameSuggester.hint(name, named.keySet())
+                    expression.range());
+            evaluation.report(NameSuggester.hint(name, blocksByName.keySet())
                     .map(diagnostic::withHint)
                     .orElse(diagnostic));
             return List.of();
         }
-        return instances(block, key(item), written);
+        return resolveInstances(block, literalKey(item), expression);
     }
 
     /** Returns whether an expression is a static traversal: a name followed only by attributes and literal keys. */
@@ -109,48 +109,48 @@ final class DependsOn {
                 || (item instanceof TemplateWrap wrap && isTraversal(wrap.inner()));
     }
 
-    private List<Address> module(Reference reference, Expression written) {
+    private List<Address> resolveModule(Reference reference, Expression expression) {
         String name = reference.names().isEmpty() ? "" : reference.names().getFirst();
         ModuleCalls calls = modules.get(name);
         if (calls == null) {
-            report("There is no module named \"" + name + "\".", written);
+            reportInvalid("There is no module named \"" + name + "\".", expression);
             return List.of();
         }
         return List.copyOf(calls.addresses());
     }
 
     /** Returns the instance with the given key, or all instances if there is no key. */
-    private List<Address> instances(BlockInstances block, Optional<String> key, Expression written) {
+    private List<Address> resolveInstances(BlockInstances block, Optional<String> key, Expression expression) {
         if (key.isEmpty()) {
             return block.addresses();
         }
-        Optional<Address> one = block.address(key.get());
-        if (one.isEmpty()) {
-            report("The referenced block has no instance [" + key.get() + "].", written);
+        Optional<Address> instance = block.address(key.get());
+        if (instance.isEmpty()) {
+            reportInvalid("The referenced block has no instance [" + key.get() + "].", expression);
         }
-        return one.stream().toList();
+        return instance.stream().toList();
     }
 
     /** Returns the literal key of a reference in address syntax, or empty if it has none. */
-    private static Optional<String> key(Expression item) {
-        if (!(item instanceof GetIndex get)) {
+    private static Optional<String> literalKey(Expression item) {
+        if (!(item instanceof GetIndex index)) {
             return Optional.empty();
         }
-        return switch (get.key()) {
+        return switch (index.key()) {
             case Literal.Text text -> Address.each("kind", "name", text.value()).key();
             case Literal.Decimal decimal -> Optional.of(decimal.value().toPlainString());
             default -> Optional.empty();
         };
     }
 
-    private Expression parsed(Literal.Text text) {
-        Diagnostics problems = new Diagnostics();
-        return HclSyntax.parseExpression(new SourceFile(text.range().file(), text.value()), problems)
-                .filter(_ -> !problems.hasErrors())
+    private Expression parse(Literal.Text text) {
+        Diagnostics diagnostics = new Diagnostics();
+        return HclSyntax.parseExpression(new SourceFile(text.range().file(), text.value()), diagnostics)
+                .filter(_ -> !diagnostics.hasErrors())
                 .orElse(text);
     }
 
-    private void report(String detail, Expression place) {
-        evaluation.report(Diagnostic.error("Invalid depends_on", detail, place.range()));
+    private void reportInvalid(String detail, Expression expression) {
+        evaluation.report(Diagnostic.error("Invalid depends_on", detail, expression.range()));
     }
 }

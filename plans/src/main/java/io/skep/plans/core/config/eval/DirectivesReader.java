@@ -6,7 +6,7 @@ import io.skep.plans.core.config.Directives.Import;
 import io.skep.plans.core.config.Directives.Move;
 import io.skep.plans.core.config.Directives.Removal;
 import io.skep.plans.core.config.blocks.AddressReader;
-import io.skep.plans.core.config.blocks.AddressReader.Named;
+import io.skep.plans.core.config.blocks.AddressReader.Target;
 import io.skep.plans.core.config.blocks.ConditionReader;
 import io.skep.plans.core.config.scope.AllowedNames;
 import io.skep.plans.core.config.scope.EvaluationState;
@@ -36,191 +36,191 @@ import java.util.TreeMap;
 final class DirectivesReader {
 
     /** The types of the directive blocks that take no label. */
-    static final Set<String> WORDS = Set.of("moved", "removed", "import");
+    static final Set<String> UNLABELED_BLOCK_TYPES = Set.of("moved", "removed", "import");
 
     private final EvaluationState evaluation;
-    private final AddressReader addresses;
+    private final AddressReader addressReader;
     private final Scope scope;
-    private final ModuleLocation place;
-    private final Gathered gathered;
+    private final ModuleLocation location;
+    private final Collector collector;
 
     /** Collects the directives of all modules. */
-    static final class Gathered {
+    static final class Collector {
         private final List<Move> moves = new ArrayList<>();
         private final List<Removal> removals = new ArrayList<>();
         private final SortedMap<Address, Import> imports = new TreeMap<>();
         private final List<Check> checks = new ArrayList<>();
         private final List<Check> outputs = new ArrayList<>();
 
-        Directives with(SortedMap<Address, Lifecycle> lifecycles) {
+        Directives toDirectives(SortedMap<Address, Lifecycle> lifecycles) {
             return new Directives(lifecycles, moves, removals, imports, checks, outputs);
         }
     }
 
     DirectivesReader(
-            EvaluationState evaluation, AddressReader addresses, Scope scope, ModuleLocation place, Gathered gathered) {
-        this.place = place;
-        this.gathered = gathered;
+            EvaluationState evaluation, AddressReader addressReader, Scope scope, ModuleLocation location, Collector collector) {
+        this.location = location;
+        this.collector = collector;
         this.evaluation = evaluation;
-        this.addresses = addresses;
+        this.addressReader = addressReader;
         this.scope = scope;
     }
 
     /** Reads the unlabeled directive blocks, the named {@code check} blocks and the preconditions of the outputs. */
-    void read(List<Block> blocks, SortedMap<String, Block> named, SortedMap<String, Block> outputs) {
+    void read(List<Block> blocks, SortedMap<String, Block> checkBlocks, SortedMap<String, Block> outputs) {
         for (Block block : blocks) {
             switch (block.type()) {
-                case "moved" -> moved(block);
-                case "removed" -> removed(block);
-                default -> imported(block);
+                case "moved" -> readMoved(block);
+                case "removed" -> readRemoved(block);
+                default -> readImport(block);
             }
         }
-        outputs.forEach(this::output);
-        named.forEach((name, block) -> {
+        outputs.forEach(this::readOutputPreconditions);
+        checkBlocks.forEach((name, block) -> {
             AllowedNames.check(block, Set.of(), Set.of("assert"), evaluation);
             if (block.body().blocks("assert").isEmpty()) {
                 evaluation.report(
                         Diagnostic.error("Missing block", "A check block requires at least one assert { ... } block.", block.header()));
             }
-            gathered.checks.add(
-                    new Check(place.full(name), new ConditionReader(evaluation).all(block, "assert", scope)));
+            collector.checks.add(
+                    new Check(location.qualify(name), new ConditionReader(evaluation).readAll(block, "assert", scope)));
         });
     }
 
-    private void output(String name, Block block) {
-        List<Condition> conditions = new ConditionReader(evaluation).all(block, "precondition", scope);
+    private void readOutputPreconditions(String name, Block block) {
+        List<Condition> conditions = new ConditionReader(evaluation).readAll(block, "precondition", scope);
         if (!conditions.isEmpty()) {
-            gathered.outputs.add(new Check(place.full("output." + name), conditions));
+            collector.outputs.add(new Check(location.qualify("output." + name), conditions));
         }
     }
 
-    private void moved(Block block) {
+    private void readMoved(Block block) {
         AllowedNames.check(block, Set.of("from", "to"), Set.of(), evaluation);
-        if (namesModule(block, "from") || namesModule(block, "to")) {
-            movedModule(block);
+        if (isModuleAddress(block, "from") || isModuleAddress(block, "to")) {
+            readMovedModule(block);
             return;
         }
-        Optional<Named> from = address(block, "from", scope);
-        Optional<Named> to = address(block, "to", scope);
+        Optional<Target> from = readTarget(block, "from", scope);
+        Optional<Target> to = readTarget(block, "to", scope);
         if (from.isEmpty() || to.isEmpty()) {
             return;
         }
-        String place = block.header().toString();
+        String sourceLocation = block.header().toString();
         if (!from.get().type().name().equals(to.get().type().name())) {
-            wrong(
+            reportInvalid(
                     "Cannot move a resource of type " + from.get().type().name() + " to an address of type " + to.get().type().name() + ".",
                     block);
         } else if (from.get().address().equals(to.get().address())) {
-            wrong("Cannot move " + from.get().address() + " to itself.", block);
+            reportInvalid("Cannot move " + from.get().address() + " to itself.", block);
         } else {
             from.get()
                     .type()
                     .kinds()
-                    .forEach(kind -> gathered.moves.add(new Move(
-                            from.get().address().as(kind), to.get().address().as(kind), place)));
+                    .forEach(kind -> collector.moves.add(new Move(
+                            from.get().address().as(kind), to.get().address().as(kind), sourceLocation)));
         }
     }
 
-    private void movedModule(Block block) {
-        Optional<Address> from = module(block, "from");
-        Optional<Address> to = module(block, "to");
+    private void readMovedModule(Block block) {
+        Optional<Address> from = readModuleAddress(block, "from");
+        Optional<Address> to = readModuleAddress(block, "to");
         if (from.isEmpty() || to.isEmpty()) {
             return;
         }
         if (from.equals(to) || to.get().isBelow(from.get().toString())) {
-            wrong("Cannot move " + from.get() + (from.equals(to) ? " to" : " into") + " itself.", block);
+            reportInvalid("Cannot move " + from.get() + (from.equals(to) ? " to" : " into") + " itself.", block);
         } else {
-            gathered.moves.add(new Move(from.get(), to.get(), block.header().toString()));
+            collector.moves.add(new Move(from.get(), to.get(), block.header().toString()));
         }
     }
 
-    private boolean namesModule(Block block, String name) {
+    private boolean isModuleAddress(Block block, String name) {
         return block.body()
                 .attribute(name)
-                .filter(each -> addresses.isModule(each.expression()))
+                .filter(each -> addressReader.isModule(each.expression()))
                 .isPresent();
     }
 
-    private Optional<Address> module(Block block, String name) {
-        Optional<Expression> written = attribute(block, name).map(AttributeSyntax::expression);
-        if (written.isPresent() && !addresses.isModule(written.get())) {
-            wrong("A module can be moved only to another module, but \"" + name + "\" is not a module address.", block);
+    private Optional<Address> readModuleAddress(Block block, String name) {
+        Optional<Expression> expression = requireAttribute(block, name).map(AttributeSyntax::expression);
+        if (expression.isPresent() && !addressReader.isModule(expression.get())) {
+            reportInvalid("A module can be moved only to another module, but \"" + name + "\" is not a module address.", block);
             return Optional.empty();
         }
-        return written.flatMap(each -> addresses.moduleAt(each, scope));
+        return expression.flatMap(each -> addressReader.readModuleAddress(each, scope));
     }
 
-    private void removed(Block block) {
-        AllowedNames.check(block, Set.of("from"), Set.of(LifecycleReader.WORD), evaluation);
+    private void readRemoved(Block block) {
+        AllowedNames.check(block, Set.of("from"), Set.of(LifecycleReader.BLOCK_TYPE), evaluation);
         boolean destroy = true;
-        for (Block lifecycle : block.body().blocks(LifecycleReader.WORD)) {
+        for (Block lifecycle : block.body().blocks(LifecycleReader.BLOCK_TYPE)) {
             AllowedNames.check(lifecycle, Set.of("destroy"), Set.of(), evaluation);
             Optional<AttributeSyntax> attribute = lifecycle.body().attribute("destroy");
-            if (attribute.isPresent() && attribute.get().expression() instanceof Literal.Bool(boolean truth, var _)) {
-                destroy = truth;
+            if (attribute.isPresent() && attribute.get().expression() instanceof Literal.Bool(boolean literal, var _)) {
+                destroy = literal;
             } else {
-                wrong("\"destroy\" must be true or false.", lifecycle);
+                reportInvalid("\"destroy\" must be true or false.", lifecycle);
             }
         }
-        for (Address gone : removedBy(block)) {
-            gathered.removals.add(new Removal(gone, destroy, block.header().toString()));
+        for (Address address : removedAddresses(block)) {
+            collector.removals.add(new Removal(address, destroy, block.header().toString()));
         }
     }
 
-    private List<Address> removedBy(Block block) {
-        if (namesModule(block, "from")) {
-            return module(block, "from").stream().toList();
+    private List<Address> removedAddresses(Block block) {
+        if (isModuleAddress(block, "from")) {
+            return readModuleAddress(block, "from").stream().toList();
         }
-        return address(block, "from", scope).stream()
+        return readTarget(block, "from", scope).stream()
                 .flatMap(from -> from.type().kinds().stream().map(from.address()::as))
                 .toList();
     }
 
-    private void imported(Block block) {
+    private void readImport(Block block) {
         AllowedNames.check(block, Set.of("to", "id", "for_each"), Set.of(), evaluation);
         Repetition repetition = new Repetition(evaluation);
         repetition
-                .turns(block, Address.of("import", "import"), scope)
-                .ifPresent(turns -> turns.forEach(turn -> {
-                    Optional<Named> to = address(block, "to", turn.scope());
-                    Optional<String> id = attribute(block, "id")
-                            .flatMap(each -> evaluation.value(each.expression(), turn.scope()))
+                .expand(block, Address.of("import", "import"), scope)
+                .ifPresent(iterations -> iterations.forEach(iteration -> {
+                    Optional<Target> to = readTarget(block, "to", iteration.scope());
+                    Optional<String> id = requireAttribute(block, "id")
+                            .flatMap(each -> evaluation.evaluate(each.expression(), iteration.scope()))
                             .filter(value -> !(value instanceof Value.Later))
                             .flatMap(Conversions::toText)
                             .map(Value.Text::text);
                     if (id.isEmpty()) {
-                        wrong("\"id\" must be a string that is known at plan time.", block);
+                        reportInvalid("\"id\" must be a string that is known at plan time.", block);
                     }
                     if (to.isPresent() && id.isPresent()) {
-                        Import old = gathered.imports.put(
+                        Import existing = collector.imports.put(
                                 to.get().address(),
                                 new Import(id.get(), block.header().toString()));
-                        if (old != null) {
-                            wrong(to.get().address() + " is already imported at " + old.place() + ".", block);
+                        if (existing != null) {
+                            reportInvalid(to.get().address() + " is already imported at " + existing.location() + ".", block);
                         }
                     }
                 }));
     }
 
-    private Optional<Named> address(Block block, String name, Scope inner) {
-        Optional<Named> named = attribute(block, name).flatMap(each -> addresses.read(each.expression(), inner));
-        if (named.isPresent() && !named.get().path().isEmpty()) {
-            wrong("\"" + name + "\" must refer to a resource, not to one of its attributes.", block);
+    private Optional<Target> readTarget(Block block, String name, Scope addressScope) {
+        Optional<Target> target = requireAttribute(block, name).flatMap(each -> addressReader.read(each.expression(), addressScope));
+        if (target.isPresent() && !target.get().readPath().isEmpty()) {
+            reportInvalid("\"" + name + "\" must refer to a resource, not to one of its attributes.", block);
             return Optional.empty();
         }
-        boolean whole = named.filter(
+        boolean isPrimaryResource = target.filter(
                         each -> !each.address().kind().equals(each.type().kind()))
                 .isEmpty();
-        if (!whole && !block.type().equals("import")) {
-            wrong(
-                    named.get().address() + " belongs to the " + named.get().type().name() + " block that declares it. Use the address of that block instead.",
+        if (!isPrimaryResource && !block.type().equals("import")) {
+            reportInvalid(
+                    target.get().address() + " belongs to the " + target.get().type().name() + " block that declares it. Use the address of that block instead.",
                     block);
             return Optional.empty();
         }
-        return named;
+        return target;
     }
 
-    private Optional<AttributeSyntax> attribute(Block block, String name) {
+    private Optional<AttributeSyntax> requireAttribute(Block block, String name) {
         Optional<AttributeSyntax> attribute = block.body().attribute(name);
         if (attribute.isEmpty()) {
             evaluation.report(Diagnostic.error(
@@ -231,7 +231,7 @@ final class DirectivesReader {
         return attribute;
     }
 
-    private void wrong(String detail, Block block) {
+    private void reportInvalid(String detail, Block block) {
         evaluation.report(Diagnostic.error("Invalid " + block.type() + " block", detail, block.header()));
     }
 }

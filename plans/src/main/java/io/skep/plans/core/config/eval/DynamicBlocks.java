@@ -38,7 +38,7 @@ final class DynamicBlocks {
 
     private static final Set<String> ATTRIBUTES = Set.of("for_each", "iterator", "labels");
     private static final Set<String> BLOCKS = Set.of("content");
-    private static final int MOST = 10_000;
+    private static final int MAX_BLOCKS = 10_000;
 
     private final EvaluationState evaluation;
     private final IdentityHashMap<Expression, Scope> scopes = new IdentityHashMap<>(0);
@@ -49,77 +49,77 @@ final class DynamicBlocks {
     }
 
     /** Returns the scope of an expression in a generated block, or the fallback scope for any other expression. */
-    Scope scope(Expression expression, Scope otherwise) {
-        return scopes.getOrDefault(expression, otherwise);
+    Scope scope(Expression expression, Scope fallback) {
+        return scopes.getOrDefault(expression, fallback);
     }
 
     /** Returns whether every dynamic block was expanded. Failures have already been reported. */
-    boolean complete() {
+    boolean isComplete() {
         return complete;
     }
 
     /** Returns the body with its dynamic blocks expanded at every depth. */
-    Body written(Body body, Scope scope) {
-        return standsIn(body) ? inside(body, scope, false) : body;
+    Body expand(Body body, Scope scope) {
+        return containsDynamicBlock(body) ? expandBody(body, scope, false) : body;
     }
 
     /** Returns whether a body contains a dynamic block at any depth. */
-    static boolean standsIn(Body body) {
-        for (Block inner : body.blocks()) {
-            if (inner.type().equals(TopologyShapes.DYNAMIC) || standsIn(inner.body())) {
+    static boolean containsDynamicBlock(Body body) {
+        for (Block nested : body.blocks()) {
+            if (nested.type().equals(TopologyShapes.DYNAMIC) || containsDynamicBlock(nested.body())) {
                 return true;
             }
         }
         return false;
     }
 
-    private Body inside(Body body, Scope scope, boolean copied) {
+    private Body expandBody(Body body, Scope scope, boolean generated) {
         List<AttributeSyntax> attributes = new ArrayList<>();
-        body.attributes().forEach(attribute -> attributes.add(copied ? copy(attribute, scope) : attribute));
+        body.attributes().forEach(attribute -> attributes.add(generated ? copyWithScope(attribute, scope) : attribute));
         List<Block> blocks = new ArrayList<>();
         for (Block block : body.blocks()) {
             if (block.type().equals(TopologyShapes.DYNAMIC)) {
-                blocks.addAll(expanded(block, scope));
+                blocks.addAll(expandBlock(block, scope));
             } else {
-                blocks.add(with(block, block.type(), block.labels(), inside(block.body(), scope, copied)));
+                blocks.add(copyBlock(block, block.type(), block.labels(), expandBody(block.body(), scope, generated)));
             }
         }
         return new Body(attributes, blocks, body.range());
     }
 
-    private List<Block> expanded(Block dynamic, Scope scope) {
-        Optional<Block> content = content(dynamic);
-        Optional<AttributeSyntax> each = dynamic.body().attribute("for_each");
-        if (content.isEmpty() || each.isEmpty()) {
-            if (each.isEmpty()) {
-                wrong("Missing attribute", "A dynamic block requires the attribute \"for_each\".", dynamic.header());
+    private List<Block> expandBlock(Block dynamic, Scope scope) {
+        Optional<Block> content = findContent(dynamic);
+        Optional<AttributeSyntax> forEach = dynamic.body().attribute("for_each");
+        if (content.isEmpty() || forEach.isEmpty()) {
+            if (forEach.isEmpty()) {
+                reportError("Missing attribute", "A dynamic block requires the attribute \"for_each\".", dynamic.header());
             }
             return List.of();
         }
         String type = dynamic.labels().getFirst().text();
-        String iterator = iterator(dynamic, type);
+        String iterator = iteratorName(dynamic, type);
         List<Block> blocks = new ArrayList<>();
-        elements(each.get(), scope).forEach(element -> {
-            Scope inner = scope.withValues(Map.of(iterator, element));
-            labels(dynamic, inner)
+        evaluateElements(forEach.get(), scope).forEach(element -> {
+            Scope elementScope = scope.withValues(Map.of(iterator, element));
+            evaluateLabels(dynamic, elementScope)
                     .ifPresent(labels -> blocks.add(
-                            with(dynamic, type, labels, inside(content.get().body(), inner, true))));
+                            copyBlock(dynamic, type, labels, expandBody(content.get().body(), elementScope, true))));
         });
         return blocks;
     }
 
-    private Optional<Block> content(Block dynamic) {
+    private Optional<Block> findContent(Block dynamic) {
         AllowedNames.check(dynamic, ATTRIBUTES, BLOCKS, evaluation);
         List<Block> contents = dynamic.body().blocks("content");
         if (dynamic.labels().size() != 1) {
-            wrong(
+            reportError(
                     "Wrong number of labels",
                     "A dynamic block requires exactly one label, the type of block to generate: " + "dynamic \"mount\" { ... }.",
                     dynamic.header());
             return Optional.empty();
         }
         if (contents.size() != 1) {
-            wrong(
+            reportError(
                     "Missing block",
                     "A dynamic block requires exactly one content { ... } block, but has " + contents.size() + ".",
                     dynamic.header());
@@ -128,28 +128,28 @@ final class DynamicBlocks {
         return Optional.of(contents.getFirst());
     }
 
-    private String iterator(Block dynamic, String otherwise) {
-        Optional<AttributeSyntax> written = dynamic.body().attribute("iterator");
-        if (written.isEmpty()) {
-            return otherwise;
+    private String iteratorName(Block dynamic, String fallback) {
+        Optional<AttributeSyntax> attribute = dynamic.body().attribute("iterator");
+        if (attribute.isEmpty()) {
+            return fallback;
         }
-        if (written.get().expression() instanceof Variable variable) {
+        if (attribute.get().expression() instanceof Variable variable) {
             return variable.name();
         }
-        wrong(
+        reportError(
                 "Invalid iterator",
                 "\"iterator\" must be a bare name. The content block uses it to access the current element.",
-                written.get().expression().range());
-        return otherwise;
+                attribute.get().expression().range());
+        return fallback;
     }
 
     /**
      * Returns the key and value of each element, which the content accesses as {@code mount.key} and {@code
      * mount.value}.
      */
-    private List<Entries> elements(AttributeSyntax each, Scope scope) {
-        Expression written = each.expression();
-        Optional<Value> value = evaluation.value(written, scope);
+    private List<Entries> evaluateElements(AttributeSyntax forEach, Scope scope) {
+        Expression expression = forEach.expression();
+        Optional<Value> value = evaluation.evaluate(expression, scope);
         if (value.isEmpty()) {
             complete = false;
             return List.of();
@@ -157,29 +157,29 @@ final class DynamicBlocks {
         List<Entries> elements = new ArrayList<>();
         switch (value.get()) {
             case Entries(var entries) ->
-                entries.forEach((key, inner) -> elements.add(element(Values.text(key), inner)));
+                entries.forEach((key, entryValue) -> elements.add(element(Values.text(key), entryValue)));
             case Value.Items(var items) ->
                 items.forEach(item -> elements.add(element(Values.number(elements.size()), item)));
             case Value.Unique(var members) ->
                 members.forEach(member -> elements.add(element(Values.text(member), Values.text(member))));
             case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Masked _ ->
-                wrong(
+                reportError(
                         "Invalid for_each",
-                        "\"for_each\" must be a list, a set or a map, but is " + ValuePrinter.kind(value.get()) + ".",
-                        written.range());
+                        "\"for_each\" must be a list, a set or a map, but is " + ValuePrinter.describeType(value.get()) + ".",
+                        expression.range());
             case Value.Secret _ ->
-                wrong(
+                reportError(
                         "Sensitive value in for_each",
                         "A sensitive value cannot be used in \"for_each\", because the plan shows the number of blocks.",
-                        written.range());
+                        expression.range());
             case Value.Later _ ->
-                wrong(
+                reportError(
                         "for_each known only after apply",
                         "The number of generated blocks must be known at plan time.",
-                        written.range());
+                        expression.range());
         }
-        if (elements.size() > MOST) {
-            wrong("Invalid for_each", "A dynamic block can generate at most " + MOST + " blocks.", written.range());
+        if (elements.size() > MAX_BLOCKS) {
+            reportError("Invalid for_each", "A dynamic block can generate at most " + MAX_BLOCKS + " blocks.", expression.range());
             return List.of();
         }
         return elements;
@@ -189,25 +189,25 @@ final class DynamicBlocks {
         return new Entries(new TreeMap<>(Map.of("key", key, "value", value)));
     }
 
-    private Optional<List<Label>> labels(Block dynamic, Scope scope) {
-        Optional<AttributeSyntax> written = dynamic.body().attribute("labels");
-        if (written.isEmpty()) {
+    private Optional<List<Label>> evaluateLabels(Block dynamic, Scope scope) {
+        Optional<AttributeSyntax> attribute = dynamic.body().attribute("labels");
+        if (attribute.isEmpty()) {
             return Optional.of(List.of());
         }
-        if (!(written.get().expression() instanceof TupleConstructor list)) {
-            wrong(
+        if (!(attribute.get().expression() instanceof TupleConstructor list)) {
+            reportError(
                     "Invalid labels",
                     "\"labels\" must be a list of strings.",
-                    written.get().expression().range());
+                    attribute.get().expression().range());
             return Optional.empty();
         }
         List<Label> labels = new ArrayList<>();
         for (Expression item : list.items()) {
-            Optional<Value> value = evaluation.value(item, scope);
+            Optional<Value> value = evaluation.evaluate(item, scope);
             Optional<Value.Text> text =
-                    value.filter(known -> !OpaqueValues.isLater(known)).flatMap(Conversions::toText);
+                    value.filter(candidate -> !OpaqueValues.isUnknown(candidate)).flatMap(Conversions::toText);
             if (text.isEmpty()) {
-                wrong("Invalid labels", "A label must be a string that is known at plan time.", item.range());
+                reportError("Invalid labels", "A label must be a string that is known at plan time.", item.range());
                 return Optional.empty();
             }
             labels.add(new Label(text.get().text(), item.range()));
@@ -216,19 +216,19 @@ final class DynamicBlocks {
     }
 
     /** Copies an attribute with a distinct expression object, so that each element's copy can have its own scope. */
-    private AttributeSyntax copy(AttributeSyntax attribute, Scope scope) {
-        Expression own =
+    private AttributeSyntax copyWithScope(AttributeSyntax attribute, Scope scope) {
+        Expression wrapped =
                 new Parentheses(attribute.expression(), attribute.expression().range());
-        scopes.put(own, scope);
-        return new AttributeSyntax(attribute.name(), attribute.nameRange(), own, attribute.range());
+        scopes.put(wrapped, scope);
+        return new AttributeSyntax(attribute.name(), attribute.nameRange(), wrapped, attribute.range());
     }
 
-    private static Block with(Block block, String type, List<Label> labels, Body body) {
+    private static Block copyBlock(Block block, String type, List<Label> labels, Body body) {
         return new Block(type, block.typeRange(), labels, body, block.header(), block.range());
     }
 
-    private void wrong(String summary, String detail, SourceRange place) {
+    private void reportError(String summary, String detail, SourceRange range) {
         complete = false;
-        evaluation.report(Diagnostic.error(summary, detail, place));
+        evaluation.report(Diagnostic.error(summary, detail, range));
     }
 }

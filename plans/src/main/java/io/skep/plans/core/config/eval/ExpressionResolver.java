@@ -33,10 +33,10 @@ import java.util.stream.Collectors;
  */
 public final class ExpressionResolver {
 
-    private static final String VARIABLE = "var.";
-    private static final String INSTANCE = "[\\w-]+(?:\\[(?:\"(?:[^\"\\\\]|\\\\.)*\"|\\d+)])?";
-    private static final Pattern OUTPUT =
-            Pattern.compile("((?:module\\." + INSTANCE + "\\.)*[\\w-]+\\." + INSTANCE + ")\\.([\\w-]+)");
+    private static final String VARIABLE_PREFIX = "var.";
+    private static final String INSTANCE_REGEX = "[\\w-]+(?:\\[(?:\"(?:[^\"\\\\]|\\\\.)*\"|\\d+)])?";
+    private static final Pattern OUTPUT_REFERENCE =
+            Pattern.compile("((?:module\\." + INSTANCE_REGEX + "\\.)*[\\w-]+\\." + INSTANCE_REGEX + ")\\.([\\w-]+)");
 
     private static final class MissingOutput extends UserError {
         private static final long serialVersionUID = 1L;
@@ -73,15 +73,15 @@ public final class ExpressionResolver {
      * Evaluates a source expression, looking up outputs by their origin. Returns empty if a required output does not
      * exist yet. The plan executor calls this method.
      */
-    public Optional<Value> resolve(Source source, Function<Origin, Optional<Value>> existing) {
-        ExpressionResolver now = new ExpressionResolver(
-                (resource, name) -> existing.apply(new Origin(resource.toString(), name)), variables, functions);
+    public Optional<Value> resolve(Source source, Function<Origin, Optional<Value>> outputLookup) {
+        ExpressionResolver resolver = new ExpressionResolver(
+                (resource, name) -> outputLookup.apply(new Origin(resource.toString(), name)), variables, functions);
         try {
-            Matcher reference = OUTPUT.matcher(source.expression());
+            Matcher reference = OUTPUT_REFERENCE.matcher(source.expression());
             if (isVariable(source) || !source.captured().entries().isEmpty() || !reference.matches()) {
-                return Optional.of(isVariable(source) ? now.secret(source) : now.evaluate(source));
+                return Optional.of(isVariable(source) ? resolver.resolveSecret(source) : resolver.evaluate(source));
             }
-            return Optional.of(now.resolve(now.output(new Origin(reference.group(1), reference.group(2)))));
+            return Optional.of(resolver.resolve(resolver.output(new Origin(reference.group(1), reference.group(2)))));
         } catch (MissingOutput _) {
             // This is not an error: the caller retries after more steps have finished.
             return Optional.empty();
@@ -95,7 +95,7 @@ public final class ExpressionResolver {
                 source.captured().entries().isEmpty() && origins.size() == 1
                         ? resolve(output(origins.first()))
                         : evaluate(source);
-            case Masked masked -> secret(masked.source());
+            case Masked masked -> resolveSecret(masked.source());
             case Secret secret -> secret;
             case Items(var items) -> new Items(items.stream().map(this::resolve).toList());
             case Entries entries -> resolve(entries);
@@ -106,7 +106,7 @@ public final class ExpressionResolver {
     /** Returns the entries with all unknown parts resolved. */
     public Entries resolve(Entries entries) {
         TreeMap<String, Value> resolved = new TreeMap<>();
-        entries.entries().forEach((key, inner) -> resolved.put(key, resolve(inner)));
+        entries.entries().forEach((key, entryValue) -> resolved.put(key, resolve(entryValue)));
         return new Entries(resolved);
     }
 
@@ -115,19 +115,19 @@ public final class ExpressionResolver {
                 .orElseThrow(() -> new MissingOutput("The output \"" + origin.output() + "\" of " + origin.resource() + " is required but not known. Run `skep plan` again."));
     }
 
-    private Value secret(Source source) {
+    private Value resolveSecret(Source source) {
         if (isVariable(source)) {
-            return new Secret(variable(source.expression().substring(VARIABLE.length())), source);
+            return new Secret(requireVariable(source.expression().substring(VARIABLE_PREFIX.length())), source);
         }
         Value value = evaluate(source);
-        return value instanceof Secret ? value : new Secret(OpaqueValues.revealed(value), source);
+        return value instanceof Secret ? value : new Secret(OpaqueValues.reveal(value), source);
     }
 
     private static boolean isVariable(Source source) {
-        return source.captured().entries().isEmpty() && source.expression().startsWith(VARIABLE);
+        return source.captured().entries().isEmpty() && source.expression().startsWith(VARIABLE_PREFIX);
     }
 
-    private Value variable(String name) {
+    private Value requireVariable(String name) {
         Value value = variables.get(name);
         if (value == null) {
             throw new UserError("The sensitive variable \"" + name + "\" is required, and skep does not store its value." + " Set it again with -var " + name + "=... or SKEP_VAR_" + name + ".");
@@ -136,12 +136,12 @@ public final class ExpressionResolver {
     }
 
     private Value evaluate(Source source) {
-        Diagnostics problems = new Diagnostics();
-        SourceFile text = new SourceFile("(saved expression)", source.expression());
-        Optional<Expression> expression = HclSyntax.parseExpression(text, problems);
+        Diagnostics diagnostics = new Diagnostics();
+        SourceFile sourceFile = new SourceFile("(saved expression)", source.expression());
+        Optional<Expression> expression = HclSyntax.parseExpression(sourceFile, diagnostics);
         Scope scope = Scope.ofValues(resolve(source.captured()).entries());
         return expression
-                .flatMap(parsed -> Evaluator.again(functions).evaluate(parsed, scope, problems))
-                .orElseThrow(() -> new UserError("\"" + source.expression() + "\" cannot be evaluated: " + problems.list().stream().map(problem -> problem.summary() + "; " + problem.detail()).collect(Collectors.joining(" "))));
+                .flatMap(parsed -> Evaluator.forReevaluation(functions).evaluate(parsed, scope, diagnostics))
+                .orElseThrow(() -> new UserError("\"" + source.expression() + "\" cannot be evaluated: " + diagnostics.list().stream().map(problem -> problem.summary() + "; " + problem.detail()).collect(Collectors.joining(" "))));
     }
 }

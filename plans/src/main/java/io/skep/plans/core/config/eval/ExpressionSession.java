@@ -25,58 +25,58 @@ public final class ExpressionSession {
 
     private final Evaluator evaluator;
     private final Scope scope;
-    private final Diagnostics evaluation;
+    private final Diagnostics topologyDiagnostics;
 
     /**
      * The result of evaluating an expression.
      *
      * @param value the value, or empty if evaluation failed
-     * @param problems the cause of a failure, and any other diagnostics reported during evaluation
+     * @param diagnostics the cause of a failure, and any other diagnostics reported during evaluation
      */
-    public record Answer(Optional<Value> value, List<Diagnostic> problems) {}
+    public record EvaluationResult(Optional<Value> value, List<Diagnostic> diagnostics) {}
 
-    ExpressionSession(Evaluator evaluator, Scope scope, Diagnostics evaluation) {
+    ExpressionSession(Evaluator evaluator, Scope scope, Diagnostics topologyDiagnostics) {
         this.evaluator = evaluator;
         this.scope = scope;
-        this.evaluation = evaluation;
+        this.topologyDiagnostics = topologyDiagnostics;
     }
 
     /**
      * Returns a session for a later point in time, at which more values are known.
      *
-     * @param known replaces the unknown parts of a value that have become known
-     * @param more additional names that the topology does not define
+     * @param resolver replaces the unknown parts of a value that have become known
+     * @param extraValues additional names that the topology does not define
      */
-    public ExpressionSession seeing(UnaryOperator<Value> known, Map<String, Value> more) {
+    public ExpressionSession withKnownValues(UnaryOperator<Value> resolver, Map<String, Value> extraValues) {
         TreeMap<String, Root> roots = new TreeMap<>();
         for (String name : scope.names()) {
             scope.find(name)
                     .ifPresent(root -> roots.put(
                             name,
                             switch (root) {
-                                case Root.Plain(Value value) -> new Root.Plain(known.apply(value));
-                                case Root.Group group -> new KnownGroup(group, known);
+                                case Root.Plain(Value value) -> new Root.Plain(resolver.apply(value));
+                                case Root.Group group -> new KnownGroup(group, resolver);
                             }));
         }
-        return new ExpressionSession(evaluator, Scope.of(roots).withValues(more), evaluation);
+        return new ExpressionSession(evaluator, Scope.of(roots).withValues(extraValues), topologyDiagnostics);
     }
 
     /** Parses and evaluates {@code source}, which contains one expression as the user typed it. */
-    public Answer answer(SourceFile source) {
-        Diagnostics problems = new Diagnostics();
-        Optional<Expression> parsed = HclSyntax.parseExpression(source, problems);
-        return problems.hasErrors()
-                ? new Answer(Optional.empty(), problems.list())
-                : parsed.map(this::answer).orElseGet(() -> new Answer(Optional.empty(), problems.list()));
+    public EvaluationResult evaluate(SourceFile source) {
+        Diagnostics diagnostics = new Diagnostics();
+        Optional<Expression> parsed = HclSyntax.parseExpression(source, diagnostics);
+        return diagnostics.hasErrors()
+                ? new EvaluationResult(Optional.empty(), diagnostics.list())
+                : parsed.map(this::evaluate).orElseGet(() -> new EvaluationResult(Optional.empty(), diagnostics.list()));
     }
 
     /** Evaluates an expression. */
-    public Answer answer(Expression expression) {
-        int before = evaluation.list().size();
-        Diagnostics problems = new Diagnostics();
-        Optional<Value> value = evaluator.evaluate(expression, scope, problems);
-        evaluation.list().stream().skip(before).forEach(problems::add);
-        return new Answer(value, problems.list());
+    public EvaluationResult evaluate(Expression expression) {
+        int previousCount = topologyDiagnostics.list().size();
+        Diagnostics diagnostics = new Diagnostics();
+        Optional<Value> value = evaluator.evaluate(expression, scope, diagnostics);
+        topologyDiagnostics.list().stream().skip(previousCount).forEach(diagnostics::add);
+        return new EvaluationResult(value, diagnostics.list());
     }
 
     /** Returns the member names of a group such as {@code var}, or an empty collection if there is no such group. */
@@ -85,7 +85,7 @@ public final class ExpressionSession {
     }
 
     /** Returns the values of the first references in an expression, for display in a diagnostic. */
-    public List<DiagnosticValue> shown(Expression expression) {
-        return Evaluator.shown(expression, scope);
+    public List<DiagnosticValue> referencedValues(Expression expression) {
+        return Evaluator.referencedValues(expression, scope);
     }
 }

@@ -10,30 +10,30 @@ import java.util.function.UnaryOperator;
  * Wraps a group and replaces the unknown values in its members with the values that have become known since they were
  * evaluated.
  */
-record KnownGroup(Root.Group inner, UnaryOperator<Value> known) implements Root.Group {
+record KnownGroup(Root.Group delegate, UnaryOperator<Value> resolver) implements Root.Group {
 
     @Override
     public String noun() {
-        return inner.noun();
+        return delegate.noun();
     }
 
     @Override
     public Collection<String> members() {
-        return inner.members();
+        return delegate.members();
     }
 
     @Override
     public Optional<Value> member(String name, Optional<Value> element) {
-        return inner.member(name, element).map(known);
+        return delegate.member(name, element).map(resolver);
     }
 
     @Override
     public Value whole() {
-        return known.apply(inner.whole());
+        return resolver.apply(delegate.whole());
     }
 
     @Override
     public String missing(String name) {
-        return inner.missing(name);
+        return delegate.missing(name);
     }
 }

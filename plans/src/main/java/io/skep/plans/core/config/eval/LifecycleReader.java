@@ -32,14 +32,14 @@ import java.util.function.Function;
 /** Reads the {@code lifecycle} block of one block instance. */
 final class LifecycleReader {
 
-    static final String WORD = "lifecycle";
+    static final String BLOCK_TYPE = "lifecycle";
 
     private static final Set<String> ATTRIBUTES =
             Set.of("prevent_destroy", "ignore_changes", "create_before_destroy", "replace_triggered_by");
     private static final Set<String> BLOCKS = Set.of("precondition", "postcondition");
 
     private final EvaluationState evaluation;
-    private final AddressReader addresses;
+    private final AddressReader addressReader;
     private final Function<Address, List<Address>> instances;
 
     /**
@@ -48,99 +48,99 @@ final class LifecycleReader {
      * @param instances maps a block's address without a key to its instances, or to an empty list if there is no such
      *     block
      */
-    LifecycleReader(EvaluationState evaluation, AddressReader addresses, Function<Address, List<Address>> instances) {
+    LifecycleReader(EvaluationState evaluation, AddressReader addressReader, Function<Address, List<Address>> instances) {
         this.evaluation = evaluation;
-        this.addresses = addresses;
+        this.addressReader = addressReader;
         this.instances = instances;
     }
 
     /** Evaluates the lifecycle of a block instance. Its expressions access the instance as {@code self}. */
-    Lifecycle read(Block outer, Schema schema, Scope scope, Entries self) {
-        List<Block> blocks = outer.body().blocks(WORD);
+    Lifecycle read(Block parent, Schema schema, Scope scope, Entries self) {
+        List<Block> blocks = parent.body().blocks(BLOCK_TYPE);
         if (blocks.isEmpty()) {
             return Lifecycle.NONE;
         }
         blocks.stream()
                 .skip(1)
-                .forEach(again -> evaluation.report(Diagnostic.error(
-                        "Duplicate block", outer.title() + " may have only one \"lifecycle\" block.", again.header())));
+                .forEach(duplicate -> evaluation.report(Diagnostic.error(
+                        "Duplicate block", parent.title() + " may have only one \"lifecycle\" block.", duplicate.header())));
         Block block = blocks.getFirst();
         AllowedNames.check(block, ATTRIBUTES, BLOCKS, evaluation);
-        Scope inner = scope.withValues(Map.of("self", self));
+        Scope selfScope = scope.withValues(Map.of("self", self));
         Optional<Expression> ignored = block.body().attribute("ignore_changes").map(AttributeSyntax::expression);
-        boolean all = ignored.isPresent()
+        boolean ignoresAll = ignored.isPresent()
                 && ignored.get() instanceof Variable variable
                 && variable.name().equals("all");
         ConditionReader conditions = new ConditionReader(evaluation);
         return new Lifecycle(
-                flag(block, "prevent_destroy", inner),
-                all,
-                all ? List.of() : paths(block, schema, inner),
-                flag(block, "create_before_destroy", inner) instanceof Value.Bool(boolean first) && first,
-                triggers(block, inner),
-                conditions.all(block, "precondition", inner),
-                conditions.all(block, "postcondition", inner),
+                readFlag(block, "prevent_destroy", selfScope),
+                ignoresAll,
+                ignoresAll ? List.of() : readIgnoredPaths(block, schema, selfScope),
+                readFlag(block, "create_before_destroy", selfScope) instanceof Value.Bool(boolean createFirst) && createFirst,
+                readTriggers(block, selfScope),
+                conditions.readAll(block, "precondition", selfScope),
+                conditions.readAll(block, "postcondition", selfScope),
                 block.header().toString());
     }
 
-    private Value flag(Block block, String name, Scope scope) {
+    private Value readFlag(Block block, String name, Scope scope) {
         Optional<AttributeSyntax> attribute = block.body().attribute(name);
         Optional<Value> value = attribute
-                .flatMap(each -> evaluation.value(each.expression(), scope))
-                .map(OpaqueValues::revealed);
+                .flatMap(each -> evaluation.evaluate(each.expression(), scope))
+                .map(OpaqueValues::reveal);
         if (value.isPresent() && value.get() instanceof Value.Later && name.equals("prevent_destroy")) {
             return value.get();
         }
-        Optional<Value> truth = value.flatMap(Conversions::toBool).map(each -> each);
-        if (value.isPresent() && truth.isEmpty()) {
+        Optional<Value> flagValue = value.flatMap(Conversions::toBool).map(each -> each);
+        if (value.isPresent() && flagValue.isEmpty()) {
             evaluation.report(Diagnostic.error(
                     "Invalid attribute",
                     "\"" + name + "\" must be true or false" + (value.get() instanceof Value.Later ? ", but its value is known only after apply." : "."),
                     attribute.orElseThrow().expression().range()));
         }
-        return truth.orElse(Values.bool(false));
+        return flagValue.orElse(Values.bool(false));
     }
 
-    private List<List<String>> paths(Block block, Schema schema, Scope scope) {
+    private List<List<String>> readIgnoredPaths(Block block, Schema schema, Scope scope) {
         List<List<String>> paths = new ArrayList<>();
-        for (Expression item : items(block, "ignore_changes")) {
-            addresses.path(item, scope).ifPresent(path -> {
-                known(path.getFirst().substring(1), schema, item);
+        for (Expression item : listItems(block, "ignore_changes")) {
+            addressReader.readPath(item, scope).ifPresent(path -> {
+                checkAttributeExists(path.getFirst().substring(1), schema, item);
                 paths.add(path);
             });
         }
         return paths;
     }
 
-    private void known(String name, Schema schema, Expression place) {
+    private void checkAttributeExists(String name, Schema schema, Expression expression) {
         TreeSet<String> names = new TreeSet<>();
         schema.attributes().forEach(each -> names.add(each.name()));
         schema.blocks().forEach(each -> names.add(each.name()));
         if (!names.contains(name)) {
             Diagnostic diagnostic = Diagnostic.error(
-                    "Unknown attribute", "There is no attribute \"" + name + "\" to ignore.", place.range());
+                    "Unknown attribute", "There is no attribute \"" + name + "\" to ignore.", expression.range());
             evaluation.report(
                     NameSuggester.hint(name, names).map(diagnostic::withHint).orElse(diagnostic));
         }
     }
 
-    private List<Trigger> triggers(Block block, Scope scope) {
+    private List<Trigger> readTriggers(Block block, Scope scope) {
         List<Trigger> triggers = new ArrayList<>();
-        for (Expression item : items(block, "replace_triggered_by")) {
-            addresses.read(item, scope).ifPresent(named -> {
-                List<Address> all = instances.apply(named.address().block());
-                List<Address> meant = named.address().key().isEmpty()
-                        ? all
-                        : all.stream().filter(named.address()::equals).toList();
-                if (meant.isEmpty()) {
+        for (Expression item : listItems(block, "replace_triggered_by")) {
+            addressReader.read(item, scope).ifPresent(target -> {
+                List<Address> allInstances = instances.apply(target.address().block());
+                List<Address> matching = target.address().key().isEmpty()
+                        ? allInstances
+                        : allInstances.stream().filter(target.address()::equals).toList();
+                if (matching.isEmpty()) {
                     evaluation.report(
-                            Diagnostic.error("Unknown resource", "There is no " + named.address() + ".", item.range()));
+                            Diagnostic.error("Unknown resource", "There is no " + target.address() + ".", item.range()));
                 }
-                String path = named.path().isEmpty()
+                String path = target.readPath().isEmpty()
                         ? ""
-                        : String.join("", named.path()).substring(1);
-                meant.forEach(each -> {
-                    evaluation.needs(each);
+                        : String.join("", target.readPath()).substring(1);
+                matching.forEach(each -> {
+                    evaluation.addDependency(each);
                     triggers.add(new Trigger(each, path));
                 });
             });
@@ -148,7 +148,7 @@ final class LifecycleReader {
         return triggers;
     }
 
-    private List<Expression> items(Block block, String name) {
+    private List<Expression> listItems(Block block, String name) {
         Optional<AttributeSyntax> attribute = block.body().attribute(name);
         if (attribute.isEmpty()) {
             return List.of();

@@ -33,7 +33,7 @@ import java.util.TreeSet;
  */
 final class ModuleCalls {
 
-    private static final Set<String> META = Set.of("source", "for_each", "count", "depends_on");
+    private static final Set<String> META_ARGUMENTS = Set.of("source", "for_each", "count", "depends_on");
 
     private final Block block;
     private final ModuleEvaluation parent;
@@ -50,8 +50,8 @@ final class ModuleCalls {
         this.evaluation = evaluation;
         this.repetition = new Repetition(evaluation);
         Address address = Address.of("module", block.labels().getFirst().text())
-                .in(parent.place().path());
-        this.calls = new Lazy<>(address.toString(), block.header(), evaluation, () -> compute(address));
+                .in(parent.location().path());
+        this.calls = new Lazy<>(address.toString(), block.header(), evaluation, () -> instantiate(address));
     }
 
     /** Returns the evaluation of each instance. Reports errors and returns an empty list if the call is invalid. */
@@ -61,31 +61,31 @@ final class ModuleCalls {
 
     /** Returns the addresses of all resources in all instances. */
     SortedSet<Address> addresses() {
-        TreeSet<Address> all = new TreeSet<>();
-        calls.get().forEach(call -> all.addAll(call.module().addresses()));
-        return all;
+        TreeSet<Address> addresses = new TreeSet<>();
+        calls.get().forEach(call -> addresses.addAll(call.module().addresses()));
+        return addresses;
     }
 
     /**
      * Returns the value of a reference to the module: its outputs, or those of its instances. Only the selected output
      * is evaluated, so two modules may use each other's outputs as long as those outputs form no cycle.
      */
-    Value referred(Optional<Value> element) {
-        Optional<String> taken = element.flatMap(Conversions::toText).map(Value.Text::text);
-        List<Call> all = calls.get();
-        calls.needs().forEach(evaluation::needs);
+    Value referenceValue(Optional<Value> element) {
+        Optional<String> selected = element.flatMap(Conversions::toText).map(Value.Text::text);
+        List<Call> instances = calls.get();
+        calls.dependencies().forEach(evaluation::addDependency);
         return switch (repetition.kind(block)) {
-            case SINGLE -> all.getFirst().module().outputs(taken);
+            case SINGLE -> instances.getFirst().module().outputs(selected);
             case COUNTED ->
-                new Items(all.stream()
+                new Items(instances.stream()
                         .<Value>map(call -> call.module().outputs(Optional.empty()))
                         .toList());
             case KEYED -> {
                 TreeMap<String, Value> byKey = new TreeMap<>();
-                boolean one =
-                        all.stream().anyMatch(call -> call.address().plainKey().equals(taken));
-                all.stream()
-                        .filter(call -> !one || call.address().plainKey().equals(taken))
+                boolean hasSelectedInstance =
+                        instances.stream().anyMatch(call -> call.address().plainKey().equals(selected));
+                instances.stream()
+                        .filter(call -> !hasSelectedInstance || call.address().plainKey().equals(selected))
                         .forEach(call -> byKey.put(
                                 call.address().plainKey().orElse(""),
                                 call.module().outputs(Optional.empty())));
@@ -94,40 +94,40 @@ final class ModuleCalls {
         };
     }
 
-    private Optional<List<Call>> compute(Address address) {
-        refuseBlocks();
-        Optional<String> folder = folder();
-        Optional<Declarations> declarations = folder.flatMap(parent::declarations);
-        if (folder.isPresent() && declarations.isEmpty()) {
-            return wrong(
-                    "Module not found", "The directory " + folder.get() + " contains no *.hcl file or other topology file.", "source");
+    private Optional<List<Call>> instantiate(Address address) {
+        rejectNestedBlocks();
+        Optional<String> directory = sourceDirectory();
+        Optional<Declarations> declarations = directory.flatMap(parent::declarations);
+        if (directory.isPresent() && declarations.isEmpty()) {
+            return reportError(
+                    "Module not found", "The directory " + directory.get() + " contains no *.hcl file or other topology file.", "source");
         }
-        if (declarations.isEmpty() || !argumentsFit(declarations.get())) {
+        if (declarations.isEmpty() || !validateArguments(declarations.get())) {
             return Optional.empty();
         }
-        SortedSet<Address> declared = parent.dependsOn().addresses(block);
-        return repetition.turns(block, address, parent.scope()).map(turns -> {
-            List<Call> made = new ArrayList<>();
-            for (Repetition.Turn turn : turns) {
-                TreeSet<Address> needs = new TreeSet<>(declared);
-                needs.addAll(turn.needs());
-                ModuleLocation place = parent.place().inner(turn.address().toString(), folder.get(), block, needs);
-                made.add(new Call(turn.address(), parent.inner(place, declarations.get(), settings(turn))));
+        SortedSet<Address> explicitDependencies = parent.dependsOn().addresses(block);
+        return repetition.expand(block, address, parent.scope()).map(iterations -> {
+            List<Call> instances = new ArrayList<>();
+            for (Repetition.Iteration iteration : iterations) {
+                TreeSet<Address> dependencies = new TreeSet<>(explicitDependencies);
+                dependencies.addAll(iteration.dependencies());
+                ModuleLocation location = parent.location().child(iteration.address().toString(), directory.get(), block, dependencies);
+                instances.add(new Call(iteration.address(), parent.createChild(location, declarations.get(), arguments(iteration))));
             }
-            return made;
+            return instances;
         });
     }
 
-    private Map<String, VariableValue> settings(Repetition.Turn turn) {
-        TreeMap<String, VariableValue> settings = new TreeMap<>();
+    private Map<String, VariableValue> arguments(Repetition.Iteration iteration) {
+        TreeMap<String, VariableValue> arguments = new TreeMap<>();
         block.body().attributes().stream()
-                .filter(attribute -> !META.contains(attribute.name()))
+                .filter(attribute -> !META_ARGUMENTS.contains(attribute.name()))
                 .forEach(attribute ->
-                        settings.put(attribute.name(), new VariableValue.Passed(attribute.expression(), turn.scope())));
-        return settings;
+                        arguments.put(attribute.name(), new VariableValue.ModuleArgument(attribute.expression(), iteration.scope())));
+        return arguments;
     }
 
-    private Optional<String> folder() {
+    private Optional<String> sourceDirectory() {
         Optional<AttributeSyntax> source = block.body().attribute("source");
         if (source.isEmpty()) {
             evaluation.report(Diagnostic.error(
@@ -144,22 +144,22 @@ final class ModuleCalls {
                     .withHint("To use a remote module, copy it into a local directory and set source to that path."));
             return Optional.empty();
         }
-        String folder =
-                Path.of(parent.place().folder()).resolve(text).normalize().toString();
-        if (parent.place().within(folder)) {
-            return wrong(
+        String directory =
+                Path.of(parent.location().directory()).resolve(text).normalize().toString();
+        if (parent.location().isWithin(directory)) {
+            return reportError(
                     "Recursive module call",
-                    "The module in " + (folder.isEmpty() ? "the topology's directory" : "the directory " + folder) + " calls itself, directly or indirectly.",
+                    "The module in " + (directory.isEmpty() ? "the topology's directory" : "the directory " + directory) + " calls itself, directly or indirectly.",
                     "source");
         }
-        return Optional.of(folder);
+        return Optional.of(directory);
     }
 
-    private boolean argumentsFit(Declarations declarations) {
-        boolean fit = true;
+    private boolean validateArguments(Declarations declarations) {
+        boolean valid = true;
         Set<String> variables = declarations.variables().keySet();
         for (AttributeSyntax attribute : block.body().attributes()) {
-            if (!META.contains(attribute.name()) && !variables.contains(attribute.name())) {
+            if (!META_ARGUMENTS.contains(attribute.name()) && !variables.contains(attribute.name())) {
                 Diagnostic diagnostic = Diagnostic.error(
                         "Unknown variable",
                         block.title() + " has no variable \"" + attribute.name() + "\".",
@@ -167,23 +167,23 @@ final class ModuleCalls {
                 evaluation.report(NameSuggester.hint(attribute.name(), variables)
                         .map(diagnostic::withHint)
                         .orElse(diagnostic));
-                fit = false;
+                valid = false;
             }
         }
-        return fit;
+        return valid;
     }
 
-    private void refuseBlocks() {
-        AllowedNames.blocks(block, Set.of(), evaluation);
+    private void rejectNestedBlocks() {
+        AllowedNames.checkBlocks(block, Set.of(), evaluation);
     }
 
-    private <T> Optional<T> wrong(String summary, String detail, String attribute) {
+    private <T> Optional<T> reportError(String summary, String detail, String attribute) {
         evaluation.report(Diagnostic.error(
                 summary,
                 detail,
                 block.body()
                         .attribute(attribute)
-                        .map(written -> written.expression().range())
+                        .map(syntax -> syntax.expression().range())
                         .orElse(block.header())));
         return Optional.empty();
     }

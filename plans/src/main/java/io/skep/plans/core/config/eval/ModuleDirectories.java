@@ -16,32 +16,32 @@ import java.util.function.Function;
  */
 public final class ModuleDirectories {
 
-    private final Function<String, List<SourceFile>> finding;
-    private final Function<List<SourceFile>, Declarations> reading;
-    private final Map<String, Optional<Declarations>> read = new TreeMap<>();
+    private final Function<String, List<SourceFile>> loader;
+    private final Function<List<SourceFile>, Declarations> parser;
+    private final Map<String, Optional<Declarations>> cache = new TreeMap<>();
     private final List<SourceFile> sources = new ArrayList<>();
 
     /**
      * Creates an empty cache.
      *
-     * @param finding returns the source files of a directory, with names prefixed by its path, or none if the directory
+     * @param loader returns the source files of a directory, with names prefixed by its path, or none if the directory
      *     does not exist
      */
-    public ModuleDirectories(Function<String, List<SourceFile>> finding, Function<List<SourceFile>, Declarations> reading) {
-        this.finding = finding;
-        this.reading = reading;
+    public ModuleDirectories(Function<String, List<SourceFile>> loader, Function<List<SourceFile>, Declarations> parser) {
+        this.loader = loader;
+        this.parser = parser;
     }
 
     /** Returns the declarations of a directory, or empty if it contains no topology files. */
-    Optional<Declarations> declarations(String folder) {
-        Optional<Declarations> known = read.get(folder);
-        if (known == null) {
-            List<SourceFile> documents = finding.apply(folder);
+    Optional<Declarations> declarations(String directory) {
+        Optional<Declarations> cached = cache.get(directory);
+        if (cached == null) {
+            List<SourceFile> documents = loader.apply(directory);
             sources.addAll(documents);
-            known = documents.isEmpty() ? Optional.empty() : Optional.of(reading.apply(documents));
-            read.put(folder, known);
+            cached = documents.isEmpty() ? Optional.empty() : Optional.of(parser.apply(documents));
+            cache.put(directory, cached);
         }
-        return known;
+        return cached;
     }
 
     /** Returns the source files of all directories read so far. */

@@ -33,10 +33,10 @@ import java.util.TreeSet;
 final class ModuleEvaluation {
 
     /** The context that all modules of a topology share. */
-    record Common(Path folder, String workspace, List<BlockType> types, ModuleDirectories folders, EvaluationState evaluation) {}
+    record SharedContext(Path directory, String workspace, List<BlockType> types, ModuleDirectories directories, EvaluationState evaluation) {}
 
-    private final Common common;
-    private final ModuleLocation place;
+    private final SharedContext shared;
+    private final ModuleLocation location;
     private final Declarations declarations;
     private final EvaluationState evaluation;
     private final Variables variables;
@@ -47,19 +47,19 @@ final class ModuleEvaluation {
     private final DependsOn dependsOn;
     private final Scope scope;
 
-    ModuleEvaluation(Common common, ModuleLocation place, Declarations declarations, Map<String, VariableValue> settings) {
-        this.common = common;
-        this.place = place;
+    ModuleEvaluation(SharedContext shared, ModuleLocation location, Declarations declarations, Map<String, VariableValue> variableValues) {
+        this.shared = shared;
+        this.location = location;
         this.declarations = declarations;
-        this.evaluation = common.evaluation();
-        this.variables = new Variables(declarations.variables(), settings, place, evaluation);
-        this.dependsOn = new DependsOn(blocks, modules, place, evaluation);
-        this.scope = Scope.of(roots());
-        this.outputs = new OutputBlocks(place, evaluation, scope, dependsOn).lazily(declarations.outputs());
+        this.evaluation = shared.evaluation();
+        this.variables = new Variables(declarations.variables(), variableValues, location, evaluation);
+        this.dependsOn = new DependsOn(blocks, modules, location, evaluation);
+        this.scope = Scope.of(createRoots());
+        this.outputs = new OutputBlocks(location, evaluation, scope, dependsOn).lazyValues(declarations.outputs());
     }
 
-    ModuleLocation place() {
-        return place;
+    ModuleLocation location() {
+        return location;
     }
 
     Scope scope() {
@@ -75,106 +75,106 @@ final class ModuleEvaluation {
     }
 
     /** Returns the declarations in a module's source directory. */
-    Optional<Declarations> declarations(String folder) {
-        return common.folders().declarations(folder);
+    Optional<Declarations> declarations(String directory) {
+        return shared.directories().declarations(directory);
     }
 
     /** Creates the evaluation of a child module. */
-    ModuleEvaluation inner(ModuleLocation inner, Declarations declared, Map<String, VariableValue> settings) {
-        return new ModuleEvaluation(common, inner, declared, settings);
+    ModuleEvaluation createChild(ModuleLocation childLocation, Declarations childDeclarations, Map<String, VariableValue> variableValues) {
+        return new ModuleEvaluation(shared, childLocation, childDeclarations, variableValues);
     }
 
     /** Evaluates every declaration, so that all errors are reported, and adds the resources to the assembly. */
     void assemble(ResourceAssembly assembly) {
         variables.check(scope);
         localValues.values().forEach(Lazy::find);
-        refuseWhatBelongsAtTheTop();
-        blocks.values().forEach(named -> named.values().forEach(assembly::add));
+        rejectRootOnlyBlocks();
+        blocks.values().forEach(blocksByName -> blocksByName.values().forEach(assembly::add));
         modules.values().forEach(calls -> calls.modules().forEach(module -> module.assemble(assembly)));
         outputs.values().forEach(Lazy::find);
-        new DirectivesReader(evaluation, reading(), scope, place, assembly.gathered())
-                .read(declarations.directions(), declarations.checks(), declarations.outputs());
+        new DirectivesReader(evaluation, addressReader(), scope, location, assembly.collector())
+                .read(declarations.directives(), declarations.checks(), declarations.outputs());
     }
 
-    private AddressReader reading() {
+    private AddressReader addressReader() {
         TreeMap<String, BlockType> byName = new TreeMap<>();
-        common.types().forEach(type -> byName.put(type.name(), type));
-        return new AddressReader(byName, place, evaluation);
+        shared.types().forEach(type -> byName.put(type.name(), type));
+        return new AddressReader(byName, location, evaluation);
     }
 
-    private List<Address> instances(Address whole) {
+    private List<Address> instances(Address blockAddress) {
         return blocks.values().stream()
-                .flatMap(named -> Optional.ofNullable(named.get(whole.name())).stream())
-                .filter(block -> block.type().kind().equals(whole.kind())
-                        && whole.module().equals(place.path()))
+                .flatMap(blocksByName -> Optional.ofNullable(blocksByName.get(blockAddress.name())).stream())
+                .filter(block -> block.type().kind().equals(blockAddress.kind())
+                        && blockAddress.module().equals(location.path()))
                 .flatMap(block -> block.addresses().stream())
                 .toList();
     }
 
     /** Returns the addresses of all resources in this module and its descendants. */
     SortedSet<Address> addresses() {
-        TreeSet<Address> all = new TreeSet<>();
-        blocks.values().forEach(named -> named.values().forEach(block -> all.addAll(block.addresses())));
-        modules.values().forEach(calls -> all.addAll(calls.addresses()));
-        return all;
+        TreeSet<Address> addresses = new TreeSet<>();
+        blocks.values().forEach(blocksByName -> blocksByName.values().forEach(block -> addresses.addAll(block.addresses())));
+        modules.values().forEach(calls -> addresses.addAll(calls.addresses()));
+        return addresses;
     }
 
     /** Returns the outputs as one object. If the selected output exists, the object contains only that output. */
-    Entries outputs(Optional<String> one) {
+    Entries outputs(Optional<String> selected) {
         TreeMap<String, Value> values = new TreeMap<>();
-        boolean exists = one.isPresent() && outputs.containsKey(one.get());
+        boolean exists = selected.isPresent() && outputs.containsKey(selected.get());
         outputs.forEach((name, lazy) -> {
-            if (!exists || one.equals(Optional.of(name))) {
+            if (!exists || selected.equals(Optional.of(name))) {
                 values.put(name, lazy.get());
-                lazy.needs().forEach(evaluation::needs);
+                lazy.dependencies().forEach(evaluation::addDependency);
             }
         });
         return new Entries(values);
     }
 
     /** Returns the outputs that were evaluated successfully. */
-    SortedMap<String, Value> foundOutputs() {
+    SortedMap<String, Value> evaluatedOutputs() {
         TreeMap<String, Value> values = new TreeMap<>();
         outputs.forEach((name, lazy) -> lazy.find().ifPresent(value -> values.put(name, value)));
         return values;
     }
 
-    private void refuseWhatBelongsAtTheTop() {
-        if (place.top()) {
+    private void rejectRootOnlyBlocks() {
+        if (location.isRoot()) {
             return;
         }
-        declarations.settings().forEach(this::onlyAtTheTop);
-        declarations.policies().values().forEach(this::onlyAtTheTop);
-        common.types().stream()
-                .filter(type -> !type.named())
+        declarations.settings().forEach(this::reportRootOnlyBlock);
+        declarations.policies().values().forEach(this::reportRootOnlyBlock);
+        shared.types().stream()
+                .filter(type -> !type.hasLabel())
                 .flatMap(type -> declarations.blocks().getOrDefault(type.name(), new TreeMap<>()).values().stream())
-                .forEach(this::onlyAtTheTop);
+                .forEach(this::reportRootOnlyBlock);
     }
 
-    private void onlyAtTheTop(Block block) {
+    private void reportRootOnlyBlock(Block block) {
         evaluation.report(Diagnostic.error(
                 "Block not allowed in a module",
                 "The \"" + block.type() + "\" block applies to the whole topology. Move it to the root module.",
                 block.header()));
     }
 
-    private Map<String, Root> roots() {
+    private Map<String, Root> createRoots() {
         TreeMap<String, Root> roots = new TreeMap<>();
-        LifecycleReader lifecycles = new LifecycleReader(evaluation, reading(), this::instances);
-        for (BlockType type : common.types()) {
-            SortedMap<String, BlockInstances> named = new TreeMap<>();
+        LifecycleReader lifecycleReader = new LifecycleReader(evaluation, addressReader(), this::instances);
+        for (BlockType type : shared.types()) {
+            SortedMap<String, BlockInstances> blocksByName = new TreeMap<>();
             declarations
                     .blocks()
                     .getOrDefault(type.name(), new TreeMap<>())
-                    .forEach((name, block) -> named.put(
+                    .forEach((name, block) -> blocksByName.put(
                             name,
-                            new BlockInstances(type, block, place, this::scope, evaluation, dependsOn, lifecycles)));
-            blocks.put(type.name(), named);
-            BlockInstances only = named.get(Declarations.ONLY_NAME);
-            if (type.named()) {
-                roots.put(type.name(), new BlockGroup(type.name(), named));
-            } else if (only != null) {
-                roots.put(type.name(), new SingletonBlock(type.name(), only));
+                            new BlockInstances(type, block, location, this::scope, evaluation, dependsOn, lifecycleReader)));
+            blocks.put(type.name(), blocksByName);
+            BlockInstances singleton = blocksByName.get(Declarations.SINGLETON_NAME);
+            if (type.hasLabel()) {
+                roots.put(type.name(), new BlockGroup(type.name(), blocksByName));
+            } else if (singleton != null) {
+                roots.put(type.name(), new SingletonBlock(type.name(), singleton));
             }
         }
         declarations.modules().forEach((name, block) -> modules.put(name, new ModuleCalls(block, this, evaluation)));
@@ -188,23 +188,23 @@ final class ModuleEvaluation {
                         variables.values(),
                         Map.of(),
                         _ -> Scope.EMPTY));
-        roots.put("local", locals());
+        roots.put("local", createLocals());
         roots.put("path", new Root.Plain(paths()));
-        roots.put("skep", new Root.Plain(Entries.NONE.with("workspace", Values.text(common.workspace()))));
+        roots.put("skep", new Root.Plain(Entries.NONE.with("workspace", Values.text(shared.workspace()))));
         return roots;
     }
 
-    private ValueGroup locals() {
+    private ValueGroup createLocals() {
         TreeMap<String, Expression> definitions = new TreeMap<>();
         for (AttributeSyntax local : declarations.locals().values()) {
             definitions.put(local.name(), local.expression());
             localValues.put(
                     local.name(),
                     new Lazy<>(
-                            place.full("local." + local.name()),
+                            location.qualify("local." + local.name()),
                             local.nameRange(),
                             evaluation,
-                            () -> evaluation.value(local.expression(), scope())));
+                            () -> evaluation.evaluate(local.expression(), scope())));
         }
         return new ValueGroup(
                 "local value",
@@ -221,9 +221,9 @@ final class ModuleEvaluation {
      */
     private Entries paths() {
         TreeMap<String, Value> paths = new TreeMap<>();
-        paths.put("topology", Values.text(common.folder().toString()));
+        paths.put("topology", Values.text(shared.directory().toString()));
         paths.put("root", Values.text("."));
-        paths.put("module", Values.text(place.folder().isEmpty() ? "." : place.folder()));
+        paths.put("module", Values.text(location.directory().isEmpty() ? "." : location.directory()));
         return new Entries(paths);
     }
 }

@@ -29,13 +29,13 @@ final class ModuleGroup implements Root.Group {
 
     @Override
     public Optional<Value> member(String name, Optional<Value> element) {
-        return Optional.ofNullable(modules.get(name)).map(module -> module.referred(element));
+        return Optional.ofNullable(modules.get(name)).map(module -> module.referenceValue(element));
     }
 
     @Override
     public Value whole() {
-        TreeMap<String, Value> all = new TreeMap<>();
-        modules.forEach((name, module) -> all.put(name, module.referred(Optional.empty())));
-        return new Entries(all);
+        TreeMap<String, Value> values = new TreeMap<>();
+        modules.forEach((name, module) -> values.put(name, module.referenceValue(Optional.empty())));
+        return new Entries(values);
     }
 }

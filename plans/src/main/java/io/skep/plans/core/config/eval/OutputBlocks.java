@@ -25,22 +25,22 @@ import java.util.TreeMap;
  */
 final class OutputBlocks {
 
-    private final ModuleLocation place;
+    private final ModuleLocation location;
     private final EvaluationState evaluation;
     private final Scope scope;
     private final DependsOn dependsOn;
 
-    OutputBlocks(ModuleLocation place, EvaluationState evaluation, Scope scope, DependsOn dependsOn) {
+    OutputBlocks(ModuleLocation location, EvaluationState evaluation, Scope scope, DependsOn dependsOn) {
         this.dependsOn = dependsOn;
-        this.place = place;
+        this.location = location;
         this.evaluation = evaluation;
         this.scope = scope;
     }
 
-    SortedMap<String, Lazy<Value>> lazily(SortedMap<String, Block> blocks) {
+    SortedMap<String, Lazy<Value>> lazyValues(SortedMap<String, Block> blocks) {
         TreeMap<String, Lazy<Value>> values = new TreeMap<>();
         blocks.forEach((name, block) -> values.put(
-                name, new Lazy<>(place.full("output." + name), block.header(), evaluation, () -> value(name, block))));
+                name, new Lazy<>(location.qualify("output." + name), block.header(), evaluation, () -> evaluate(name, block))));
         return values;
     }
 
@@ -48,15 +48,15 @@ final class OutputBlocks {
      * Wraps an expression in a call to {@code sensitive}, so that the value can be re-evaluated from its source like
      * any other.
      */
-    static Expression hidden(Expression written) {
-        return new FunctionCall("sensitive", written.range(), List.of(written), false, written.range());
+    static Expression markSensitive(Expression expression) {
+        return new FunctionCall("sensitive", expression.range(), List.of(expression), false, expression.range());
     }
 
-    private Optional<Value> value(String name, Block block) {
+    private Optional<Value> evaluate(String name, Block block) {
         AllowedNames.check(
                 block, Set.of("value", "description", "sensitive", "depends_on"), Set.of("precondition"), evaluation);
         if (block.body().attribute("depends_on").isPresent()) {
-            dependsOn.addresses(block).forEach(evaluation::needs);
+            dependsOn.addresses(block).forEach(evaluation::addDependency);
         }
         Optional<AttributeSyntax> attribute = block.body().attribute("value");
         if (attribute.isEmpty()) {
@@ -64,14 +64,14 @@ final class OutputBlocks {
                     Diagnostic.error("Missing attribute", "An output requires the attribute \"value\".", block.header()));
             return Optional.empty();
         }
-        boolean sensitive = new ConstantFlag("sensitive", false).in(block, evaluation);
-        Expression written = attribute.get().expression();
-        Optional<Value> value = evaluation.value(sensitive ? hidden(written) : written, scope);
-        if (place.top() && value.isPresent() && !sensitive && OpaqueValues.hasSecret(value.get())) {
+        boolean sensitive = new ConstantFlag("sensitive", false).read(block, evaluation);
+        Expression expression = attribute.get().expression();
+        Optional<Value> value = evaluation.evaluate(sensitive ? markSensitive(expression) : expression, scope);
+        if (location.isRoot() && value.isPresent() && !sensitive && OpaqueValues.containsSecret(value.get())) {
             evaluation.report(Diagnostic.error(
                             "Output refers to sensitive values",
                             "The output \"" + name + "\" contains a sensitive value, so it must be marked as sensitive.",
-                            written.range())
+                            expression.range())
                     .withHint("Add sensitive = true to the block."));
         }
         return value;

@@ -44,18 +44,18 @@ public final class Policy {
      * Checks a plan against this policy. Returns no diagnostics if the plan complies, and a warning or an error if it
      * does not. Also returns errors if the policy itself cannot be evaluated.
      */
-    public List<Diagnostic> judge(Value plan) {
-        Diagnostics all = evaluation.diagnostics();
-        int before = all.list().size();
+    public List<Diagnostic> check(Value plan) {
+        Diagnostics sharedDiagnostics = evaluation.diagnostics();
+        int previousCount = sharedDiagnostics.list().size();
         AllowedNames.check(block, ATTRIBUTES, Set.of(), evaluation);
-        Optional<Diagnostic> verdict = verdict(scope.withValues(Map.of("plan", plan)));
-        List<Diagnostic> said =
-                new ArrayList<>(all.list().subList(before, all.list().size()));
-        verdict.ifPresent(said::add);
-        return said;
+        Optional<Diagnostic> violation = evaluate(scope.withValues(Map.of("plan", plan)));
+        List<Diagnostic> diagnostics =
+                new ArrayList<>(sharedDiagnostics.list().subList(previousCount, sharedDiagnostics.list().size()));
+        violation.ifPresent(diagnostics::add);
+        return diagnostics;
     }
 
-    private Optional<Diagnostic> verdict(Scope seeing) {
+    private Optional<Diagnostic> evaluate(Scope planScope) {
         Optional<AttributeSyntax> condition = block.body().attribute("condition");
         Optional<AttributeSyntax> message = block.body().attribute("error_message");
         if (condition.isEmpty() || message.isEmpty()) {
@@ -64,40 +64,40 @@ public final class Policy {
                     block.title() + " requires the attributes \"condition\" and \"error_message\".",
                     block.header()));
         }
-        Expression asked = condition.get().expression();
-        Optional<Boolean> kept = evaluation
-                .value(asked, seeing)
-                .map(OpaqueValues::revealed)
+        Expression conditionExpression = condition.get().expression();
+        Optional<Boolean> satisfied = evaluation
+                .evaluate(conditionExpression, planScope)
+                .map(OpaqueValues::reveal)
                 .flatMap(Conversions::toBool)
                 .map(Value.Bool::truth);
-        if (kept.isEmpty()) {
+        if (satisfied.isEmpty()) {
             return Optional.of(Diagnostic.error(
                     "Policy cannot be evaluated",
                     "The condition of " + block.title() + " is neither true nor false for this plan.",
-                    asked.range()));
+                    conditionExpression.range()));
         }
-        return kept.get()
+        return satisfied.get()
                 ? Optional.empty()
-                : Optional.of(broken(asked, message.get().expression(), seeing));
+                : Optional.of(describeViolation(conditionExpression, message.get().expression(), planScope));
     }
 
-    private Diagnostic broken(Expression condition, Expression message, Scope seeing) {
-        String why = evaluation
-                .value(message, seeing)
-                .filter(value -> !OpaqueValues.hasSecret(value))
+    private Diagnostic describeViolation(Expression condition, Expression message, Scope planScope) {
+        String detail = evaluation
+                .evaluate(message, planScope)
+                .filter(value -> !OpaqueValues.containsSecret(value))
                 .flatMap(Conversions::toText)
                 .map(Value.Text::text)
                 .orElse("The policy's error message cannot be shown.");
         String summary = "Policy \"" + name() + "\" is violated by this plan";
-        return advisory(seeing)
-                ? Diagnostic.warning(summary, why, condition.range())
-                : Diagnostic.error(summary, why, condition.range());
+        return isAdvisory(planScope)
+                ? Diagnostic.warning(summary, detail, condition.range())
+                : Diagnostic.error(summary, detail, condition.range());
     }
 
-    private boolean advisory(Scope seeing) {
+    private boolean isAdvisory(Scope planScope) {
         return block.body()
                 .attribute("enforcement")
-                .flatMap(attribute -> evaluation.value(attribute.expression(), seeing))
+                .flatMap(attribute -> evaluation.evaluate(attribute.expression(), planScope))
                 .flatMap(Conversions::toText)
                 .filter(text -> text.text().equals("advisory"))
                 .isPresent();

@@ -31,7 +31,7 @@ import java.util.TreeSet;
  */
 final class Repetition {
 
-    private static final int MOST = 10_000;
+    private static final int MAX_COUNT = 10_000;
 
     private final EvaluationState evaluation;
 
@@ -50,7 +50,7 @@ final class Repetition {
      * One instance to evaluate: its address, its scope, and the dependencies of the {@code for_each} or {@code count}
      * expression.
      */
-    record Turn(Address address, Scope scope, SortedSet<Address> needs) {}
+    record Iteration(Address address, Scope scope, SortedSet<Address> dependencies) {}
 
     Kind kind(Block block) {
         if (block.body().attribute("for_each").isPresent()) {
@@ -63,71 +63,71 @@ final class Repetition {
      * Returns one iteration for each instance. Reports an error and returns empty if the instances cannot be
      * determined.
      */
-    Optional<List<Turn>> turns(Block block, Address address, Scope scope) {
-        Optional<AttributeSyntax> each = block.body().attribute("for_each");
+    Optional<List<Iteration>> expand(Block block, Address address, Scope scope) {
+        Optional<AttributeSyntax> forEach = block.body().attribute("for_each");
         Optional<AttributeSyntax> count = block.body().attribute("count");
-        if (each.isPresent() && count.isPresent()) {
-            return wrong(
+        if (forEach.isPresent() && count.isPresent()) {
+            return reportError(
                     "Both for_each and count",
                     "A block may set either \"for_each\" or \"count\", but not both.",
                     count.get().nameRange());
         }
-        AttributeSyntax repeating = each.or(() -> count).orElse(null);
-        if (repeating == null) {
-            return Optional.of(List.of(new Turn(address, scope, new TreeSet<>())));
+        AttributeSyntax metaArgument = forEach.or(() -> count).orElse(null);
+        if (metaArgument == null) {
+            return Optional.of(List.of(new Iteration(address, scope, new TreeSet<>())));
         }
         Lazy<Value> value = new Lazy<>(
-                address + "." + repeating.name(),
-                repeating.range(),
+                address + "." + metaArgument.name(),
+                metaArgument.range(),
                 evaluation,
-                () -> evaluation.value(repeating.expression(), scope));
-        SourceRange place = repeating.expression().range();
+                () -> evaluation.evaluate(metaArgument.expression(), scope));
+        SourceRange range = metaArgument.expression().range();
         return value.find()
-                .filter(found -> known(found, repeating.name(), place))
-                .flatMap(found -> each.isPresent()
-                        ? keyed(found, address, scope, place, value.needs())
-                        : counted(found, address, scope, place, value.needs()));
+                .filter(evaluated -> checkKnownAndNotSensitive(evaluated, metaArgument.name(), range))
+                .flatMap(evaluated -> forEach.isPresent()
+                        ? expandForEach(evaluated, address, scope, range, value.dependencies())
+                        : expandCount(evaluated, address, scope, range, value.dependencies()));
     }
 
-    private boolean known(Value value, String name, SourceRange place) {
-        if (OpaqueValues.isLater(value)) {
-            wrong(
+    private boolean checkKnownAndNotSensitive(Value value, String name, SourceRange range) {
+        if (OpaqueValues.isUnknown(value)) {
+            reportError(
                     name + " known only after apply",
-                    "The number of instances must be known at plan time, but this value depends on " + UnknownDescription.text(value) + ".",
-                    place);
+                    "The number of instances must be known at plan time, but this value depends on " + UnknownDescription.describe(value) + ".",
+                    range);
             return false;
         }
         if (value instanceof Secret) {
-            wrong(
+            reportError(
                     "Sensitive value in " + name,
                     "A sensitive value cannot determine the instances of a block, because their keys are displayed.",
-                    place);
+                    range);
             return false;
         }
         return true;
     }
 
-    private Optional<List<Turn>> counted(
-            Value value, Address address, Scope scope, SourceRange place, SortedSet<Address> needs) {
+    private Optional<List<Iteration>> expandCount(
+            Value value, Address address, Scope scope, SourceRange range, SortedSet<Address> dependencies) {
         long count =
                 Conversions.toNumber(value).map(number -> number.whole().orElse(-1)).orElse(-1L);
-        if (count < 0 || count > MOST) {
-            return wrong(
+        if (count < 0 || count > MAX_COUNT) {
+            return reportError(
                     "Invalid count",
-                    "\"count\" must be a whole number from 0 to " + MOST + ", but is " + ValuePrinter.brief(value) + ".",
-                    place);
+                    "\"count\" must be a whole number from 0 to " + MAX_COUNT + ", but is " + ValuePrinter.summarize(value) + ".",
+                    range);
         }
-        List<Turn> turns = new ArrayList<>();
+        List<Iteration> iterations = new ArrayList<>();
         for (int index = 0; index < count; index++) {
-            Entries names = new Entries(new TreeMap<>(Map.of("index", Values.number(index))));
+            Entries bindings = new Entries(new TreeMap<>(Map.of("index", Values.number(index))));
             Address instance = address.instance(index);
-            turns.add(new Turn(instance, scope.withValues(Map.of("count", names)), needs));
+            iterations.add(new Iteration(instance, scope.withValues(Map.of("count", bindings)), dependencies));
         }
-        return Optional.of(turns);
+        return Optional.of(iterations);
     }
 
-    private Optional<List<Turn>> keyed(
-            Value value, Address address, Scope scope, SourceRange place, SortedSet<Address> needs) {
+    private Optional<List<Iteration>> expandForEach(
+            Value value, Address address, Scope scope, SourceRange range, SortedSet<Address> dependencies) {
         SortedMap<String, Value> elements = new TreeMap<>();
         switch (value) {
             case Entries(var entries) -> elements.putAll(entries);
@@ -141,24 +141,24 @@ final class Repetition {
                     Value.Later _,
                     Secret _,
                     Value.Masked _ -> {
-                String advice = value instanceof Value.Items ? " Convert it with toset(...)." : "";
-                return wrong(
+                String hint = value instanceof Value.Items ? " Convert it with toset(...)." : "";
+                return reportError(
                         "Invalid for_each",
-                        "\"for_each\" must be a map or a set of strings, but is " + ValuePrinter.kind(value) + "." + advice,
-                        place);
+                        "\"for_each\" must be a map or a set of strings, but is " + ValuePrinter.describeType(value) + "." + hint,
+                        range);
             }
         }
-        List<Turn> turns = new ArrayList<>();
+        List<Iteration> iterations = new ArrayList<>();
         elements.forEach((key, element) -> {
-            Entries names = new Entries(new TreeMap<>(Map.of("key", Values.text(key), "value", element)));
+            Entries bindings = new Entries(new TreeMap<>(Map.of("key", Values.text(key), "value", element)));
             Address instance = address.instance(key);
-            turns.add(new Turn(instance, scope.withValues(Map.of("each", names)), needs));
+            iterations.add(new Iteration(instance, scope.withValues(Map.of("each", bindings)), dependencies));
         });
-        return Optional.of(turns);
+        return Optional.of(iterations);
     }
 
-    private <T> Optional<T> wrong(String summary, String detail, SourceRange place) {
-        evaluation.report(Diagnostic.error(summary, detail, place));
+    private <T> Optional<T> reportError(String summary, String detail, SourceRange range) {
+        evaluation.report(Diagnostic.error(summary, detail, range));
         return Optional.empty();
     }
 }

@@ -3,7 +3,7 @@ package io.skep.plans.core.config.eval;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.EvaluatedBlock;
-import io.skep.plans.core.config.eval.DirectivesReader.Gathered;
+import io.skep.plans.core.config.eval.DirectivesReader.Collector;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.Resource;
@@ -26,20 +26,20 @@ import java.util.TreeSet;
 final class ResourceAssembly {
 
     private final EvaluationState evaluation;
-    private final Beside beside;
+    private final Beside files;
     private final SortedMap<Address, Resource> resources = new TreeMap<>();
     private final SortedMap<Address, Lifecycle> lifecycles = new TreeMap<>();
-    private final Gathered gathered = new Gathered();
-    private final Map<Address, SourceRange> places = new HashMap<>();
+    private final Collector collector = new Collector();
+    private final Map<Address, SourceRange> declarationRanges = new HashMap<>();
     /**
      * For each block instance that has no resource at its own address, the dependencies that replace a dependency on
      * it.
      */
-    private final Map<Address, SortedSet<Address>> referredNeeds = new HashMap<>();
+    private final Map<Address, SortedSet<Address>> substituteDependencies = new HashMap<>();
 
-    ResourceAssembly(EvaluationState evaluation, Beside beside) {
+    ResourceAssembly(EvaluationState evaluation, Beside files) {
         this.evaluation = evaluation;
-        this.beside = beside;
+        this.files = files;
     }
 
     /** Adds the resources of a block, unless the block has errors. */
@@ -53,103 +53,103 @@ final class ResourceAssembly {
      * with other addresses, such as a stack, is replaced by all of those resources.
      */
     SortedMap<Address, Resource> resources() {
-        TreeMap<Address, Resource> settled = new TreeMap<>(resources);
-        settled.replaceAll((_, resource) -> isSettled(resource) ? resource : settled(resource));
-        return settled;
+        TreeMap<Address, Resource> resolved = new TreeMap<>(resources);
+        resolved.replaceAll((_, resource) -> hasResolvedDependencies(resource) ? resource : resolveDependencies(resource));
+        return resolved;
     }
 
     /** Returns the collector for the directives of all modules. */
-    Gathered gathered() {
-        return gathered;
+    Collector collector() {
+        return collector;
     }
 
     /** Returns the collected directives, including the lifecycles of the resources. */
-    Directives directions() {
-        return gathered.with(lifecycles);
+    Directives directives() {
+        return collector.toDirectives(lifecycles);
     }
 
     /**
      * Records the lifecycle of one resource of a block. The settings apply to the block's primary resource, except that
      * {@code ignore_changes} applies to whichever resource the ignored attribute belongs to.
      */
-    private void guide(BlockType type, BlockInstance instance, Address address) {
-        Lifecycle written = instance.lifecycle();
-        if (written.equals(Lifecycle.NONE)) {
+    private void recordLifecycle(BlockType type, BlockInstance instance, Address address) {
+        Lifecycle lifecycle = instance.lifecycle();
+        if (lifecycle.equals(Lifecycle.NONE)) {
             return;
         }
-        List<List<String>> ignored = written.ignored().stream()
-                .flatMap(path -> type.within(address.kind(), path).stream())
+        List<List<String>> ignored = lifecycle.ignoredPaths().stream()
+                .flatMap(path -> type.specPaths(address.kind(), path).stream())
                 .toList();
-        boolean all = written.ignoresAll() || ignored.stream().anyMatch(List::isEmpty);
-        List<List<String>> paths = all ? List.of() : ignored;
-        boolean own = address.equals(instance.address());
-        if (own || all || !paths.isEmpty()) {
-            lifecycles.put(address, own ? written.ignoring(all, paths) : written.ignoringOnly(all, paths));
+        boolean ignoresAll = lifecycle.ignoresAll() || ignored.stream().anyMatch(List::isEmpty);
+        List<List<String>> paths = ignoresAll ? List.of() : ignored;
+        boolean isPrimary = address.equals(instance.address());
+        if (isPrimary || ignoresAll || !paths.isEmpty()) {
+            lifecycles.put(address, isPrimary ? lifecycle.withIgnored(ignoresAll, paths) : lifecycle.withOnlyIgnored(ignoresAll, paths));
         }
     }
 
-    private static SortedSet<Address> addresses(List<Resource> asked) {
+    private static SortedSet<Address> addresses(List<Resource> produced) {
         TreeSet<Address> addresses = new TreeSet<>();
-        asked.forEach(resource -> addresses.add(resource.address()));
+        produced.forEach(resource -> addresses.add(resource.address()));
         return addresses;
     }
 
-    private boolean isSettled(Resource resource) {
-        for (Address need : resource.needs()) {
-            if (referredNeeds.containsKey(need) || need.equals(resource.address())) {
+    private boolean hasResolvedDependencies(Resource resource) {
+        for (Address dependency : resource.dependencies()) {
+            if (substituteDependencies.containsKey(dependency) || dependency.equals(resource.address())) {
                 return false;
             }
         }
         return true;
     }
 
-    private Resource settled(Resource resource) {
-        TreeSet<Address> needs = new TreeSet<>();
-        resource.needs().forEach(need -> settle(need, needs, new TreeSet<>()));
-        needs.remove(resource.address());
-        return new Resource(resource.address(), resource.spec(), needs, resource.place());
+    private Resource resolveDependencies(Resource resource) {
+        TreeSet<Address> dependencies = new TreeSet<>();
+        resource.dependencies().forEach(dependency -> resolveDependency(dependency, dependencies, new TreeSet<>()));
+        dependencies.remove(resource.address());
+        return new Resource(resource.address(), resource.spec(), dependencies, resource.location());
     }
 
-    private void settle(Address need, SortedSet<Address> into, SortedSet<Address> seen) {
-        SortedSet<Address> behind = referredNeeds.get(need);
-        if (places.containsKey(need) || behind == null) {
-            into.add(need);
-        } else if (seen.add(need)) {
-            behind.forEach(next -> settle(next, into, seen));
+    private void resolveDependency(Address dependency, SortedSet<Address> result, SortedSet<Address> visited) {
+        SortedSet<Address> substitutes = substituteDependencies.get(dependency);
+        if (declarationRanges.containsKey(dependency) || substitutes == null) {
+            result.add(dependency);
+        } else if (visited.add(dependency)) {
+            substitutes.forEach(next -> resolveDependency(next, result, visited));
         }
     }
 
     private void add(BlockInstances block, BlockInstance instance) {
-        SourceRange place = block.block().header();
-        Diagnostics problems = new Diagnostics();
-        EvaluatedBlock item = new EvaluatedBlock(
+        SourceRange range = block.block().header();
+        Diagnostics diagnostics = new Diagnostics();
+        EvaluatedBlock evaluated = new EvaluatedBlock(
                 instance.address(),
                 instance.decoded().values(),
-                instance.decoded().written(),
-                instance.needs(),
-                place,
-                problems,
-                beside);
-        List<Resource> asked = block.type().resources(item);
-        if (asked.isEmpty() && !instance.lifecycle().equals(Lifecycle.NONE)) {
-            problems.error(
+                instance.decoded().locations(),
+                instance.dependencies(),
+                range,
+                diagnostics,
+                files);
+        List<Resource> produced = block.type().resources(evaluated);
+        if (produced.isEmpty() && !instance.lifecycle().equals(Lifecycle.NONE)) {
+            diagnostics.error(
                     "Lifecycle not supported",
                     block.block().title() + " creates no resource, so it cannot have a lifecycle block.",
-                    place);
+                    range);
         }
-        for (Resource resource : asked) {
-            guide(block.type(), instance, resource.address());
-            SourceRange first = places.putIfAbsent(resource.address(), place);
-            if (first == null) {
+        for (Resource resource : produced) {
+            recordLifecycle(block.type(), instance, resource.address());
+            SourceRange existing = declarationRanges.putIfAbsent(resource.address(), range);
+            if (existing == null) {
                 resources.put(resource.address(), resource);
             } else {
-                problems.error(
-                        "Duplicate resource", resource.address() + " is already declared at " + first + ".", place);
+                diagnostics.error(
+                        "Duplicate resource", resource.address() + " is already declared at " + existing + ".", range);
             }
         }
-        if (!places.containsKey(instance.address())) {
-            referredNeeds.put(instance.address(), asked.isEmpty() ? instance.needs() : addresses(asked));
+        if (!declarationRanges.containsKey(instance.address())) {
+            substituteDependencies.put(instance.address(), produced.isEmpty() ? instance.dependencies() : addresses(produced));
         }
-        problems.forEach(evaluation::report);
+        diagnostics.forEach(evaluation::report);
     }
 }

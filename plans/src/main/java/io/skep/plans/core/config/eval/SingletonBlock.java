@@ -38,6 +38,6 @@ final class SingletonBlock implements Root.Group {
 
     @Override
     public Value whole() {
-        return block.referred(Optional.empty());
+        return block.referenceValue(Optional.empty());
     }
 }

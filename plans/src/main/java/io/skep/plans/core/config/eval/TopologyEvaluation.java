@@ -32,85 +32,85 @@ import java.util.stream.Stream;
 /** Evaluates a topology with all its modules and assembles its resources. */
 public final class TopologyEvaluation {
 
-    private final Path folder;
-    private final DirectorySiblings beside;
+    private final Path directory;
+    private final DirectorySiblings files;
     private final String workspace;
     private final Declarations declarations;
-    private final ModuleDirectories folders;
+    private final ModuleDirectories moduleDirectories;
     private final Diagnostics diagnostics;
     private final Evaluator evaluator;
     private final EvaluationState evaluation;
-    private final ModuleEvaluation top;
+    private final ModuleEvaluation root;
 
     public TopologyEvaluation(
-            Path folder,
+            Path directory,
             String workspace,
-            Outside outside,
+            Outside environment,
             List<BlockType> types,
             Declarations declarations,
-            Map<String, VariableValue> settings,
-            ModuleDirectories folders,
-            DirectorySiblings beside,
+            Map<String, VariableValue> variableValues,
+            ModuleDirectories moduleDirectories,
+            DirectorySiblings files,
             Diagnostics diagnostics) {
-        this.folder = folder;
-        this.beside = beside;
+        this.directory = directory;
+        this.files = files;
         this.workspace = workspace;
         this.declarations = declarations;
-        this.folders = folders;
+        this.moduleDirectories = moduleDirectories;
         this.diagnostics = diagnostics;
-        this.evaluator = new Evaluator(Functions.in(folder, outside));
+        this.evaluator = new Evaluator(Functions.in(directory, environment));
         this.evaluation = new EvaluationState(evaluator, diagnostics);
-        this.top = new ModuleEvaluation(
-                new ModuleEvaluation.Common(folder, workspace, types, folders, evaluation),
-                ModuleLocation.TOP,
+        this.root = new ModuleEvaluation(
+                new ModuleEvaluation.SharedContext(directory, workspace, types, moduleDirectories, evaluation),
+                ModuleLocation.ROOT,
                 declarations,
-                settings);
+                variableValues);
     }
 
     /** Evaluates the topology. Returns empty if any error has been reported. */
-    public Optional<Topology> topology(List<SourceFile> sources) {
-        ResourceAssembly assembly = new ResourceAssembly(evaluation, beside);
-        top.assemble(assembly);
-        String name = new TopologyName(declarations.settings(), evaluation).of(folder, workspace);
-        new StateBlock(evaluation, Scope.of(Map.of("var", top.variables().root())))
+    public Optional<Topology> evaluate(List<SourceFile> sources) {
+        ResourceAssembly assembly = new ResourceAssembly(evaluation, files);
+        root.assemble(assembly);
+        String name = new TopologyName(declarations.settings(), evaluation).resolve(directory, workspace);
+        new StateBlock(evaluation, Scope.of(Map.of("var", root.variables().root())))
                 .read(declarations.settings(), name, workspace);
         SortedMap<Address, Resource> resources = assembly.resources();
-        Directives directions = assembly.directions();
+        Directives directives = assembly.directives();
         if (diagnostics.hasErrors()) {
             return Optional.empty();
         }
-        SortedMap<String, Value> open = openVariables();
-        SortedMap<String, String> texts = new TreeMap<>(beside.sources());
-        Stream.concat(sources.stream(), folders.sources().stream())
-                .forEach(source -> texts.put(source.name(), source.text()));
+        SortedMap<String, Value> nonSensitive = nonSensitiveVariables();
+        SortedMap<String, String> sourceTexts = new TreeMap<>(files.sources());
+        Stream.concat(sources.stream(), moduleDirectories.sources().stream())
+                .forEach(source -> sourceTexts.put(source.name(), source.text()));
         return Optional.of(new Topology(
-                name, resources, top.foundOutputs(), texts, open, TopologyDigest.of(texts, open), directions));
+                name, resources, root.evaluatedOutputs(), sourceTexts, nonSensitive, TopologyDigest.of(sourceTexts, nonSensitive), directives));
     }
 
     /** Returns a session that evaluates expressions in the root module's scope. */
-    public ExpressionSession expressions() {
-        return new ExpressionSession(evaluator, top.scope(), diagnostics);
+    public ExpressionSession expressionSession() {
+        return new ExpressionSession(evaluator, root.scope(), diagnostics);
     }
 
     /** Returns the errors of failed {@code validation} blocks by root module variable. */
-    public SortedMap<String, List<Diagnostic>> refusals() {
-        return top.variables().refusals();
+    public SortedMap<String, List<Diagnostic>> validationErrors() {
+        return root.variables().validationErrors();
     }
 
     /** Returns the policies that plans of this topology must satisfy. */
     public List<Policy> policies() {
         return declarations.policies().values().stream()
-                .map(block -> new Policy(block, evaluation, top.scope()))
+                .map(block -> new Policy(block, evaluation, root.scope()))
                 .toList();
     }
 
-    private SortedMap<String, Value> openVariables() {
-        TreeMap<String, Value> open = new TreeMap<>();
-        top.variables().values().forEach((name, lazy) -> {
-            if (!top.variables().sensitive(name)) {
-                lazy.find().ifPresent(value -> open.put(name, value));
+    private SortedMap<String, Value> nonSensitiveVariables() {
+        TreeMap<String, Value> nonSensitive = new TreeMap<>();
+        root.variables().values().forEach((name, lazy) -> {
+            if (!root.variables().isSensitive(name)) {
+                lazy.find().ifPresent(value -> nonSensitive.put(name, value));
             }
         });
-        return open;
+        return nonSensitive;
     }
 }

@@ -42,25 +42,25 @@ import java.util.TreeMap;
 public final class Variables {
 
     private static final Set<String> ATTRIBUTES = Set.of("type", "default", "description", "sensitive", "nullable");
-    private static final Set<String> CHECKS = Set.of("condition", "error_message");
+    private static final Set<String> VALIDATION_ATTRIBUTES = Set.of("condition", "error_message");
 
-    private final Map<String, Block> declared;
-    private final Map<String, VariableValue> settings;
-    private final ModuleLocation place;
+    private final Map<String, Block> declarations;
+    private final Map<String, VariableValue> inputs;
+    private final ModuleLocation location;
     private final EvaluationState evaluation;
     private final SortedMap<String, Lazy<Value>> values = new TreeMap<>();
-    private final SortedMap<String, List<Diagnostic>> refusals = new TreeMap<>();
+    private final SortedMap<String, List<Diagnostic>> validationErrors = new TreeMap<>();
 
     /** Reported only by {@link #check}, because a partial load fails on any diagnostic and must not see them. */
     private final List<Diagnostic> warnings = new ArrayList<>();
 
-    public Variables(Map<String, Block> declared, Map<String, VariableValue> settings, ModuleLocation place, EvaluationState evaluation) {
-        this.declared = declared;
-        this.settings = settings;
-        this.place = place;
+    public Variables(Map<String, Block> declarations, Map<String, VariableValue> inputs, ModuleLocation location, EvaluationState evaluation) {
+        this.declarations = declarations;
+        this.inputs = inputs;
+        this.location = location;
         this.evaluation = evaluation;
-        declared.forEach((name, block) -> values.put(
-                name, new Lazy<>(place.full("var." + name), block.header(), evaluation, () -> value(name, block))));
+        declarations.forEach((name, block) -> values.put(
+                name, new Lazy<>(location.qualify("var." + name), block.header(), evaluation, () -> resolve(name, block))));
     }
 
     public SortedMap<String, Lazy<Value>> values() {
@@ -68,8 +68,8 @@ public final class Variables {
     }
 
     /** Returns the errors of failed {@code validation} blocks by variable name. */
-    SortedMap<String, List<Diagnostic>> refusals() {
-        return refusals;
+    SortedMap<String, List<Diagnostic>> validationErrors() {
+        return validationErrors;
     }
 
     /** Returns the {@code var} scope root. */
@@ -78,16 +78,16 @@ public final class Variables {
                 "variable", "Declare it with variable \"NAME\" {}.", evaluation, values, Map.of(), _ -> Scope.EMPTY);
     }
 
-    public boolean sensitive(String name) {
-        Block block = declared.get(name);
-        return block != null && flag(block, "sensitive", false);
+    public boolean isSensitive(String name) {
+        Block block = declarations.get(name);
+        return block != null && readFlag(block, "sensitive", false);
     }
 
     /** Checks all declarations and values, including those of unreferenced variables. */
     void check(Scope scope) {
-        declared.forEach((name, block) -> {
+        declarations.forEach((name, block) -> {
             AllowedNames.check(block, ATTRIBUTES, Set.of("validation"), evaluation);
-            refuseWrittenSecret(name, block);
+            rejectSensitiveDefault(name, block);
             Lazy<Value> value = values.get(name);
             if (value != null && value.find().isPresent()) {
                 block.body().blocks("validation").forEach(rule -> validate(name, rule, scope));
@@ -100,103 +100,103 @@ public final class Variables {
      * Rejects a default for a sensitive variable. Saved plans contain the topology's source, so each would contain the
      * secret.
      */
-    private void refuseWrittenSecret(String name, Block block) {
+    private void rejectSensitiveDefault(String name, Block block) {
         block.body()
                 .attribute("default")
-                .filter(written -> flag(block, "sensitive", false) && !(written.expression() instanceof Literal.Null))
-                .ifPresent(written -> evaluation.report(Diagnostic.error(
+                .filter(defaultAttribute -> readFlag(block, "sensitive", false) && !(defaultAttribute.expression() instanceof Literal.Null))
+                .ifPresent(defaultAttribute -> evaluation.report(Diagnostic.error(
                                 "Secret in the topology",
                                 "The sensitive variable \"" + name + "\" must not have a default, because saved plans" + " contain the topology's files.",
-                                written.nameRange())
+                                defaultAttribute.nameRange())
                         .withHint("Remove the default and set the value with SKEP_VAR_" + name + ".")));
     }
 
-    private Optional<Value> value(String name, Block block) {
+    private Optional<Value> resolve(String name, Block block) {
         TypeConstraint type = block.body()
                 .attribute("type")
-                .map(attribute -> new TypeConstraintParser(evaluation).read(attribute.expression()))
+                .map(attribute -> new TypeConstraintParser(evaluation).parse(attribute.expression()))
                 .orElse(TypeConstraint.Plain.ANY);
-        boolean secret = flag(block, "sensitive", false);
-        Optional<Value> given =
-                Optional.ofNullable(settings.get(name)).map(setting -> given(name, setting, type, block, secret));
-        if (given.isPresent() && given.get() instanceof Nothing && !flag(block, "nullable", true)) {
-            given = Optional.empty();
+        boolean sensitive = readFlag(block, "sensitive", false);
+        Optional<Value> provided =
+                Optional.ofNullable(inputs.get(name)).map(input -> convertInput(name, input, type, block, sensitive));
+        if (provided.isPresent() && provided.get() instanceof Nothing && !readFlag(block, "nullable", true)) {
+            provided = Optional.empty();
         }
-        Value value = given.orElseGet(() -> otherwise(name, block, type));
-        if (secret && place.caller().isPresent() && (value instanceof Secret || OpaqueValues.isLater(value))) {
+        Value value = provided.orElseGet(() -> defaultValue(name, block, type));
+        if (sensitive && location.caller().isPresent() && (value instanceof Secret || OpaqueValues.isUnknown(value))) {
             return Optional.of(value); // re-evaluated from the calling module's expression
         }
         Source source = new Source("var." + name, Entries.NONE);
-        return Optional.of(secret ? new Secret(OpaqueValues.revealed(value), source) : value);
+        return Optional.of(sensitive ? new Secret(OpaqueValues.reveal(value), source) : value);
     }
 
-    private Value given(String name, VariableValue setting, TypeConstraint type, Block block, boolean secret) {
-        return switch (setting) {
-            case VariableValue.Known(Value value) -> value;
-            case VariableValue.Valued(Value value, SourceRange range) -> computed(name, value, type, secret, range);
-            case VariableValue.Written(Expression expression) ->
+    private Value convertInput(String name, VariableValue input, TypeConstraint type, Block block, boolean sensitive) {
+        return switch (input) {
+            case VariableValue.Saved(Value value) -> value;
+            case VariableValue.Computed(Value value, SourceRange range) -> convertComputed(name, value, type, sensitive, range);
+            case VariableValue.FromFile(Expression expression) ->
                 TypeConversion.convert(
-                        evaluated(name, expression, secret),
+                        evaluateConstant(name, expression, sensitive),
                         type,
                         "var." + name,
-                        secret ? block.header() : expression.range(),
-                        secret);
-            case VariableValue.Passed(Expression expression, Scope scope) ->
+                        sensitive ? block.header() : expression.range(),
+                        sensitive);
+            case VariableValue.ModuleArgument(Expression expression, Scope scope) ->
                 TypeConversion.convert(
                         evaluation
-                                .value(secret ? OutputBlocks.hidden(expression) : asTyped(expression, type), scope)
-                                .orElseThrow(EvaluationFailure::reported),
+                                .evaluate(sensitive ? OutputBlocks.markSensitive(expression) : preserveNumberSpelling(expression, type), scope)
+                                .orElseThrow(EvaluationFailure::alreadyReported),
                         type,
-                        place.full("var." + name),
+                        location.qualify("var." + name),
                         expression.range(),
-                        secret);
+                        sensitive);
             case VariableValue.Raw raw ->
                 TypeConversion.convert(
-                        raw(name, raw, type, block, secret), type, "var." + name, block.header(), secret);
+                        parseRaw(name, raw, type, block, sensitive), type, "var." + name, block.header(), sensitive);
         };
     }
 
-    private static Value computed(String name, Value value, TypeConstraint type, boolean secret, SourceRange place) {
-        if (OpaqueValues.hasSecret(value) && !secret) {
+    private static Value convertComputed(String name, Value value, TypeConstraint type, boolean sensitive, SourceRange range) {
+        if (OpaqueValues.containsSecret(value) && !sensitive) {
             throw failure(
                     "Sensitive value for variable",
                     "\"var." + name + "\" is not declared sensitive, but was given a sensitive value.",
-                    place);
+                    range);
         }
-        return TypeConversion.convert(OpaqueValues.revealed(value), type, "var." + name, place, secret);
+        return TypeConversion.convert(OpaqueValues.reveal(value), type, "var." + name, range, sensitive);
     }
 
     /**
      * Parses text from the command line or the environment: literally for a primitive type or {@code any}, and as an
      * expression for other types.
      */
-    private Value raw(String name, VariableValue.Raw raw, TypeConstraint type, Block block, boolean secret) {
+    private Value parseRaw(String name, VariableValue.Raw raw, TypeConstraint type, Block block, boolean sensitive) {
         if (type instanceof TypeConstraint.Plain) {
             return new Text(raw.text());
         }
-        Diagnostics problems = new Diagnostics();
-        return HclSyntax.parseExpression(new SourceFile(raw.from(), raw.text()), problems)
-                .filter(_ -> !problems.hasErrors())
-                .map(expression -> evaluated(name, expression, secret))
+        Diagnostics diagnostics = new Diagnostics();
+        return HclSyntax.parseExpression(new SourceFile(raw.origin(), raw.text()), diagnostics)
+                .filter(_ -> !diagnostics.hasErrors())
+                .map(expression -> evaluateConstant(name, expression, sensitive))
                 .orElseThrow(() -> failure(
                         "Invalid value for variable",
-                        "\"var." + name + "\" must be " + type.text() + ", but the value from " + raw.from() + " is not a valid expression" + (secret ? "." : ": " + first(problems)),
+                        "\"var." + name + "\" must be " + type.text() + ", but the value from " + raw.origin() + " is not a valid expression" + (sensitive ? "." : ": " + firstDetail(diagnostics)),
                         block.header()));
     }
 
-    private static String first(Diagnostics problems) {
-        return problems.list().isEmpty() ? "" : problems.list().getFirst().detail();
+    private static String firstDetail(Diagnostics diagnostics) {
+        return diagnostics.list().isEmpty() ? "" : diagnostics.list().getFirst().detail();
     }
 
-    private Value otherwise(String name, Block block, TypeConstraint type) {
-        AttributeSyntax attribute = block.body().attribute("default").orElseThrow(() -> missing(name, block));
+    private Value defaultValue(String name, Block block, TypeConstraint type) {
+        AttributeSyntax attribute = block.body().attribute("default").orElseThrow(() -> missingValueFailure(name, block));
         Expression expression = attribute.expression();
         return TypeConversion.convert(
-                evaluated(name, asTyped(expression, type), false), type, "var." + name, expression.range(), false);
+                evaluateConstant(name, preserveNumberSpelling(expression, type), false), type, "var." + name, expression.range(), false);
     }
 
-    private EvaluationFailure missing(String name, Block block) {
-        return place.caller()
+    private EvaluationFailure missingValueFailure(String name, Block block) {
+        return location.caller()
                 .map(caller -> failure(
                         "No value for variable",
                         caller.title() + " requires a value for the variable \"" + name + "\". Add " + name + " = ... to the block.",
@@ -211,12 +211,12 @@ public final class Variables {
      * Evaluates a variable's value, which may not contain references. For a sensitive variable, error details are
      * suppressed because they would quote the value.
      */
-    private Value evaluated(String name, Expression expression, boolean secret) {
-        if (!secret) {
-            return evaluation.value(expression, Scope.EMPTY).orElseThrow(EvaluationFailure::reported);
+    private Value evaluateConstant(String name, Expression expression, boolean sensitive) {
+        if (!sensitive) {
+            return evaluation.evaluate(expression, Scope.EMPTY).orElseThrow(EvaluationFailure::alreadyReported);
         }
         return evaluation
-                .quietValue(expression, Scope.EMPTY)
+                .evaluateQuietly(expression, Scope.EMPTY)
                 .orElseThrow(() -> failure(
                         "Invalid value for variable",
                         "The value of \"var." + name
@@ -225,35 +225,35 @@ public final class Variables {
                         expression.range()));
     }
 
-    private Expression asTyped(Expression expression, TypeConstraint type) {
+    private Expression preserveNumberSpelling(Expression expression, TypeConstraint type) {
         return switch (type) {
             case TypeConstraint.Plain plain -> {
                 if (plain == TypeConstraint.Plain.ANY) {
-                    BareNumbers.warn(expression, warnings::add);
+                    BareNumbers.warnAboutLostSpelling(expression, warnings::add);
                 }
-                yield BareNumbers.asTyped(expression, _ -> plain == TypeConstraint.Plain.STRING);
+                yield BareNumbers.toStringLiteral(expression, _ -> plain == TypeConstraint.Plain.STRING);
             }
             case TypeConstraint.ListOf(TypeConstraint element) ->
-                BareNumbers.inItems(expression, (_, item) -> asTyped(item, element));
+                BareNumbers.rewriteItems(expression, (_, item) -> preserveNumberSpelling(item, element));
             case TypeConstraint.SetOf(TypeConstraint element) ->
-                BareNumbers.inItems(expression, (_, item) -> asTyped(item, element));
+                BareNumbers.rewriteItems(expression, (_, item) -> preserveNumberSpelling(item, element));
             case TypeConstraint.MapOf(TypeConstraint element) ->
-                BareNumbers.inEntries(expression, (_, value) -> asTyped(value, element));
+                BareNumbers.rewriteEntries(expression, (_, value) -> preserveNumberSpelling(value, element));
             case TypeConstraint.TupleOf(List<TypeConstraint> elements) ->
-                BareNumbers.inItems(
+                BareNumbers.rewriteItems(
                         expression,
-                        (index, item) -> index < elements.size() ? asTyped(item, elements.get(index)) : item);
+                        (index, item) -> index < elements.size() ? preserveNumberSpelling(item, elements.get(index)) : item);
             case TypeConstraint.ObjectOf object ->
-                BareNumbers.inEntries(
+                BareNumbers.rewriteEntries(
                         expression,
                         (key, value) -> Optional.ofNullable(object.members().get(key))
-                                .map(member -> asTyped(value, member.type()))
+                                .map(member -> preserveNumberSpelling(value, member.type()))
                                 .orElse(value));
         };
     }
 
     private void validate(String name, Block rule, Scope scope) {
-        AllowedNames.check(rule, CHECKS, Set.of(), evaluation);
+        AllowedNames.check(rule, VALIDATION_ATTRIBUTES, Set.of(), evaluation);
         Optional<AttributeSyntax> condition = rule.body().attribute("condition");
         Optional<AttributeSyntax> message = rule.body().attribute("error_message");
         if (condition.isEmpty() || message.isEmpty()) {
@@ -261,54 +261,54 @@ public final class Variables {
                     "Missing attribute", "A validation block requires the attributes \"condition\" and \"error_message\".", rule.header()));
             return;
         }
-        Expression test = condition.get().expression();
-        Optional<Value> result = evaluation.value(test, scope).map(OpaqueValues::revealed);
-        if (result.filter(OpaqueValues::isLater).isPresent()) {
+        Expression conditionExpression = condition.get().expression();
+        Optional<Value> result = evaluation.evaluate(conditionExpression, scope).map(OpaqueValues::reveal);
+        if (result.filter(OpaqueValues::isUnknown).isPresent()) {
             return; // a module argument that is known only after apply
         }
-        Optional<Boolean> truth = result.flatMap(Conversions::toBool).map(Value.Bool::truth);
-        if (result.isPresent() && truth.isEmpty()) {
+        Optional<Boolean> valid = result.flatMap(Conversions::toBool).map(Value.Bool::truth);
+        if (result.isPresent() && valid.isEmpty()) {
             evaluation.report(
-                    Diagnostic.error("Invalid condition", "A condition must be true or false.", test.range()));
+                    Diagnostic.error("Invalid condition", "A condition must be true or false.", conditionExpression.range()));
         }
-        if (truth.isPresent() && !truth.get()) {
-            evaluation.value(message.get().expression(), scope).ifPresent(text -> refuse(name, text));
+        if (valid.isPresent() && !valid.get()) {
+            evaluation.evaluate(message.get().expression(), scope).ifPresent(text -> reportValidationError(name, text));
         }
     }
 
-    private void refuse(String name, Value message) {
-        String text = OpaqueValues.hasSecret(message)
+    private void reportValidationError(String name, Value message) {
+        String text = OpaqueValues.containsSecret(message)
                 ? "The error message contains a sensitive value and is not shown."
                 : Conversions.toText(message).map(Text::text).orElse("");
-        Block block = declared.get(name);
+        Block block = declarations.get(name);
         if (block == null) {
             throw new IllegalArgumentException("undeclared variable: " + name);
         }
-        Diagnostic refusal = Diagnostic.error(
-                "Invalid value for variable", place.full("var." + name) + ": " + text, valueRange(name, block));
-        refusals.computeIfAbsent(name, _ -> new ArrayList<>()).add(refusal);
-        evaluation.report(refusal);
+        Diagnostic error = Diagnostic.error(
+                "Invalid value for variable", location.qualify("var." + name) + ": " + text, valueRange(name, block));
+        validationErrors.computeIfAbsent(name, _ -> new ArrayList<>()).add(error);
+        evaluation.report(error);
     }
 
     /** Returns the source range of a variable's value, or of its declaration if the variable is sensitive. */
     private SourceRange valueRange(String name, Block block) {
-        if (sensitive(name)) {
+        if (isSensitive(name)) {
             return block.header();
         }
-        return switch (settings.get(name)) {
-            case VariableValue.Written(Expression expression) -> expression.range();
-            case VariableValue.Passed(Expression expression, Scope _) -> expression.range();
-            case VariableValue.Valued(Value _, SourceRange range) -> range;
+        return switch (inputs.get(name)) {
+            case VariableValue.FromFile(Expression expression) -> expression.range();
+            case VariableValue.ModuleArgument(Expression expression, Scope _) -> expression.range();
+            case VariableValue.Computed(Value _, SourceRange range) -> range;
             case null -> block.header();
-            case VariableValue.Raw _, VariableValue.Known _ -> block.header();
+            case VariableValue.Raw _, VariableValue.Saved _ -> block.header();
         };
     }
 
-    private boolean flag(Block block, String name, boolean otherwise) {
-        return new ConstantFlag(name, otherwise).in(block, evaluation);
+    private boolean readFlag(Block block, String name, boolean defaultValue) {
+        return new ConstantFlag(name, defaultValue).read(block, evaluation);
     }
 
-    private static EvaluationFailure failure(String summary, String detail, SourceRange place) {
-        return new EvaluationFailure(List.of(Diagnostic.error(summary, detail, place)));
+    private static EvaluationFailure failure(String summary, String detail, SourceRange range) {
+        return new EvaluationFailure(List.of(Diagnostic.error(summary, detail, range)));
     }
 }

@@ -21,48 +21,48 @@ public final class DirectorySiblings implements Beside {
      * Distinguishes these documents from the source files of the topology and its modules, whose names never have this
      * prefix.
      */
-    private static final String MARK = "./";
+    private static final String NAME_PREFIX = "./";
 
-    private final Path folder;
+    private final Path directory;
     private final Map<String, String> environment;
-    private final Map<String, String> kept;
-    private final List<SourceFile> read;
+    private final Map<String, String> savedSources;
+    private final List<SourceFile> loadedFiles;
     private final SortedMap<String, SourceFile> documents = new TreeMap<>();
 
     /**
      * Creates a reader for the given directory.
      *
-     * @param kept the sources of a saved plan, or an empty map if the topology is loaded from disk
-     * @param read the list that loaded documents are added to, so that diagnostics can quote them
+     * @param savedSources the sources of a saved plan, or an empty map if the topology is loaded from disk
+     * @param loadedFiles the list that loaded documents are added to, so that diagnostics can quote them
      */
-    public DirectorySiblings(Path folder, Map<String, String> environment, Map<String, String> kept, List<SourceFile> read) {
-        this.folder = folder;
+    public DirectorySiblings(Path directory, Map<String, String> environment, Map<String, String> savedSources, List<SourceFile> loadedFiles) {
+        this.directory = directory;
         this.environment = Map.copyOf(environment);
-        this.kept = Map.copyOf(kept);
-        this.read = read;
+        this.savedSources = Map.copyOf(savedSources);
+        this.loadedFiles = loadedFiles;
     }
 
     @Override
     public SourceFile document(String path) throws IOException {
-        SourceFile known = documents.get(path);
-        if (known != null) {
-            return known;
+        SourceFile cached = documents.get(path);
+        if (cached != null) {
+            return cached;
         }
-        String text = kept.get(MARK + path);
-        SourceFile document = new SourceFile(path, text == null ? UserFiles.text(folder.resolve(path)) : text);
+        String text = savedSources.get(NAME_PREFIX + path);
+        SourceFile document = new SourceFile(path, text == null ? UserFiles.readText(directory.resolve(path)) : text);
         documents.put(path, document);
-        read.add(document);
+        loadedFiles.add(document);
         return document;
     }
 
     @Override
     public byte[] bytes(String path) throws IOException {
-        return UserFiles.bytes(folder.resolve(path));
+        return UserFiles.readBytes(directory.resolve(path));
     }
 
     @Override
-    public Path path(String written) {
-        return folder.resolve(written).toAbsolutePath().normalize();
+    public Path path(String relativePath) {
+        return directory.resolve(relativePath).toAbsolutePath().normalize();
     }
 
     @Override
@@ -73,7 +73,7 @@ public final class DirectorySiblings implements Beside {
     /** Returns the documents read so far, under the names that a saved plan stores them by. */
     public SortedMap<String, String> sources() {
         TreeMap<String, String> sources = new TreeMap<>();
-        documents.forEach((path, document) -> sources.put(MARK + path, document.text()));
+        documents.forEach((path, document) -> sources.put(NAME_PREFIX + path, document.text()));
         return Collections.unmodifiableSortedMap(sources);
     }
 }

@@ -18,16 +18,16 @@ import java.util.Optional;
  */
 public final class LocalEnvironment implements Outside {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final int LONGEST_COMPLAINT = 300;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int MAX_STDERR_LENGTH = 300;
 
     private final Map<String, String> environment;
-    private final Path folder;
-    private final Map<List<String>, String> known = new HashMap<>();
+    private final Path directory;
+    private final Map<List<String>, String> outputCache = new HashMap<>();
 
-    public LocalEnvironment(Map<String, String> environment, Path folder) {
+    public LocalEnvironment(Map<String, String> environment, Path directory) {
         this.environment = Map.copyOf(environment);
-        this.folder = folder;
+        this.directory = directory;
     }
 
     @Override
@@ -42,31 +42,31 @@ public final class LocalEnvironment implements Outside {
     }
 
     @Override
-    public synchronized String program(List<String> words) {
-        String there = known.get(words);
-        if (there == null) {
-            there = run(words);
-            known.put(words, there);
+    public synchronized String program(List<String> command) {
+        String output = outputCache.get(command);
+        if (output == null) {
+            output = run(command);
+            outputCache.put(command, output);
         }
-        return there;
+        return output;
     }
 
-    private String run(List<String> words) {
-        String name = words.getFirst();
+    private String run(List<String> command) {
+        String name = command.getFirst();
         try {
-            CommandResult output =
-                    new LocalProcess(words, Optional.of(folder), Optional.empty(), LIMIT, _ -> {}, _ -> {}).run();
-            if (!output.ok()) {
-                String complaint = output.err().strip();
+            CommandResult result =
+                    new LocalProcess(command, Optional.of(directory), Optional.empty(), TIMEOUT, _ -> {}, _ -> {}).run();
+            if (!result.isSuccess()) {
+                String stderr = result.stderr().strip();
                 throw OperandException.of(
                         "Program failed",
-                        "\"" + name + "\" exited with status " + output.exit() + ": " + complaint.substring(0, Math.min(LONGEST_COMPLAINT, complaint.length())));
+                        "\"" + name + "\" exited with status " + result.exitCode() + ": " + stderr.substring(0, Math.min(MAX_STDERR_LENGTH, stderr.length())));
             }
-            String text = output.out();
-            return text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
-        } catch (IOException unable) {
-            throw OperandException.of("Program cannot be run", "\"" + name + "\" cannot be run: " + unable.getMessage());
-        } catch (InterruptedException stopped) {
+            String stdout = result.stdout();
+            return stdout.endsWith("\n") ? stdout.substring(0, stdout.length() - 1) : stdout;
+        } catch (IOException e) {
+            throw OperandException.of("Program cannot be run", "\"" + name + "\" cannot be run: " + e.getMessage());
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw OperandException.of("Program interrupted", "\"" + name + "\" was interrupted.");
         }

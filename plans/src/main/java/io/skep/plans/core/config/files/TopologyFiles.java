@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 /** Finds and reads the files of a topology, and keeps them so that diagnostics can quote their lines. */
 public final class TopologyFiles {
 
-    private static final List<String> WHOLE = List.of("topology.yaml", "topology.yml", "topology.json");
-    private static final String TESTS = ".skeptest.hcl";
+    private static final List<String> SINGLE_FILE_NAMES = List.of("topology.yaml", "topology.yml", "topology.json");
+    private static final String TEST_FILE_SUFFIX = ".skeptest.hcl";
 
-    private final List<SourceFile> read;
+    private final List<SourceFile> loadedFiles;
     private final Diagnostics diagnostics;
 
-    public TopologyFiles(List<SourceFile> read, Diagnostics diagnostics) {
-        this.read = read;
+    public TopologyFiles(List<SourceFile> loadedFiles, Diagnostics diagnostics) {
+        this.loadedFiles = loadedFiles;
         this.diagnostics = diagnostics;
     }
 
@@ -30,96 +30,96 @@ public final class TopologyFiles {
      * Reads the given file, or the topology files of the given directory. Reports an error if there is no topology or
      * more than one.
      */
-    public List<SourceFile> documents(Path fileOrFolder) {
-        if (!Files.isDirectory(fileOrFolder)) {
-            return text(fileOrFolder).stream().toList();
+    public List<SourceFile> readTopology(Path fileOrDirectory) {
+        if (!Files.isDirectory(fileOrDirectory)) {
+            return readAndKeep(fileOrDirectory).stream().toList();
         }
-        List<SourceFile> found = inFolder(fileOrFolder, "");
-        if (found.isEmpty() && !diagnostics.hasErrors()) {
+        List<SourceFile> sources = readDirectory(fileOrDirectory, "");
+        if (sources.isEmpty() && !diagnostics.hasErrors()) {
             diagnostics.add(Diagnostic.error(
                     "No topology",
-                    "The directory " + fileOrFolder + " contains no *.hcl file, topology.yaml or topology.json."));
+                    "The directory " + fileOrDirectory + " contains no *.hcl file, topology.yaml or topology.json."));
         }
-        return found;
+        return sources;
     }
 
     /** Reads the topology files of a directory. It is not an error if there are none. */
-    public List<SourceFile> any(Path folder) {
-        return Files.isDirectory(folder) ? inFolder(folder, "") : List.of();
+    public List<SourceFile> readIfPresent(Path directory) {
+        return Files.isDirectory(directory) ? readDirectory(directory, "") : List.of();
     }
 
     /**
      * Reads the files of a module directory and prefixes their names with {@code path}. Returns an empty list if the
      * directory does not exist.
      */
-    public List<SourceFile> module(Path folder, String path) {
-        return Files.isDirectory(folder) ? inFolder(folder, path + "/") : List.of();
+    public List<SourceFile> readModule(Path directory, String path) {
+        return Files.isDirectory(directory) ? readDirectory(directory, path + "/") : List.of();
     }
 
-    private List<SourceFile> inFolder(Path fileOrFolder, String prefix) {
-        List<Path> all = list(fileOrFolder);
-        List<Path> hcl = all.stream()
-                .filter(file -> name(file).endsWith(".hcl") && !name(file).endsWith(TESTS))
+    private List<SourceFile> readDirectory(Path directory, String prefix) {
+        List<Path> files = list(directory);
+        List<Path> hcl = files.stream()
+                .filter(file -> name(file).endsWith(".hcl") && !name(file).endsWith(TEST_FILE_SUFFIX))
                 .toList();
-        List<Path> whole =
-                all.stream().filter(file -> WHOLE.contains(name(file))).toList();
-        if (whole.size() > 1 || (!whole.isEmpty() && !hcl.isEmpty())) {
+        List<Path> singleFiles =
+                files.stream().filter(file -> SINGLE_FILE_NAMES.contains(name(file))).toList();
+        if (singleFiles.size() > 1 || (!singleFiles.isEmpty() && !hcl.isEmpty())) {
             diagnostics.add(Diagnostic.error(
                     "More than one topology",
-                    "The directory " + fileOrFolder + " contains both " + name(whole.getFirst()) + " and " + name(hcl.isEmpty() ? whole.getLast() : hcl.getFirst()) + ". Specify which file to read."));
+                    "The directory " + directory + " contains both " + name(singleFiles.getFirst()) + " and " + name(hcl.isEmpty() ? singleFiles.getLast() : hcl.getFirst()) + ". Specify which file to read."));
             return List.of();
         }
-        return Stream.concat(hcl.stream(), whole.stream())
-                .flatMap(file -> text(file, prefix + name(file)).stream())
+        return Stream.concat(hcl.stream(), singleFiles.stream())
+                .flatMap(file -> readAndKeep(file, prefix + name(file)).stream())
                 .toList();
     }
 
     /** Returns the automatically loaded variable files of a directory, from lowest to highest precedence. */
-    List<Path> variableFiles(Path folder) {
-        return DirectoryFiles.variableFiles(list(folder));
+    List<Path> variableFiles(Path directory) {
+        return DirectoryFiles.variableFiles(list(directory));
     }
 
     /** Reads a file. Reports an error and returns empty if it cannot be read. */
-    private Optional<SourceFile> text(Path file) {
-        return text(file, name(file));
+    private Optional<SourceFile> readAndKeep(Path file) {
+        return readAndKeep(file, name(file));
     }
 
     /** Reads a variable file. It is not kept for diagnostics, because any of its lines may hold a sensitive value. */
-    Optional<SourceFile> variables(Path file) {
-        return decoded(file, name(file));
+    Optional<SourceFile> readVariableFile(Path file) {
+        return decode(file, name(file));
     }
 
-    private Optional<SourceFile> text(Path file, String called) {
-        Optional<SourceFile> source = decoded(file, called);
-        source.ifPresent(read::add);
+    private Optional<SourceFile> readAndKeep(Path file, String displayName) {
+        Optional<SourceFile> source = decode(file, displayName);
+        source.ifPresent(loadedFiles::add);
         return source;
     }
 
-    private Optional<SourceFile> decoded(Path file, String called) {
+    private Optional<SourceFile> decode(Path file, String displayName) {
         try {
-            SourceFile source = new SourceFile(called, UserFiles.text(file));
+            SourceFile source = new SourceFile(displayName, UserFiles.readText(file));
             return Optional.of(source);
-        } catch (NoSuchFileException missing) {
+        } catch (NoSuchFileException e) {
             diagnostics.add(Diagnostic.error("No such file", "The file or directory " + file + " does not exist."));
-        } catch (UserFiles.NotText notText) {
+        } catch (UserFiles.InvalidEncodingException e) {
             diagnostics.add(Diagnostic.error(
-                    "Not UTF-8", "The file " + file + " is not UTF-8 text: " + notText.getMessage() + "."));
-        } catch (IOException failure) {
+                    "Not UTF-8", "The file " + file + " is not UTF-8 text: " + e.getMessage() + "."));
+        } catch (IOException e) {
             diagnostics.add(Diagnostic.error(
-                    "File cannot be read", "Reading " + file + " failed: " + UserFiles.reason(failure) + "."));
+                    "File cannot be read", "Reading " + file + " failed: " + UserFiles.reason(e) + "."));
         }
         return Optional.empty();
     }
 
-    private List<Path> list(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
+    private List<Path> list(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(Files::isRegularFile)
                     .filter(file -> !DirectoryFiles.isMetadata(file))
                     .sorted()
                     .toList();
-        } catch (IOException failure) {
+        } catch (IOException e) {
             diagnostics.add(
-                    Diagnostic.error("Directory cannot be read", "Reading " + folder + " failed: " + failure + "."));
+                    Diagnostic.error("Directory cannot be read", "Reading " + directory + " failed: " + e + "."));
             return List.of();
         }
     }

@@ -25,7 +25,7 @@ public final class TopologyShapes {
     public static BlockShapes of(List<BlockType> types) {
         TreeMap<String, BlockShape> shapes = new TreeMap<>();
         shapes.put(
-                "skep", BlockShape.of(0, BlockShapes.of(Map.of("state", BlockShape.of(0, TopologyShapes::ofState)))));
+                "skep", BlockShape.of(0, BlockShapes.of(Map.of("state", BlockShape.of(0, TopologyShapes::stateShape)))));
         shapes.put("locals", BlockShape.labels(0));
         shapes.put("output", BlockShape.labels(1));
         shapes.put("module", BlockShape.labels(1));
@@ -35,53 +35,53 @@ public final class TopologyShapes {
         shapes.put("removed", BlockShape.of(0, BlockShapes.of(Map.of("lifecycle", BlockShape.labels(0)))));
         shapes.put("import", BlockShape.labels(0));
         shapes.put("check", BlockShape.of(1, BlockShapes.of(Map.of("assert", BlockShape.labels(0)))));
-        types.forEach(type -> shapes.put(type.name(), BlockShape.of(type.named() ? 1 : 0, new OfType(type))));
+        types.forEach(type -> shapes.put(type.name(), BlockShape.of(type.hasLabel() ? 1 : 0, new LazyTypeShapes(type))));
         return BlockShapes.of(shapes);
     }
 
     /** Derives the shapes from a block type's schema on first use. HCL files never need them. */
-    private static final class OfType implements BlockShapes {
+    private static final class LazyTypeShapes implements BlockShapes {
         private final BlockType type;
         private @Nullable BlockShapes shapes;
 
-        OfType(BlockType type) {
+        LazyTypeShapes(BlockType type) {
             this.type = type;
         }
 
         @Override
         public Optional<BlockShape> shape(String name) {
             if (shapes == null) {
-                shapes = outside(type.schema());
+                shapes = topLevelShapes(type.schema());
             }
             return shapes.shape(name);
         }
     }
 
-    private static BlockShapes outside(Schema schema) {
-        BlockShape conditions = BlockShape.of(
+    private static BlockShapes topLevelShapes(Schema schema) {
+        BlockShape lifecycle = BlockShape.of(
                 0, BlockShapes.of(Map.of("precondition", BlockShape.labels(0), "postcondition", BlockShape.labels(0))));
-        BlockShapes inner = inside(schema);
-        return name -> name.equals("lifecycle") ? Optional.of(conditions) : inner.shape(name);
+        BlockShapes nested = nestedShapes(schema);
+        return name -> name.equals("lifecycle") ? Optional.of(lifecycle) : nested.shape(name);
     }
 
     /** Returns the shape of a key in the {@code state} block, where every key is a block. */
-    private static Optional<BlockShape> ofState(String name) {
-        BlockShapes inside =
+    private static Optional<BlockShape> stateShape(String name) {
+        BlockShapes nested =
                 name.equals("encryption") ? BlockShapes.of(Map.of("fallback", BlockShape.labels(0))) : BlockShapes.NONE;
-        return Optional.of(BlockShape.of(0, inside));
+        return Optional.of(BlockShape.of(0, nested));
     }
 
-    private static BlockShapes inside(Schema schema) {
+    private static BlockShapes nestedShapes(Schema schema) {
         return name -> name.equals(DYNAMIC)
-                ? Optional.of(dynamic(schema))
+                ? Optional.of(dynamicShape(schema))
                 : schema.block(name).map(TopologyShapes::shape);
     }
 
     /** Returns the shape of a {@code dynamic} block, whose label selects the shape of its content. */
-    private static BlockShape dynamic(Schema schema) {
+    private static BlockShape dynamicShape(Schema schema) {
         return new BlockShape(1, labels -> {
             BlockShapes content = schema.block(labels.getFirst())
-                    .map(nested -> inside(nested.schema()))
+                    .map(nested -> nestedShapes(nested.schema()))
                     .orElse(BlockShapes.NONE);
             return BlockShapes.of(Map.of("content", BlockShape.of(0, content)));
         });
@@ -89,13 +89,13 @@ public final class TopologyShapes {
 
     private static BlockShape shape(Nested nested) {
         if (nested.labelled().isEmpty()) {
-            return BlockShape.of(0, inside(nested.schema()));
+            return BlockShape.of(0, nestedShapes(nested.schema()));
         }
         return new BlockShape(
                 1,
                 labels -> nested.labelled()
                         .schema(labels.getFirst())
-                        .map(TopologyShapes::inside)
+                        .map(TopologyShapes::nestedShapes)
                         .orElse(BlockShapes.NONE));
     }
 }

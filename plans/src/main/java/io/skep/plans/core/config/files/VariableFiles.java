@@ -32,86 +32,86 @@ import java.util.TreeMap;
  */
 public final class VariableFiles {
 
-    private static final String ENVIRONMENT = "SKEP_VAR_";
+    private static final String ENVIRONMENT_PREFIX = "SKEP_VAR_";
 
-    private final Set<String> declared;
+    private final Set<String> declaredNames;
     private final TopologyFiles files;
     private final Diagnostics diagnostics;
-    private final Map<String, VariableValue> settings = new TreeMap<>();
+    private final Map<String, VariableValue> values = new TreeMap<>();
 
-    private final boolean sensitive;
+    private final boolean mayBeSensitive;
 
     /** Creates a collector that assumes that the variable files contain sensitive values. */
-    public VariableFiles(Set<String> declared, TopologyFiles files, Diagnostics diagnostics) {
-        this(declared, true, files, diagnostics);
+    public VariableFiles(Set<String> declaredNames, TopologyFiles files, Diagnostics diagnostics) {
+        this(declaredNames, true, files, diagnostics);
     }
 
     public VariableFiles(Declarations declarations, TopologyFiles files, Diagnostics diagnostics) {
         this(declarations.variables().keySet(), declarations.hasSensitiveVariable(), files, diagnostics);
     }
 
-    private VariableFiles(Set<String> declared, boolean sensitive, TopologyFiles files, Diagnostics diagnostics) {
-        this.declared = declared;
-        this.sensitive = sensitive;
+    private VariableFiles(Set<String> declaredNames, boolean mayBeSensitive, TopologyFiles files, Diagnostics diagnostics) {
+        this.declaredNames = declaredNames;
+        this.mayBeSensitive = mayBeSensitive;
         this.files = files;
         this.diagnostics = diagnostics;
     }
 
-    public Map<String, VariableValue> settings() {
-        return settings;
+    public Map<String, VariableValue> values() {
+        return values;
     }
 
     public void addEnvironment(Map<String, String> environment) {
-        for (String name : declared) {
-            String text = environment.get(ENVIRONMENT + name);
+        for (String name : declaredNames) {
+            String text = environment.get(ENVIRONMENT_PREFIX + name);
             if (text != null) {
-                settings.put(name, new VariableValue.Raw(text, ENVIRONMENT + name));
+                values.put(name, new VariableValue.Raw(text, ENVIRONMENT_PREFIX + name));
             }
         }
     }
 
     /** Adds the automatically loaded variable files of a directory. */
-    public void addFolder(Path folder) {
-        files.variableFiles(folder).forEach(this::addFile);
+    public void addDirectory(Path directory) {
+        files.variableFiles(directory).forEach(this::addFile);
     }
 
-    public void addGiven(Collection<VariableInput> given) {
-        for (VariableInput each : given) {
-            switch (each) {
-                case VariableInput.InFile(Path file) -> addFile(file);
-                case VariableInput.Typed(String name, String text) -> addTyped(name, text);
-                case VariableInput.Valued(String name, Value value, SourceRange place) ->
-                    add(name, place, new VariableValue.Valued(value, place));
+    public void addInputs(Collection<VariableInput> inputs) {
+        for (VariableInput input : inputs) {
+            switch (input) {
+                case VariableInput.VarFile(Path file) -> addFile(file);
+                case VariableInput.Flag(String name, String text) -> addFlag(name, text);
+                case VariableInput.Computed(String name, Value value, SourceRange range) ->
+                    add(name, range, new VariableValue.Computed(value, range));
             }
         }
     }
 
-    private void addTyped(String name, String text) {
-        if (!declared.contains(name)) {
+    private void addFlag(String name, String text) {
+        if (!declaredNames.contains(name)) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown variable", "There is no variable named \"" + name + "\", but -var sets it.");
             diagnostics.add(
-                    NameSuggester.hint(name, declared).map(diagnostic::withHint).orElse(diagnostic));
+                    NameSuggester.hint(name, declaredNames).map(diagnostic::withHint).orElse(diagnostic));
             return;
         }
-        settings.put(name, new VariableValue.Raw(text, "-var " + name));
+        values.put(name, new VariableValue.Raw(text, "-var " + name));
     }
 
     private void addFile(Path file) {
-        files.variables(file).ifPresent(source -> {
-            Diagnostics syntax = new Diagnostics();
+        files.readVariableFile(file).ifPresent(source -> {
+            Diagnostics syntaxDiagnostics = new Diagnostics();
             List<AttributeSyntax> attributes =
-                    source.text().stripLeading().startsWith("{") ? object(source, syntax) : body(source, syntax);
-            syntax.forEach(problem -> diagnostics.add(sensitive ? problem.redacted() : problem));
+                    source.text().stripLeading().startsWith("{") ? parseObject(source, syntaxDiagnostics) : parseBody(source, syntaxDiagnostics);
+            syntaxDiagnostics.forEach(problem -> diagnostics.add(mayBeSensitive ? problem.redacted() : problem));
             // After a syntax error, part of a sensitive value may have been taken for a name.
             attributes.stream()
-                    .filter(attribute -> declared.contains(attribute.name()) || !(sensitive && syntax.hasErrors()))
+                    .filter(attribute -> declaredNames.contains(attribute.name()) || !(mayBeSensitive && syntaxDiagnostics.hasErrors()))
                     .forEach(this::add);
         });
     }
 
-    private List<AttributeSyntax> body(SourceFile source, Diagnostics syntax) {
-        var body = HclSyntax.parseHcl(source, syntax).body();
+    private List<AttributeSyntax> parseBody(SourceFile source, Diagnostics syntaxDiagnostics) {
+        var body = HclSyntax.parseHcl(source, syntaxDiagnostics).body();
         for (Block block : body.blocks()) {
             diagnostics.error("Unexpected block", "A variable file may contain only attributes.", block.header());
         }
@@ -122,14 +122,14 @@ public final class VariableFiles {
      * Parses a file that contains one object: as JSON if possible, or else as an HCL object, which allows comments and
      * trailing commas.
      */
-    private List<AttributeSyntax> object(SourceFile source, Diagnostics syntax) {
-        Diagnostics notJson = new Diagnostics();
+    private List<AttributeSyntax> parseObject(SourceFile source, Diagnostics syntaxDiagnostics) {
+        Diagnostics jsonDiagnostics = new Diagnostics();
         Body json =
-                new DocumentReader(BlockShapes.NONE, notJson).readJson(source).body();
-        if (!notJson.hasErrors()) {
+                new DocumentReader(BlockShapes.NONE, jsonDiagnostics).readJson(source).body();
+        if (!jsonDiagnostics.hasErrors()) {
             return json.attributes();
         }
-        var expression = HclSyntax.parseExpression(source, syntax).orElse(null);
+        var expression = HclSyntax.parseExpression(source, syntaxDiagnostics).orElse(null);
         if (!(expression instanceof ObjectConstructor object)) {
             if (expression != null) {
                 diagnostics.error(
@@ -152,16 +152,16 @@ public final class VariableFiles {
     }
 
     private void add(AttributeSyntax attribute) {
-        add(attribute.name(), attribute.nameRange(), new VariableValue.Written(attribute.expression()));
+        add(attribute.name(), attribute.nameRange(), new VariableValue.FromFile(attribute.expression()));
     }
 
-    private void add(String name, SourceRange place, VariableValue setting) {
-        if (declared.contains(name)) {
-            settings.put(name, setting);
+    private void add(String name, SourceRange range, VariableValue variableValue) {
+        if (declaredNames.contains(name)) {
+            values.put(name, variableValue);
             return;
         }
         Diagnostic diagnostic =
-                Diagnostic.error("Unknown variable", "There is no variable named \"" + name + "\".", place);
-        diagnostics.add(NameSuggester.hint(name, declared).map(diagnostic::withHint).orElse(diagnostic));
+                Diagnostic.error("Unknown variable", "There is no variable named \"" + name + "\".", range);
+        diagnostics.add(NameSuggester.hint(name, declaredNames).map(diagnostic::withHint).orElse(diagnostic));
     }
 }

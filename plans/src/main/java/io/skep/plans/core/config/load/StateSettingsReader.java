@@ -49,75 +49,75 @@ public final class StateSettingsReader {
      *
      * @throws UserError if the settings are invalid
      */
-    public StateSettings of(Path folder, Collection<VariableInput> given) {
-        if (!Files.isDirectory(folder)) {
-            return unnamed(folder);
+    public StateSettings read(Path directory, Collection<VariableInput> inputs) {
+        if (!Files.isDirectory(directory)) {
+            return defaultSettings(directory);
         }
-        Diagnostics toldLater = new Diagnostics();
-        TopologyFiles files = new TopologyFiles(new ArrayList<>(), toldLater);
-        return settings(folder, files.documents(folder), Map.of(), given, true);
+        Diagnostics deferredDiagnostics = new Diagnostics();
+        TopologyFiles files = new TopologyFiles(new ArrayList<>(), deferredDiagnostics);
+        return readSettings(directory, files.readTopology(directory), Map.of(), inputs, true);
     }
 
     /** Reads the settings from the sources stored in a saved plan. */
-    public StateSettings of(
-            Path folder, Map<String, String> sources, Map<String, Value> known, Collection<VariableInput> given) {
+    public StateSettings read(
+            Path directory, Map<String, String> sources, Map<String, Value> savedValues, Collection<VariableInput> inputs) {
         List<SourceFile> documents = new TreeMap<>(sources)
                 .entrySet().stream()
                         .map(source -> new SourceFile(source.getKey(), source.getValue()))
                         .toList();
-        return settings(folder, documents, known, given, false);
+        return readSettings(directory, documents, savedValues, inputs, false);
     }
 
-    private StateSettings settings(
-            Path folder,
+    private StateSettings readSettings(
+            Path directory,
             List<SourceFile> documents,
-            Map<String, Value> known,
-            Collection<VariableInput> given,
-            boolean withFolder) {
-        if (documents.stream().noneMatch(each -> each.text().contains("skep"))) {
-            return unnamed(folder);
+            Map<String, Value> savedValues,
+            Collection<VariableInput> inputs,
+            boolean loadVariableFiles) {
+        if (documents.stream().noneMatch(document -> document.text().contains("skep"))) {
+            return defaultSettings(directory);
         }
-        Diagnostics toldLater = new Diagnostics();
-        DocumentReader reader = new DocumentReader(TopologyShapes.of(types), toldLater);
+        Diagnostics deferredDiagnostics = new Diagnostics();
+        DocumentReader reader = new DocumentReader(TopologyShapes.of(types), deferredDiagnostics);
         Declarations declarations = new Declarations(
                 types,
                 documents.stream()
                         .flatMap(source -> reader.read(source).stream())
                         .toList(),
-                toldLater);
+                deferredDiagnostics);
         VariableFiles files = new VariableFiles(
-                declarations.variables().keySet(), new TopologyFiles(new ArrayList<>(), toldLater), toldLater);
+                declarations.variables().keySet(), new TopologyFiles(new ArrayList<>(), deferredDiagnostics), deferredDiagnostics);
         files.addEnvironment(environment);
-        if (withFolder) {
-            files.addFolder(folder);
+        if (loadVariableFiles) {
+            files.addDirectory(directory);
         }
-        files.addGiven(given);
-        Map<String, VariableValue> settings = new TreeMap<>(files.settings());
-        known.forEach((name, value) -> settings.put(name, new VariableValue.Known(value)));
+        files.addInputs(inputs);
+        Map<String, VariableValue> variableValues = new TreeMap<>(files.values());
+        savedValues.forEach((name, value) -> variableValues.put(name, new VariableValue.Saved(value)));
 
-        Diagnostics problems = new Diagnostics();
-        EvaluationState evaluation = new EvaluationState(new Evaluator(Functions.in(folder)), problems);
-        Variables variables = new Variables(declarations.variables(), settings, ModuleLocation.TOP, evaluation);
+        Diagnostics diagnostics = new Diagnostics();
+        EvaluationState evaluation = new EvaluationState(new Evaluator(Functions.in(directory)), diagnostics);
+        Variables variables = new Variables(declarations.variables(), variableValues, ModuleLocation.ROOT, evaluation);
         StateSettings.Name name = new TopologyName(
-                        declarations.settings(), new EvaluationState(new Evaluator(Functions.in(folder)), toldLater))
-                .of(folder);
-        StateSettings read = new StateBlock(evaluation, Scope.of(Map.of("var", variables.root())))
+                        declarations.settings(), new EvaluationState(new Evaluator(Functions.in(directory)), deferredDiagnostics))
+                .resolve(directory);
+        StateSettings stateSettings = new StateBlock(evaluation, Scope.of(Map.of("var", variables.root())))
                 .read(declarations.settings(), name.text(), workspace())
-                .named(name);
-        problems.list().stream().findFirst().ifPresent(StateSettingsReader::refuse);
-        return read;
+                .withName(name);
+        diagnostics.list().stream().findFirst().ifPresent(StateSettingsReader::fail);
+        return stateSettings;
     }
 
     private String workspace() {
         return environment.getOrDefault("SKEP_WORKSPACE", StateSettings.DEFAULT_WORKSPACE);
     }
 
-    private StateSettings unnamed(Path folder) {
-        String name = TopologyName.fromFolder(folder);
-        return StateSettings.usual(name, workspace()).named(new StateSettings.Name(name, false));
+    private StateSettings defaultSettings(Path directory) {
+        String name = TopologyName.fromDirectory(directory);
+        return StateSettings.defaults(name, workspace()).withName(new StateSettings.Name(name, false));
     }
 
-    private static void refuse(Diagnostic problem) {
-        throw new UserError("Cannot read the state settings: " + problem.subject().map(place -> place + ": ").orElse("") + problem.detail() + problem.hint().map(hint -> " " + hint).orElse(""));
+    private static void fail(Diagnostic problem) {
+        throw new UserError("Cannot read the state settings: " + problem.subject().map(range -> range + ": ").orElse("") + problem.detail() + problem.hint().map(hint -> " " + hint).orElse(""));
     }
 }

@@ -51,9 +51,9 @@ public final class TopologyReader {
     private final Diagnostics diagnostics;
     private final List<SourceFile> files = new ArrayList<>();
     private List<Policy> policies = List.of();
-    private Optional<ExpressionSession> expressions = Optional.empty();
-    private SortedMap<String, List<Diagnostic>> refusals = new TreeMap<>();
-    private List<UnsetVariable> unset = List.of();
+    private Optional<ExpressionSession> expressionSession = Optional.empty();
+    private SortedMap<String, List<Diagnostic>> validationErrors = new TreeMap<>();
+    private List<UnsetVariable> unsetVariables = List.of();
 
     /**
      * Creates a reader.
@@ -78,124 +78,124 @@ public final class TopologyReader {
     }
 
     /** Returns an expression session for the most recently loaded topology, or empty if none was loaded. */
-    public Optional<ExpressionSession> expressions() {
-        return expressions;
+    public Optional<ExpressionSession> expressionSession() {
+        return expressionSession;
     }
 
     /**
      * Returns the errors of failed {@code validation} blocks in the most recently loaded topology, by variable name.
      */
-    public SortedMap<String, List<Diagnostic>> refusals() {
-        return Collections.unmodifiableSortedMap(refusals);
+    public SortedMap<String, List<Diagnostic>> validationErrors() {
+        return Collections.unmodifiableSortedMap(validationErrors);
     }
 
     /**
      * Returns the non-sensitive variables of the most recently loaded topology that have neither a value nor a default.
      */
     public List<UnsetVariable> unsetVariables() {
-        return unset;
+        return unsetVariables;
     }
 
     /** Returns an expression session for the topology in a directory, or for an empty topology if there is none. */
-    public ExpressionSession expressions(Path folder, Collection<VariableInput> given) {
-        TopologyFiles found = new TopologyFiles(files, diagnostics);
-        Path absolute = folder(folder);
-        Declarations declarations = declarations(found.any(folder));
+    public ExpressionSession expressionSession(Path directory, Collection<VariableInput> inputs) {
+        TopologyFiles topologyFiles = new TopologyFiles(files, diagnostics);
+        Path absolute = directoryOf(directory);
+        Declarations declarations = parseDeclarations(topologyFiles.readIfPresent(directory));
         ModuleDirectories modules =
-                new ModuleDirectories(path -> found.module(absolute.resolve(path), path), this::declarations);
-        return evaluation(absolute, declarations, settings(absolute, found, declarations, given), modules, Map.of())
-                .expressions();
+                new ModuleDirectories(path -> topologyFiles.readModule(absolute.resolve(path), path), this::parseDeclarations);
+        return createEvaluation(absolute, declarations, collectVariableValues(absolute, topologyFiles, declarations, inputs), modules, Map.of())
+                .expressionSession();
     }
 
     /** Loads the topology in a directory or a single file. Returns empty if it has errors. */
-    public Optional<Topology> read(Path fileOrFolder, Collection<VariableInput> given) {
-        TopologyFiles found = new TopologyFiles(files, diagnostics);
-        Path folder = folder(fileOrFolder);
-        List<SourceFile> sources = found.documents(fileOrFolder);
-        Declarations declarations = declarations(sources);
-        ModuleDirectories modules = new ModuleDirectories(path -> found.module(folder.resolve(path), path), this::declarations);
-        return topology(folder, sources, declarations, settings(folder, found, declarations, given), modules, Map.of());
+    public Optional<Topology> read(Path fileOrDirectory, Collection<VariableInput> inputs) {
+        TopologyFiles topologyFiles = new TopologyFiles(files, diagnostics);
+        Path directory = directoryOf(fileOrDirectory);
+        List<SourceFile> sources = topologyFiles.readTopology(fileOrDirectory);
+        Declarations declarations = parseDeclarations(sources);
+        ModuleDirectories modules = new ModuleDirectories(path -> topologyFiles.readModule(directory.resolve(path), path), this::parseDeclarations);
+        return evaluate(directory, sources, declarations, collectVariableValues(directory, topologyFiles, declarations, inputs), modules, Map.of());
     }
 
     /**
      * Loads a topology from saved sources.
      *
-     * @param folder the topology's directory, against which {@code file} and similar functions resolve paths
-     * @param known the saved values of variables
-     * @param given the inputs for the remaining variables, which are the sensitive ones
+     * @param directory the topology's directory, against which {@code file} and similar functions resolve paths
+     * @param savedValues the saved values of variables
+     * @param inputs the inputs for the remaining variables, which are the sensitive ones
      */
     public Optional<Topology> read(
-            Path folder, Map<String, String> sources, Map<String, Value> known, Collection<VariableInput> given) {
-        List<SourceFile> remembered = remembered(sources);
-        List<SourceFile> documents = of("", remembered);
-        Declarations declarations = declarations(documents);
-        ModuleDirectories modules = new ModuleDirectories(path -> of(path, remembered), this::declarations);
-        return topology(folder, documents, declarations, settings(declarations, known, given), modules, sources);
+            Path directory, Map<String, String> sources, Map<String, Value> savedValues, Collection<VariableInput> inputs) {
+        List<SourceFile> savedFiles = registerSources(sources);
+        List<SourceFile> documents = filesIn("", savedFiles);
+        Declarations declarations = parseDeclarations(documents);
+        ModuleDirectories modules = new ModuleDirectories(path -> filesIn(path, savedFiles), this::parseDeclarations);
+        return evaluate(directory, documents, declarations, collectVariableValues(declarations, savedValues, inputs), modules, sources);
     }
 
     /**
      * Returns the plaintext values of the sensitive variables, for re-evaluating sensitive expressions. Variables with
      * neither a value nor a default are omitted. The arguments are the same as for loading saved sources.
      */
-    public SortedMap<String, Value> sensitive(
-            Path folder, Map<String, String> sources, Map<String, Value> known, Collection<VariableInput> given) {
-        Declarations declarations = declarations(of("", remembered(sources)));
-        Map<String, VariableValue> settings = settings(declarations, known, given);
+    public SortedMap<String, Value> readSensitiveVariables(
+            Path directory, Map<String, String> sources, Map<String, Value> savedValues, Collection<VariableInput> inputs) {
+        Declarations declarations = parseDeclarations(filesIn("", registerSources(sources)));
+        Map<String, VariableValue> variableValues = collectVariableValues(declarations, savedValues, inputs);
         EvaluationState evaluation =
-                new EvaluationState(new Evaluator(Functions.in(folder)), diagnostics);
-        Variables variables = new Variables(declarations.variables(), settings, ModuleLocation.TOP, evaluation);
-        TreeMap<String, Value> clear = new TreeMap<>();
+                new EvaluationState(new Evaluator(Functions.in(directory)), diagnostics);
+        Variables variables = new Variables(declarations.variables(), variableValues, ModuleLocation.ROOT, evaluation);
+        TreeMap<String, Value> plaintext = new TreeMap<>();
         declarations.variables().forEach((name, block) -> {
-            boolean has = settings.containsKey(name)
+            boolean hasValue = variableValues.containsKey(name)
                     || block.body().attribute("default").isPresent();
             Lazy<Value> lazy = variables.values().get(name);
-            if (has && lazy != null && variables.sensitive(name)) {
-                lazy.find().ifPresent(value -> clear.put(name, OpaqueValues.revealed(value)));
+            if (hasValue && lazy != null && variables.isSensitive(name)) {
+                lazy.find().ifPresent(value -> plaintext.put(name, OpaqueValues.reveal(value)));
             }
         });
-        return clear;
+        return plaintext;
     }
 
-    private Optional<Topology> topology(
-            Path folder,
+    private Optional<Topology> evaluate(
+            Path directory,
             List<SourceFile> sources,
             Declarations declarations,
-            Map<String, VariableValue> settings,
+            Map<String, VariableValue> variableValues,
             ModuleDirectories modules,
-            Map<String, String> kept) {
+            Map<String, String> savedSources) {
         if (sources.isEmpty()) {
             return Optional.empty();
         }
-        TopologyEvaluation evaluation = evaluation(folder, declarations, settings, modules, kept);
-        Optional<Topology> topology = evaluation.topology(sources);
+        TopologyEvaluation evaluation = createEvaluation(directory, declarations, variableValues, modules, savedSources);
+        Optional<Topology> topology = evaluation.evaluate(sources);
         policies = evaluation.policies();
-        expressions = Optional.of(evaluation.expressions());
-        refusals = evaluation.refusals();
-        unset = UnsetVariable.among(declarations.variables(), settings.keySet());
+        expressionSession = Optional.of(evaluation.expressionSession());
+        validationErrors = evaluation.validationErrors();
+        unsetVariables = UnsetVariable.findAll(declarations.variables(), variableValues.keySet());
         return topology;
     }
 
-    private TopologyEvaluation evaluation(
-            Path folder,
+    private TopologyEvaluation createEvaluation(
+            Path directory,
             Declarations declarations,
-            Map<String, VariableValue> settings,
+            Map<String, VariableValue> variableValues,
             ModuleDirectories modules,
-            Map<String, String> kept) {
+            Map<String, String> savedSources) {
         String workspace = environment.getOrDefault("SKEP_WORKSPACE", StateSettings.DEFAULT_WORKSPACE);
-        LocalEnvironment outside = new LocalEnvironment(environment, folder);
-        DirectorySiblings beside = new DirectorySiblings(folder, environment, kept, files);
+        LocalEnvironment localEnvironment = new LocalEnvironment(environment, directory);
+        DirectorySiblings siblings = new DirectorySiblings(directory, environment, savedSources, files);
         return new TopologyEvaluation(
-                folder, workspace, outside, types, declarations, settings, modules, beside, diagnostics);
+                directory, workspace, localEnvironment, types, declarations, variableValues, modules, siblings, diagnostics);
     }
 
-    private Declarations declarations(List<SourceFile> sources) {
+    private Declarations parseDeclarations(List<SourceFile> sources) {
         DocumentReader reader = new DocumentReader(TopologyShapes.of(types), diagnostics);
         List<Document> documents =
                 sources.stream().flatMap(source -> reader.read(source).stream()).toList();
         return new Declarations(types, documents, diagnostics);
     }
 
-    private List<SourceFile> remembered(Map<String, String> sources) {
+    private List<SourceFile> registerSources(Map<String, String> sources) {
         List<SourceFile> documents = new TreeMap<>(sources)
                 .entrySet().stream()
                         .map(source -> new SourceFile(source.getKey(), source.getValue()))
@@ -207,36 +207,36 @@ public final class TopologyReader {
     /**
      * Returns the source files that belong to a directory. Files in the topology's own directory have no path prefix.
      */
-    private static List<SourceFile> of(String folder, List<SourceFile> all) {
-        return all.stream()
+    private static List<SourceFile> filesIn(String directory, List<SourceFile> sources) {
+        return sources.stream()
                 .filter(source -> {
                     int slash = source.name().lastIndexOf('/');
-                    return (slash < 0 ? "" : source.name().substring(0, slash)).equals(folder);
+                    return (slash < 0 ? "" : source.name().substring(0, slash)).equals(directory);
                 })
                 .toList();
     }
 
-    private Map<String, VariableValue> settings(
-            Path folder, TopologyFiles found, Declarations declarations, Collection<VariableInput> given) {
-        VariableFiles variables = new VariableFiles(declarations, found, diagnostics);
+    private Map<String, VariableValue> collectVariableValues(
+            Path directory, TopologyFiles topologyFiles, Declarations declarations, Collection<VariableInput> inputs) {
+        VariableFiles variables = new VariableFiles(declarations, topologyFiles, diagnostics);
         variables.addEnvironment(environment);
-        variables.addFolder(folder);
-        variables.addGiven(given);
-        return variables.settings();
+        variables.addDirectory(directory);
+        variables.addInputs(inputs);
+        return variables.values();
     }
 
-    private Map<String, VariableValue> settings(
-            Declarations declarations, Map<String, Value> known, Collection<VariableInput> given) {
+    private Map<String, VariableValue> collectVariableValues(
+            Declarations declarations, Map<String, Value> savedValues, Collection<VariableInput> inputs) {
         VariableFiles variables = new VariableFiles(declarations, new TopologyFiles(files, diagnostics), diagnostics);
         variables.addEnvironment(environment);
-        variables.addGiven(given);
-        Map<String, VariableValue> settings = new TreeMap<>(variables.settings());
-        known.forEach((name, value) -> settings.put(name, new VariableValue.Known(value)));
-        return settings;
+        variables.addInputs(inputs);
+        Map<String, VariableValue> variableValues = new TreeMap<>(variables.values());
+        savedValues.forEach((name, value) -> variableValues.put(name, new VariableValue.Saved(value)));
+        return variableValues;
     }
 
-    private static Path folder(Path fileOrFolder) {
-        Path absolute = fileOrFolder.toAbsolutePath().normalize();
+    private static Path directoryOf(Path fileOrDirectory) {
+        Path absolute = fileOrDirectory.toAbsolutePath().normalize();
         Path parent = absolute.getParent();
         return Files.isDirectory(absolute) || parent == null ? absolute : parent;
     }

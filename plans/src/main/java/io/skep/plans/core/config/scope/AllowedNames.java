@@ -12,19 +12,19 @@ import java.util.function.Consumer;
 public final class AllowedNames {
 
     private final String title;
-    private final Consumer<Diagnostic> problems;
+    private final Consumer<Diagnostic> reporter;
 
-    private AllowedNames(String title, Consumer<Diagnostic> problems) {
+    private AllowedNames(String title, Consumer<Diagnostic> reporter) {
         this.title = title;
-        this.problems = problems;
+        this.reporter = reporter;
     }
 
     public static void check(Block block, Set<String> attributes, Set<String> blocks, EvaluationState evaluation) {
         check(block.title(), block.body(), attributes, blocks, evaluation::report);
     }
 
-    public static void blocks(Block block, Set<String> blocks, EvaluationState evaluation) {
-        new AllowedNames(block.title(), evaluation::report).blocks(block.body(), blocks);
+    public static void checkBlocks(Block block, Set<String> blocks, EvaluationState evaluation) {
+        new AllowedNames(block.title(), evaluation::report).checkBlocks(block.body(), blocks);
     }
 
     /**
@@ -33,23 +33,23 @@ public final class AllowedNames {
      * @param title how messages refer to the enclosing block, such as {@code run "first"}
      */
     public static void check(
-            String title, Body body, Set<String> attributes, Set<String> blocks, Consumer<Diagnostic> problems) {
-        AllowedNames names = new AllowedNames(title, problems);
+            String title, Body body, Set<String> attributes, Set<String> blocks, Consumer<Diagnostic> reporter) {
+        AllowedNames names = new AllowedNames(title, reporter);
         body.attributes().stream()
                 .filter(attribute -> !attributes.contains(attribute.name()))
-                .forEach(attribute -> names.refuse("attribute", attribute.name(), attribute.nameRange(), attributes));
-        names.blocks(body, blocks);
+                .forEach(attribute -> names.reportUnknown("attribute", attribute.name(), attribute.nameRange(), attributes));
+        names.checkBlocks(body, blocks);
     }
 
-    private void blocks(Body body, Set<String> blocks) {
+    private void checkBlocks(Body body, Set<String> blocks) {
         body.blocks().stream()
-                .filter(inner -> !blocks.contains(inner.type()))
-                .forEach(inner -> refuse("block", inner.type(), inner.typeRange(), blocks));
+                .filter(nested -> !blocks.contains(nested.type()))
+                .forEach(nested -> reportUnknown("block", nested.type(), nested.typeRange(), blocks));
     }
 
-    private void refuse(String what, String name, SourceRange place, Set<String> known) {
+    private void reportUnknown(String kind, String name, SourceRange range, Set<String> allowed) {
         Diagnostic diagnostic =
-                Diagnostic.error("Unknown " + what, title + " has no " + what + " \"" + name + "\".", place);
-        problems.accept(NameSuggester.hint(name, known).map(diagnostic::withHint).orElse(diagnostic));
+                Diagnostic.error("Unknown " + kind, title + " has no " + kind + " \"" + name + "\".", range);
+        reporter.accept(NameSuggester.hint(name, allowed).map(diagnostic::withHint).orElse(diagnostic));
     }
 }

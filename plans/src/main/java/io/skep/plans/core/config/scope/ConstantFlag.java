@@ -12,24 +12,24 @@ import java.util.Optional;
  * A boolean attribute that must be constant and may not contain references, such as {@code sensitive} or {@code
  * nullable}.
  *
- * @param otherwise the value to use if the attribute is absent or invalid
+ * @param defaultValue the value to use if the attribute is absent or invalid
  */
-public record ConstantFlag(String name, boolean otherwise) {
+public record ConstantFlag(String name, boolean defaultValue) {
 
     /** Reads the flag from a block. Reports an error if the value is not a boolean. */
-    public boolean in(Block block, EvaluationState evaluation) {
+    public boolean read(Block block, EvaluationState evaluation) {
         Optional<AttributeSyntax> attribute = block.body().attribute(name);
         if (attribute.isEmpty()) {
-            return otherwise;
+            return defaultValue;
         }
-        Optional<Value> value = evaluation.value(attribute.get().expression(), Scope.EMPTY);
-        Optional<Boolean> truth = value.flatMap(Conversions::toBool).map(Value.Bool::truth);
-        if (value.isPresent() && truth.isEmpty()) {
+        Optional<Value> value = evaluation.evaluate(attribute.get().expression(), Scope.EMPTY);
+        Optional<Boolean> flag = value.flatMap(Conversions::toBool).map(Value.Bool::truth);
+        if (value.isPresent() && flag.isEmpty()) {
             evaluation.report(Diagnostic.error(
                     "Invalid attribute",
                     "\"" + name + "\" must be true or false.",
                     attribute.get().expression().range()));
         }
-        return truth.orElse(otherwise);
+        return flag.orElse(defaultValue);
     }
 }

@@ -25,9 +25,9 @@ public final class EvaluationState {
 
     private final Evaluator evaluator;
     private final Diagnostics diagnostics;
-    private final Set<Diagnostic> told = new HashSet<>();
-    private final List<Lazy<?>> running = new ArrayList<>();
-    private final Deque<SortedSet<Address>> needs = new ArrayDeque<>();
+    private final Set<Diagnostic> reported = new HashSet<>();
+    private final List<Lazy<?>> inProgress = new ArrayList<>();
+    private final Deque<SortedSet<Address>> dependencyStack = new ArrayDeque<>();
 
     public EvaluationState(Evaluator evaluator, Diagnostics diagnostics) {
         this.evaluator = evaluator;
@@ -39,9 +39,9 @@ public final class EvaluationState {
     }
 
     /** Evaluates an expression. Reports errors and returns empty if evaluation fails. */
-    public Optional<Value> value(Expression expression, Scope scope) {
+    public Optional<Value> evaluate(Expression expression, Scope scope) {
         try {
-            return Optional.of(evaluator.value(expression, scope));
+            return Optional.of(evaluator.evaluateOrThrow(expression, scope));
         } catch (EvaluationFailure failure) {
             failure.diagnostics().forEach(this::report);
             return Optional.empty();
@@ -52,49 +52,49 @@ public final class EvaluationState {
      * Evaluates an expression without reporting errors. Returns empty if evaluation fails, which the caller must
      * report.
      */
-    public Optional<Value> quietValue(Expression expression, Scope scope) {
+    public Optional<Value> evaluateQuietly(Expression expression, Scope scope) {
         return evaluator.evaluate(expression, scope, new Diagnostics());
     }
 
     /** Reports a diagnostic once, even if every instance of a block produces it. */
     public void report(Diagnostic diagnostic) {
-        Diagnostic same = diagnostic.withValues(List.of());
-        if (told.add(same)) {
+        Diagnostic withoutValues = diagnostic.withValues(List.of());
+        if (reported.add(withoutValues)) {
             diagnostics.add(diagnostic);
         }
     }
 
-    public void needs(Address address) {
-        if (!needs.isEmpty()) {
-            needs.peek().add(address);
+    public void addDependency(Address address) {
+        if (!dependencyStack.isEmpty()) {
+            dependencyStack.peek().add(address);
         }
     }
 
     /**
      * Reports that a value was requested during its own computation, and returns the failure for the caller to throw.
      */
-    EvaluationFailure circular(Lazy<?> lazy) {
-        List<Lazy<?>> circle = running.subList(running.indexOf(lazy), running.size());
-        String way = circle.stream()
-                .map(member -> member.title() + " (" + member.place() + ") -> ")
+    EvaluationFailure reportCycle(Lazy<?> lazy) {
+        List<Lazy<?>> cycle = inProgress.subList(inProgress.indexOf(lazy), inProgress.size());
+        String chain = cycle.stream()
+                .map(member -> member.title() + " (" + member.range() + ") -> ")
                 .collect(Collectors.joining());
         report(Diagnostic.error(
                 "Circular reference",
-                "These values depend on each other in a cycle: " + way + lazy.title() + ".",
-                lazy.place()));
-        return EvaluationFailure.reported();
+                "These values depend on each other in a cycle: " + chain + lazy.title() + ".",
+                lazy.range()));
+        return EvaluationFailure.alreadyReported();
     }
 
     /** Marks the start of a computation and starts recording its dependencies. */
     void begin(Lazy<?> lazy) {
-        running.add(lazy);
-        needs.push(new TreeSet<>());
+        inProgress.add(lazy);
+        dependencyStack.push(new TreeSet<>());
     }
 
     /** Ends the most recently started computation and returns its dependencies. The caller must not modify the set. */
     SortedSet<Address> end() {
-        running.removeLast();
-        SortedSet<Address> needed = needs.pop();
-        return needed.isEmpty() ? Collections.emptySortedSet() : needed;
+        inProgress.removeLast();
+        SortedSet<Address> dependencies = dependencyStack.pop();
+        return dependencies.isEmpty() ? Collections.emptySortedSet() : dependencies;
     }
 }

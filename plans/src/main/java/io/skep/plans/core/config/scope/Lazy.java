@@ -15,13 +15,13 @@ import java.util.function.Supplier;
 public final class Lazy<T> {
 
     private final String title;
-    private final SourceRange place;
+    private final SourceRange range;
     private final EvaluationState evaluation;
     private final Supplier<Optional<T>> computation;
-    private boolean begun;
+    private boolean started;
     private boolean done;
     private Optional<T> result = Optional.empty();
-    private SortedSet<Address> needs = Collections.emptySortedSet();
+    private SortedSet<Address> dependencies = Collections.emptySortedSet();
 
     /**
      * Creates a value that is not computed yet.
@@ -29,9 +29,9 @@ public final class Lazy<T> {
      * @param title its name in messages, such as {@code local.workers}
      * @param computation returns the result, or reports an error and returns empty
      */
-    public Lazy(String title, SourceRange place, EvaluationState evaluation, Supplier<Optional<T>> computation) {
+    public Lazy(String title, SourceRange range, EvaluationState evaluation, Supplier<Optional<T>> computation) {
         this.title = title;
-        this.place = place;
+        this.range = range;
         this.evaluation = evaluation;
         this.computation = computation;
     }
@@ -40,19 +40,19 @@ public final class Lazy<T> {
         return title;
     }
 
-    SourceRange place() {
-        return place;
+    SourceRange range() {
+        return range;
     }
 
     /** Returns the result. If there is none, throws a failure whose diagnostics have already been reported. */
     public T get() {
-        return computed().orElseThrow(EvaluationFailure::reported);
+        return computeOnce().orElseThrow(EvaluationFailure::alreadyReported);
     }
 
     /** Returns the result. Reports errors and returns empty if there is none. */
     public Optional<T> find() {
         try {
-            return computed();
+            return computeOnce();
         } catch (EvaluationFailure failure) {
             failure.diagnostics().forEach(evaluation::report);
             return Optional.empty();
@@ -60,23 +60,23 @@ public final class Lazy<T> {
     }
 
     /** Returns the resources that the computation referenced. */
-    public SortedSet<Address> needs() {
-        return needs;
+    public SortedSet<Address> dependencies() {
+        return dependencies;
     }
 
-    private Optional<T> computed() {
+    private Optional<T> computeOnce() {
         if (!done) {
-            if (begun) {
-                throw evaluation.circular(this);
+            if (started) {
+                throw evaluation.reportCycle(this);
             }
-            begun = true;
+            started = true;
             evaluation.begin(this);
             try {
                 result = computation.get();
             } catch (EvaluationFailure failure) {
                 failure.diagnostics().forEach(evaluation::report);
             } finally {
-                needs = evaluation.end();
+                dependencies = evaluation.end();
                 done = true;
             }
         }

@@ -11,42 +11,42 @@ import java.util.TreeSet;
  * The position of a module instance in the module tree.
  *
  * @param path the address prefix of the instance; empty for the root module
- * @param folder its source directory, relative to the topology's; empty for the root module
- * @param folders the source directories of this module and its ancestors
+ * @param directory its source directory, relative to the topology's; empty for the root module
+ * @param ancestorDirectories the source directories of this module and its ancestors
  * @param caller the {@code module} block that calls it; empty for the root module
- * @param needs the dependencies that everything in it inherits from the {@code depends_on} and {@code for_each} of the
+ * @param dependencies the dependencies that everything in it inherits from the {@code depends_on} and {@code for_each} of the
  *     enclosing module blocks
  */
 public record ModuleLocation(
-        String path, String folder, SortedSet<String> folders, Optional<Block> caller, SortedSet<Address> needs) {
+        String path, String directory, SortedSet<String> ancestorDirectories, Optional<Block> caller, SortedSet<Address> dependencies) {
 
-    public static final ModuleLocation TOP = new ModuleLocation("", "", new TreeSet<>(), Optional.empty(), new TreeSet<>());
+    public static final ModuleLocation ROOT = new ModuleLocation("", "", new TreeSet<>(), Optional.empty(), new TreeSet<>());
 
     public ModuleLocation {
-        TreeSet<String> all = new TreeSet<>(folders);
-        all.add(folder);
-        folders = Collections.unmodifiableSortedSet(all);
-        needs = Collections.unmodifiableSortedSet(new TreeSet<>(needs));
+        TreeSet<String> merged = new TreeSet<>(ancestorDirectories);
+        merged.add(directory);
+        ancestorDirectories = Collections.unmodifiableSortedSet(merged);
+        dependencies = Collections.unmodifiableSortedSet(new TreeSet<>(dependencies));
     }
 
     /** Returns the location of a child module. */
-    public ModuleLocation inner(String innerPath, String innerFolder, Block block, SortedSet<Address> more) {
-        TreeSet<Address> all = new TreeSet<>(needs);
-        all.addAll(more);
-        return new ModuleLocation(innerPath, innerFolder, folders, Optional.of(block), all);
+    public ModuleLocation child(String childPath, String childDirectory, Block block, SortedSet<Address> extraDependencies) {
+        TreeSet<Address> merged = new TreeSet<>(dependencies);
+        merged.addAll(extraDependencies);
+        return new ModuleLocation(childPath, childDirectory, ancestorDirectories, Optional.of(block), merged);
     }
 
     /** Returns whether a directory is the source of this module or of one of its ancestors. */
-    public boolean within(String other) {
-        return folders.contains(other);
+    public boolean isWithin(String candidate) {
+        return ancestorDirectories.contains(candidate);
     }
 
-    public boolean top() {
+    public boolean isRoot() {
         return caller.isEmpty();
     }
 
     /** Returns a name qualified with this module's path, such as {@code module.shop.var.size}. */
-    public String full(String name) {
+    public String qualify(String name) {
         return path.isEmpty() ? name : path + "." + name;
     }
 }

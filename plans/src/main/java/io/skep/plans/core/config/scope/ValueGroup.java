@@ -19,7 +19,7 @@ import java.util.function.Function;
 public final class ValueGroup implements Root.Group {
 
     private final String noun;
-    private final String advice;
+    private final String declarationHint;
     private final EvaluationState evaluation;
     private final SortedMap<String, Lazy<Value>> values;
     private final Map<String, Expression> definitions;
@@ -29,17 +29,17 @@ public final class ValueGroup implements Root.Group {
      * Creates a group.
      *
      * @param definitions the defining expression of each value that has one
-     * @param advice a hint on how to declare a missing member, with NAME as the placeholder for its name
+     * @param declarationHint a hint on how to declare a missing member, with NAME as the placeholder for its name
      */
     public ValueGroup(
             String noun,
-            String advice,
+            String declarationHint,
             EvaluationState evaluation,
             SortedMap<String, Lazy<Value>> values,
             Map<String, Expression> definitions,
             Function<String, Scope> scopes) {
         this.noun = noun;
-        this.advice = advice;
+        this.declarationHint = declarationHint;
         this.evaluation = evaluation;
         this.values = values;
         this.definitions = definitions;
@@ -58,14 +58,14 @@ public final class ValueGroup implements Root.Group {
 
     @Override
     public Optional<Value> member(String name, Optional<Value> element) {
-        return Optional.ofNullable(values.get(name)).map(this::used);
+        return Optional.ofNullable(values.get(name)).map(this::resolve);
     }
 
     @Override
     public Value whole() {
-        TreeMap<String, Value> all = new TreeMap<>();
-        values.forEach((name, lazy) -> all.put(name, used(lazy)));
-        return new Entries(all);
+        TreeMap<String, Value> resolved = new TreeMap<>();
+        values.forEach((name, lazy) -> resolved.put(name, resolve(lazy)));
+        return new Entries(resolved);
     }
 
     @Override
@@ -81,12 +81,12 @@ public final class ValueGroup implements Root.Group {
 
     @Override
     public String missing(String name) {
-        return "There is no " + noun + " named \"" + name + "\". " + advice.replace("NAME", name);
+        return "There is no " + noun + " named \"" + name + "\". " + declarationHint.replace("NAME", name);
     }
 
-    private Value used(Lazy<Value> lazy) {
+    private Value resolve(Lazy<Value> lazy) {
         Value value = lazy.get();
-        lazy.needs().forEach(evaluation::needs);
+        lazy.dependencies().forEach(evaluation::addDependency);
         return value;
     }
 }

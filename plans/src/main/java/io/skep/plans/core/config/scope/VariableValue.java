@@ -9,17 +9,17 @@ import io.skep.plans.text.value.Value;
 public sealed interface VariableValue {
 
     /** Text from the command line or the environment. {@code origin} names the source, such as {@code -var size}. */
-    record Raw(String text, String from) implements VariableValue {}
+    record Raw(String text, String origin) implements VariableValue {}
 
     /** An attribute in a variable file. */
-    record Written(Expression expression) implements VariableValue {}
+    record FromFile(Expression expression) implements VariableValue {}
 
     /** An argument in a {@code module} block, with the scope of the calling module. */
-    record Passed(Expression expression, Scope scope) implements VariableValue {}
+    record ModuleArgument(Expression expression, Scope scope) implements VariableValue {}
 
     /** A value that was already computed from the expression at {@code range}. */
-    record Valued(Value value, SourceRange place) implements VariableValue {}
+    record Computed(Value value, SourceRange range) implements VariableValue {}
 
     /** A value stored in a saved plan. */
-    record Known(Value value) implements VariableValue {}
+    record Saved(Value value) implements VariableValue {}
 }

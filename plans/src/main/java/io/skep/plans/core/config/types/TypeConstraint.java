@@ -75,7 +75,7 @@ public sealed interface TypeConstraint {
     /**
      * An attribute of an object type.
      *
-     * @param otherwise the value to use if the attribute is absent, or null if the attribute is required
+     * @param defaultValue the value to use if the attribute is absent, or null if the attribute is required
      */
-    record Member(TypeConstraint type, @Nullable Value otherwise) {}
+    record Member(TypeConstraint type, @Nullable Value defaultValue) {}
 }

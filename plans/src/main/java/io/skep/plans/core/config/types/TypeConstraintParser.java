@@ -25,7 +25,7 @@ import java.util.TreeMap;
  */
 public final class TypeConstraintParser {
 
-    private static final List<String> WORDS =
+    private static final List<String> KEYWORDS =
             List.of("string", "number", "bool", "any", "list", "set", "map", "object", "tuple", "optional");
 
     private final EvaluationState evaluation;
@@ -39,16 +39,16 @@ public final class TypeConstraintParser {
      *
      * @throws EvaluationFailure if the expression is not a valid type
      */
-    public TypeConstraint read(Expression expression) {
+    public TypeConstraint parse(Expression expression) {
         return switch (expression) {
-            case Literal.Text text -> read(parsed(text));
-            case Variable variable -> plain(variable);
-            case FunctionCall call -> constructed(call);
-            default -> throw wrong("This is not a type. Use a type such as string or list(number).", expression);
+            case Literal.Text text -> parse(parseString(text));
+            case Variable variable -> parseKeyword(variable);
+            case FunctionCall call -> parseConstructor(call);
+            default -> throw invalidType("This is not a type. Use a type such as string or list(number).", expression);
         };
     }
 
-    private static TypeConstraint plain(Variable variable) {
+    private static TypeConstraint parseKeyword(Variable variable) {
         String name = variable.name();
         return switch (name) {
             case "string" -> TypeConstraint.Plain.STRING;
@@ -56,75 +56,75 @@ public final class TypeConstraintParser {
             case "bool" -> TypeConstraint.Plain.BOOL;
             case "any" -> TypeConstraint.Plain.ANY;
             case "list", "set", "map" ->
-                throw wrong("Specify the element type, as in " + name + "(string).", variable);
-            default -> throw unknown(name, variable);
+                throw invalidType("Specify the element type, as in " + name + "(string).", variable);
+            default -> throw unknownType(name, variable);
         };
     }
 
-    private TypeConstraint constructed(FunctionCall call) {
-        if (!WORDS.contains(call.name())) {
-            throw unknown(call.name(), call);
+    private TypeConstraint parseConstructor(FunctionCall call) {
+        if (!KEYWORDS.contains(call.name())) {
+            throw unknownType(call.name(), call);
         }
         if (call.arguments().size() != 1 || call.name().equals("optional")) {
-            throw wrong("The type \"" + call.name() + "\" is not allowed here or has the wrong number of arguments.", call);
+            throw invalidType("The type \"" + call.name() + "\" is not allowed here or has the wrong number of arguments.", call);
         }
         Expression argument = call.arguments().getFirst();
         if (call.name().equals("tuple") && argument instanceof TupleConstructor tuple) {
             return new TypeConstraint.TupleOf(
-                    tuple.items().stream().map(this::read).toList());
+                    tuple.items().stream().map(this::parse).toList());
         }
         if (call.name().equals("object") && argument instanceof ObjectConstructor object) {
-            return object(object);
+            return parseObject(object);
         }
         return switch (call.name()) {
-            case "list" -> new TypeConstraint.ListOf(read(argument));
-            case "set" -> new TypeConstraint.SetOf(read(argument));
-            case "map" -> new TypeConstraint.MapOf(read(argument));
-            default -> throw wrong("The type \"" + call.name() + "\" does not accept this argument.", call);
+            case "list" -> new TypeConstraint.ListOf(parse(argument));
+            case "set" -> new TypeConstraint.SetOf(parse(argument));
+            case "map" -> new TypeConstraint.MapOf(parse(argument));
+            default -> throw invalidType("The type \"" + call.name() + "\" does not accept this argument.", call);
         };
     }
 
-    private TypeConstraint object(ObjectConstructor object) {
+    private TypeConstraint parseObject(ObjectConstructor object) {
         TreeMap<String, TypeConstraint.Member> members = new TreeMap<>();
         for (ObjectEntry entry : object.entries()) {
             if (!(entry.key() instanceof Literal.Text name)) {
-                throw wrong("The attribute names of an object type must be literal names.", entry.key());
+                throw invalidType("The attribute names of an object type must be literal names.", entry.key());
             }
-            members.put(name.value(), member(entry.value()));
+            members.put(name.value(), parseMember(entry.value()));
         }
         return new TypeConstraint.ObjectOf(members);
     }
 
-    private TypeConstraint.Member member(Expression written) {
-        if (!(written instanceof FunctionCall call && call.name().equals("optional"))) {
-            return new TypeConstraint.Member(read(written), null);
+    private TypeConstraint.Member parseMember(Expression expression) {
+        if (!(expression instanceof FunctionCall call && call.name().equals("optional"))) {
+            return new TypeConstraint.Member(parse(expression), null);
         }
         if (call.arguments().isEmpty() || call.arguments().size() > 2) {
-            throw wrong("\"optional\" takes a type and, optionally, a default value.", call);
+            throw invalidType("\"optional\" takes a type and, optionally, a default value.", call);
         }
-        TypeConstraint type = read(call.arguments().getFirst());
+        TypeConstraint type = parse(call.arguments().getFirst());
         if (call.arguments().size() == 1) {
             return new TypeConstraint.Member(type, Value.NOTHING);
         }
-        Expression otherwise = call.arguments().getLast();
-        Value value = evaluation.value(otherwise, Scope.EMPTY).orElseThrow(EvaluationFailure::reported);
-        return new TypeConstraint.Member(type, TypeConversion.convert(value, type, "the default", otherwise.range()));
+        Expression defaultExpression = call.arguments().getLast();
+        Value value = evaluation.evaluate(defaultExpression, Scope.EMPTY).orElseThrow(EvaluationFailure::alreadyReported);
+        return new TypeConstraint.Member(type, TypeConversion.convert(value, type, "the default", defaultExpression.range()));
     }
 
-    private static Expression parsed(Literal.Text text) {
-        Diagnostics problems = new Diagnostics();
-        return HclSyntax.parseExpression(new SourceFile(text.range().file(), text.value()), problems)
-                .filter(expression -> !problems.hasErrors() && !(expression instanceof Literal))
-                .orElseThrow(() -> wrong("\"" + text.value() + "\" is not a type.", text));
+    private static Expression parseString(Literal.Text text) {
+        Diagnostics diagnostics = new Diagnostics();
+        return HclSyntax.parseExpression(new SourceFile(text.range().file(), text.value()), diagnostics)
+                .filter(expression -> !diagnostics.hasErrors() && !(expression instanceof Literal))
+                .orElseThrow(() -> invalidType("\"" + text.value() + "\" is not a type.", text));
     }
 
-    private static EvaluationFailure unknown(String name, Expression place) {
-        Diagnostic diagnostic = Diagnostic.error("Invalid type", "There is no type \"" + name + "\".", place.range());
+    private static EvaluationFailure unknownType(String name, Expression expression) {
+        Diagnostic diagnostic = Diagnostic.error("Invalid type", "There is no type \"" + name + "\".", expression.range());
         return new EvaluationFailure(
-                List.of(NameSuggester.hint(name, WORDS).map(diagnostic::withHint).orElse(diagnostic)));
+                List.of(NameSuggester.hint(name, KEYWORDS).map(diagnostic::withHint).orElse(diagnostic)));
     }
 
-    private static EvaluationFailure wrong(String detail, Expression place) {
-        return new EvaluationFailure(List.of(Diagnostic.error("Invalid type", detail, place.range())));
+    private static EvaluationFailure invalidType(String detail, Expression expression) {
+        return new EvaluationFailure(List.of(Diagnostic.error("Invalid type", detail, expression.range())));
     }
 }

@@ -25,13 +25,13 @@ import java.util.TreeSet;
 /** Converts the value of a variable to its declared type. */
 public final class TypeConversion {
 
-    private final SourceRange place;
+    private final SourceRange range;
 
     private final boolean sensitive;
 
-    private TypeConversion(SourceRange place, boolean sensitive) {
+    private TypeConversion(SourceRange range, boolean sensitive) {
         this.sensitive = sensitive;
-        this.place = place;
+        this.range = range;
     }
 
     /**
@@ -39,33 +39,33 @@ public final class TypeConversion {
      *
      * @throws EvaluationFailure if the value cannot be converted
      */
-    static Value convert(Value value, TypeConstraint type, String path, SourceRange place) {
-        return convert(value, type, path, place, false);
+    static Value convert(Value value, TypeConstraint type, String path, SourceRange range) {
+        return convert(value, type, path, range, false);
     }
 
     /** Converts a value that may be sensitive. If it is, error messages omit its map keys. */
-    public static Value convert(Value value, TypeConstraint type, String path, SourceRange place, boolean sensitive) {
-        return new TypeConversion(place, sensitive).value(value, type, path);
+    public static Value convert(Value value, TypeConstraint type, String path, SourceRange range, boolean sensitive) {
+        return new TypeConversion(range, sensitive).convertValue(value, type, path);
     }
 
-    private Value value(Value value, TypeConstraint type, String path) {
-        if (OpaqueValues.isLater(value) || value instanceof Nothing) {
+    private Value convertValue(Value value, TypeConstraint type, String path) {
+        if (OpaqueValues.isUnknown(value) || value instanceof Nothing) {
             return value;
         }
         if (value instanceof Secret secret) {
-            return new Secret(convert(secret.inner(), type, path, place, true), secret.source());
+            return new Secret(convert(secret.inner(), type, path, range, true), secret.source());
         }
         return switch (type) {
-            case TypeConstraint.Plain plain -> plain(value, plain, path);
-            case TypeConstraint.ListOf(TypeConstraint element) -> new Items(items(value, element, type, path));
-            case TypeConstraint.SetOf(TypeConstraint element) -> set(items(value, element, type, path));
-            case TypeConstraint.MapOf(TypeConstraint element) -> map(value, element, type, path);
-            case TypeConstraint.TupleOf(List<TypeConstraint> elements) -> tuple(value, elements, type, path);
-            case TypeConstraint.ObjectOf object -> object(value, object, path);
+            case TypeConstraint.Plain plain -> convertPrimitive(value, plain, path);
+            case TypeConstraint.ListOf(TypeConstraint element) -> new Items(convertItems(value, element, type, path));
+            case TypeConstraint.SetOf(TypeConstraint element) -> toSet(convertItems(value, element, type, path));
+            case TypeConstraint.MapOf(TypeConstraint element) -> convertMap(value, element, type, path);
+            case TypeConstraint.TupleOf(List<TypeConstraint> elements) -> convertTuple(value, elements, type, path);
+            case TypeConstraint.ObjectOf object -> convertObject(value, object, path);
         };
     }
 
-    private Value plain(Value value, TypeConstraint.Plain type, String path) {
+    private Value convertPrimitive(Value value, TypeConstraint.Plain type, String path) {
         Optional<? extends Value> converted = switch (type) {
             case STRING -> Conversions.toText(value);
             case NUMBER -> Conversions.toNumber(value);
@@ -73,34 +73,34 @@ public final class TypeConversion {
             case ANY -> Optional.of(value);
         };
         if (converted.isEmpty()) {
-            throw wrong(value, type, path);
+            throw typeMismatch(value, type, path);
         }
         return converted.get();
     }
 
-    private List<Value> items(Value value, TypeConstraint element, TypeConstraint type, String path) {
-        List<Value> given = Conversions.toList(value).orElseThrow(() -> wrong(value, type, path));
+    private List<Value> convertItems(Value value, TypeConstraint element, TypeConstraint type, String path) {
+        List<Value> input = Conversions.toList(value).orElseThrow(() -> typeMismatch(value, type, path));
         List<Value> items = new ArrayList<>();
-        for (Value item : given) {
-            items.add(value(item, element, path + "[" + items.size() + "]"));
+        for (Value item : input) {
+            items.add(convertValue(item, element, path + "[" + items.size() + "]"));
         }
-        return unified(items, element, path);
+        return unify(items, element, path);
     }
 
     /** If the element type is {@code any}, converts the elements to a single type that fits all of them. */
-    private List<Value> unified(List<Value> items, TypeConstraint element, String path) {
+    private List<Value> unify(List<Value> items, TypeConstraint element, String path) {
         return element == TypeConstraint.Plain.ANY
-                ? Unification.all(items)
+                ? Unification.unify(items)
                         .orElseThrow(() -> failure("All elements of \"" + path + "\" must have the same type."))
                 : items;
     }
 
     /** Builds a set. A set of strings is kept sorted; any other set is a list without duplicates. */
-    private static Value set(List<Value> items) {
+    private static Value toSet(List<Value> items) {
         if (!items.stream().allMatch(Text.class::isInstance)) {
-            boolean numbers = items.stream().allMatch(Numeric.class::isInstance);
+            boolean allNumbers = items.stream().allMatch(Numeric.class::isInstance);
             return new Items(
-                    numbers
+                    allNumbers
                             ? items.stream()
                                     .distinct()
                                     .map(Numeric.class::cast)
@@ -114,55 +114,55 @@ public final class TypeConversion {
         return new Unique(members);
     }
 
-    private Value map(Value value, TypeConstraint element, TypeConstraint type, String path) {
+    private Value convertMap(Value value, TypeConstraint element, TypeConstraint type, String path) {
         if (!(value instanceof Entries(var entries))) {
-            throw wrong(value, type, path);
+            throw typeMismatch(value, type, path);
         }
         TreeMap<String, Value> converted = new TreeMap<>();
-        entries.forEach((key, inner) -> converted.put(
-                key, value(inner, element, path + "[" + (sensitive ? "..." : ValuePrinter.quoted(key)) + "]")));
-        List<Value> values = unified(List.copyOf(converted.values()), element, path);
-        int next = 0;
+        entries.forEach((key, entryValue) -> converted.put(
+                key, convertValue(entryValue, element, path + "[" + (sensitive ? "..." : ValuePrinter.quote(key)) + "]")));
+        List<Value> values = unify(List.copyOf(converted.values()), element, path);
+        int index = 0;
         for (String key : entries.keySet()) {
-            converted.put(key, values.get(next));
-            next++;
+            converted.put(key, values.get(index));
+            index++;
         }
         return new Entries(converted);
     }
 
-    private Value tuple(Value value, List<TypeConstraint> elements, TypeConstraint type, String path) {
-        List<Value> given = Conversions.toList(value)
+    private Value convertTuple(Value value, List<TypeConstraint> elements, TypeConstraint type, String path) {
+        List<Value> input = Conversions.toList(value)
                 .filter(items -> items.size() == elements.size())
-                .orElseThrow(() -> wrong(value, type, path));
+                .orElseThrow(() -> typeMismatch(value, type, path));
         List<Value> items = new ArrayList<>();
-        for (Value item : given) {
-            items.add(value(item, elements.get(items.size()), path + "[" + items.size() + "]"));
+        for (Value item : input) {
+            items.add(convertValue(item, elements.get(items.size()), path + "[" + items.size() + "]"));
         }
         return new Items(items);
     }
 
-    private Value object(Value value, TypeConstraint.ObjectOf type, String path) {
+    private Value convertObject(Value value, TypeConstraint.ObjectOf type, String path) {
         if (!(value instanceof Entries(var entries))) {
-            throw wrong(value, type, path);
+            throw typeMismatch(value, type, path);
         }
         TreeMap<String, Value> converted = new TreeMap<>();
         type.members().forEach((name, member) -> {
-            Value given = entries.getOrDefault(name, Value.NOTHING);
-            Value otherwise = member.otherwise();
-            if (otherwise == null && !entries.containsKey(name)) {
+            Value input = entries.getOrDefault(name, Value.NOTHING);
+            Value defaultValue = member.defaultValue();
+            if (defaultValue == null && !entries.containsKey(name)) {
                 throw failure("\"" + path + "\" requires the attribute \"" + name + "\".");
             }
-            boolean absent = given instanceof Nothing && otherwise != null;
-            converted.put(name, absent ? otherwise : value(given, member.type(), path + "." + name));
+            boolean absent = input instanceof Nothing && defaultValue != null;
+            converted.put(name, absent ? defaultValue : convertValue(input, member.type(), path + "." + name));
         });
         return new Entries(converted);
     }
 
-    private EvaluationFailure wrong(Value value, TypeConstraint type, String path) {
-        return failure("\"" + path + "\" must be " + type.text() + ", but is " + ValuePrinter.kind(value) + ".");
+    private EvaluationFailure typeMismatch(Value value, TypeConstraint type, String path) {
+        return failure("\"" + path + "\" must be " + type.text() + ", but is " + ValuePrinter.describeType(value) + ".");
     }
 
     private EvaluationFailure failure(String detail) {
-        return new EvaluationFailure(List.of(Diagnostic.error("Invalid value for variable", detail, place)));
+        return new EvaluationFailure(List.of(Diagnostic.error("Invalid value for variable", detail, range)));
     }
 }

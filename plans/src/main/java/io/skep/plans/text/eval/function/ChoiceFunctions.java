@@ -15,38 +15,38 @@ import java.util.List;
 final class ChoiceFunctions {
 
     static final List<Function> ALL = List.of(
-            Function.named("coalesce").rest(NULLABLE, "vals").gives(ChoiceFunctions::firstPresent),
-            Function.named("coalescelist").rest(LIST, "vals").structural().gives(ChoiceFunctions::firstFilled),
-            Function.named("alltrue").takes(LIST, "list").gives(with -> truths(with, true)),
-            Function.named("anytrue").takes(LIST, "list").gives(with -> truths(with, false)));
+            Function.named("coalesce").varargs(NULLABLE, "vals").implementedBy(ChoiceFunctions::coalesce),
+            Function.named("coalescelist").varargs(LIST, "vals").structural().implementedBy(ChoiceFunctions::coalesceList),
+            Function.named("alltrue").param(LIST, "list").implementedBy(args -> combineBools(args, true)),
+            Function.named("anytrue").param(LIST, "list").implementedBy(args -> combineBools(args, false)));
 
     private ChoiceFunctions() {}
 
-    private static Value firstPresent(FunctionArguments with) {
+    private static Value coalesce(FunctionArguments args) {
         List<Value> unified =
-                Unification.all(with.values()).orElseThrow(() -> with.failed("all arguments must have the same type."));
+                Unification.unify(args.values()).orElseThrow(() -> args.callFailure("all arguments must have the same type."));
         return unified.stream()
                 .filter(value -> !(value instanceof Value.Nothing) && !value.equals(new Text("")))
                 .findFirst()
-                .orElseThrow(() -> with.failed("all arguments are null or empty."));
+                .orElseThrow(() -> args.callFailure("all arguments are null or empty."));
     }
 
-    private static Value firstFilled(FunctionArguments with) {
-        return with.values().stream()
+    private static Value coalesceList(FunctionArguments args) {
+        return args.values().stream()
                 .filter(value ->
-                        Conversions.toList(value).map(items -> !items.isEmpty()).orElse(OpaqueValues.isLater(value)))
+                        Conversions.toList(value).map(items -> !items.isEmpty()).orElse(OpaqueValues.isUnknown(value)))
                 .findFirst()
-                .orElseThrow(() -> with.failed("all lists are empty."));
+                .orElseThrow(() -> args.callFailure("all lists are empty."));
     }
 
-    private static Value truths(FunctionArguments with, boolean all) {
-        boolean result = all;
-        for (Value item : with.list(0)) {
-            boolean truth = !(item instanceof Value.Nothing)
+    private static Value combineBools(FunctionArguments args, boolean requireAll) {
+        boolean result = requireAll;
+        for (Value item : args.list(0)) {
+            boolean isTrue = !(item instanceof Value.Nothing)
                     && Conversions.toBool(item)
-                            .orElseThrow(() -> FunctionArguments.wrong(0, "The elements must be true or false."))
+                            .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be true or false."))
                             .truth();
-            result = all ? (result && truth) : (result || truth);
+            result = requireAll ? (result && isTrue) : (result || isTrue);
         }
         return new Bool(result);
     }

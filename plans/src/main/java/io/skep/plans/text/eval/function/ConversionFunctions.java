@@ -20,57 +20,57 @@ final class ConversionFunctions {
 
     static final List<Function> ALL = List.of(
             Function.named("tostring")
-                    .takes(NULLABLE, "v")
-                    .gives(with -> primitive(with, Conversions.toText(with.any(0)), "a string")),
+                    .param(NULLABLE, "v")
+                    .implementedBy(args -> convertPrimitive(args, Conversions.toText(args.get(0)), "a string")),
             Function.named("tonumber")
-                    .takes(NULLABLE, "v")
-                    .gives(with -> primitive(with, Conversions.toNumber(with.any(0)), "a number")),
+                    .param(NULLABLE, "v")
+                    .implementedBy(args -> convertPrimitive(args, Conversions.toNumber(args.get(0)), "a number")),
             Function.named("tobool")
-                    .takes(NULLABLE, "v")
-                    .gives(with -> primitive(with, Conversions.toBool(with.any(0)), "true or false")),
+                    .param(NULLABLE, "v")
+                    .implementedBy(args -> convertPrimitive(args, Conversions.toBool(args.get(0)), "true or false")),
             Function.named("tolist")
-                    .takes(NULLABLE, "v")
+                    .param(NULLABLE, "v")
                     .structural()
-                    .gives(with -> collection(with, LIST, list -> new Items(unified(list.list(0))))),
+                    .implementedBy(args -> convertCollection(args, LIST, listArgs -> new Items(unify(listArgs.list(0))))),
             Function.named("toset")
-                    .takes(NULLABLE, "v")
-                    .gives(with -> collection(with, LIST, list -> SetFunctions.of(list.list(0)))),
+                    .param(NULLABLE, "v")
+                    .implementedBy(args -> convertCollection(args, LIST, listArgs -> SetFunctions.toSet(listArgs.list(0)))),
             Function.named("tomap")
-                    .takes(NULLABLE, "v")
+                    .param(NULLABLE, "v")
                     .structural()
-                    .gives(with -> collection(with, MAP, ConversionFunctions::map)));
+                    .implementedBy(args -> convertCollection(args, MAP, ConversionFunctions::toMap)));
 
     private ConversionFunctions() {}
 
-    private static Value primitive(FunctionArguments with, Optional<? extends Value> converted, String wanted) {
-        Value value = with.any(0);
+    private static Value convertPrimitive(FunctionArguments args, Optional<? extends Value> converted, String expected) {
+        Value value = args.get(0);
         if (value instanceof Value.Nothing) {
             return value;
         }
         if (converted.isEmpty()) {
-            throw FunctionArguments.wrong(
+            throw FunctionArguments.invalidArgument(
                     0,
-                    "Cannot convert the value to " + wanted + ": it is " + ValuePrinter.kind(value) + (value instanceof Value.Text ? ", " + ValuePrinter.brief(value) : "") + ".");
+                    "Cannot convert the value to " + expected + ": it is " + ValuePrinter.describeType(value) + (value instanceof Value.Text ? ", " + ValuePrinter.summarize(value) : "") + ".");
         }
         return converted.get();
     }
 
     /** Converts the argument to a collection. Null stays null. */
-    private static Value collection(FunctionArguments with, ParameterType kind, Function.Body body) {
-        if (with.any(0) instanceof Value.Nothing) {
-            return with.any(0);
+    private static Value convertCollection(FunctionArguments args, ParameterType type, Function.Body body) {
+        if (args.get(0) instanceof Value.Nothing) {
+            return args.get(0);
         }
-        Value converted = FunctionArguments.converted(new FunctionParameter("v", kind), with.any(0), 0);
-        return body.result(new FunctionArguments(with.function(), List.of(converted)));
+        Value converted = FunctionArguments.convert(new FunctionParameter("v", type), args.get(0), 0);
+        return body.result(new FunctionArguments(args.function(), List.of(converted)));
     }
 
-    private static List<Value> unified(List<Value> values) {
-        return Unification.all(values).orElseThrow(() -> FunctionArguments.wrong(0, "All elements must have the same type."));
+    private static List<Value> unify(List<Value> values) {
+        return Unification.unify(values).orElseThrow(() -> FunctionArguments.invalidArgument(0, "All elements must have the same type."));
     }
 
-    private static Value map(FunctionArguments with) {
-        List<String> keys = new ArrayList<>(with.map(0).keySet());
-        List<Value> values = unified(List.copyOf(with.map(0).values()));
+    private static Value toMap(FunctionArguments args) {
+        List<String> keys = new ArrayList<>(args.map(0).keySet());
+        List<Value> values = unify(List.copyOf(args.map(0).values()));
         TreeMap<String, Value> entries = new TreeMap<>();
         for (int index = 0; index < keys.size(); index++) {
             entries.put(keys.get(index), values.get(index));

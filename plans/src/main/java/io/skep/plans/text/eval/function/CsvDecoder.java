@@ -18,113 +18,113 @@ import java.util.TreeMap;
 final class CsvDecoder {
 
     private final String csv;
-    private int at;
+    private int position;
     private int line = 1;
 
     private CsvDecoder(String csv) {
         this.csv = csv;
     }
 
-    static Value value(String csv) {
-        return new CsvDecoder(csv).objects();
+    static Value decode(String csv) {
+        return new CsvDecoder(csv).readObjects();
     }
 
-    private Value objects() {
+    private Value readObjects() {
         skipBlankLines();
-        if (at >= csv.length()) {
-            throw wrong("the header line is missing");
+        if (position >= csv.length()) {
+            throw syntaxError("the header line is missing");
         }
-        List<String> names = record();
-        if (new HashSet<>(names).size() < names.size()) {
-            throw wrong("two columns have the same name");
+        List<String> columns = readRecord();
+        if (new HashSet<>(columns).size() < columns.size()) {
+            throw syntaxError("two columns have the same name");
         }
         List<Value> objects = new ArrayList<>();
         skipBlankLines();
-        while (at < csv.length()) {
-            objects.add(object(names, record()));
-            ValueLimits.elements(objects.size());
+        while (position < csv.length()) {
+            objects.add(toObject(columns, readRecord()));
+            ValueLimits.checkElementCount(objects.size());
             skipBlankLines();
         }
         return new Items(objects);
     }
 
-    private Value object(List<String> names, List<String> fields) {
-        if (fields.size() != names.size()) {
-            throw wrong("the record has " + fields.size() + " fields, but the header has " + names.size() + " columns");
+    private Value toObject(List<String> columns, List<String> fields) {
+        if (fields.size() != columns.size()) {
+            throw syntaxError("the record has " + fields.size() + " fields, but the header has " + columns.size() + " columns");
         }
         TreeMap<String, Value> entries = new TreeMap<>();
-        for (int index = 0; index < names.size(); index++) {
-            entries.put(names.get(index), new Text(fields.get(index)));
+        for (int index = 0; index < columns.size(); index++) {
+            entries.put(columns.get(index), new Text(fields.get(index)));
         }
         return new Entries(entries);
     }
 
     private void skipBlankLines() {
-        while (lineBreak() > 0) {
+        while (lineBreakLength() > 0) {
             endLine();
         }
     }
 
-    private List<String> record() {
+    private List<String> readRecord() {
         List<String> fields = new ArrayList<>();
         while (true) {
-            fields.add(at < csv.length() && csv.charAt(at) == '"' ? quoted() : plain());
-            if (at >= csv.length() || csv.charAt(at) != ',') {
+            fields.add(position < csv.length() && csv.charAt(position) == '"' ? readQuotedField() : readUnquotedField());
+            if (position >= csv.length() || csv.charAt(position) != ',') {
                 endLine();
                 return fields;
             }
-            at++;
+            position++;
         }
     }
 
-    private String plain() {
-        int start = at;
-        while (at < csv.length() && csv.charAt(at) != ',' && lineBreak() == 0) {
-            if (csv.charAt(at) == '"') {
-                throw wrong("an unquoted field contains a quote");
+    private String readUnquotedField() {
+        int start = position;
+        while (position < csv.length() && csv.charAt(position) != ',' && lineBreakLength() == 0) {
+            if (csv.charAt(position) == '"') {
+                throw syntaxError("an unquoted field contains a quote");
             }
-            at++;
+            position++;
         }
-        return csv.substring(start, at);
+        return csv.substring(start, position);
     }
 
-    private String quoted() {
+    private String readQuotedField() {
         StringBuilder field = new StringBuilder();
-        int opened = line;
-        at++;
-        while (at < csv.length()) {
-            char letter = csv.charAt(at);
-            if (letter == '"' && !csv.startsWith("\"\"", at)) {
-                at++;
-                if (at < csv.length() && csv.charAt(at) != ',' && lineBreak() == 0) {
-                    throw wrong("extra characters follow the closing quote of a field");
+        int startLine = line;
+        position++;
+        while (position < csv.length()) {
+            char c = csv.charAt(position);
+            if (c == '"' && !csv.startsWith("\"\"", position)) {
+                position++;
+                if (position < csv.length() && csv.charAt(position) != ',' && lineBreakLength() == 0) {
+                    throw syntaxError("extra characters follow the closing quote of a field");
                 }
                 return field.toString();
             }
-            boolean lineBreak = lineBreak() > 0;
-            at += letter == '"' ? 2 : Math.max(1, lineBreak());
-            line += lineBreak ? 1 : 0;
-            field.append(lineBreak ? '\n' : letter);
+            boolean isLineBreak = lineBreakLength() > 0;
+            position += c == '"' ? 2 : Math.max(1, lineBreakLength());
+            line += isLineBreak ? 1 : 0;
+            field.append(isLineBreak ? '\n' : c);
         }
-        line = opened;
-        throw wrong("a quoted field has no closing quote");
+        line = startLine;
+        throw syntaxError("a quoted field has no closing quote");
     }
 
     /** Returns the length of the line break at the current position, or 0 if there is none. */
-    private int lineBreak() {
-        if (csv.startsWith("\r\n", at)) {
+    private int lineBreakLength() {
+        if (csv.startsWith("\r\n", position)) {
             return 2;
         }
-        return csv.startsWith("\n", at) ? 1 : 0;
+        return csv.startsWith("\n", position) ? 1 : 0;
     }
 
     private void endLine() {
-        int length = lineBreak();
-        at += length;
+        int length = lineBreakLength();
+        position += length;
         line += length > 0 ? 1 : 0;
     }
 
-    private OperandException wrong(String what) {
-        return FunctionArguments.wrong(0, "Invalid CSV on line " + line + ": " + what + ".");
+    private OperandException syntaxError(String reason) {
+        return FunctionArguments.invalidArgument(0, "Invalid CSV on line " + line + ": " + reason + ".");
     }
 }

@@ -14,83 +14,83 @@ final class DateFormatter {
 
     private final String pattern;
     private final OffsetDateTime time;
-    private final StringBuilder written = new StringBuilder();
+    private final StringBuilder output = new StringBuilder();
 
     private DateFormatter(String pattern, OffsetDateTime time) {
         this.pattern = pattern;
         this.time = time;
     }
 
-    static String text(String pattern, OffsetDateTime time) {
-        return new DateFormatter(pattern, time).text();
+    static String format(String pattern, OffsetDateTime time) {
+        return new DateFormatter(pattern, time).format();
     }
 
-    private String text() {
-        int at = 0;
-        while (at < pattern.length()) {
-            char letter = pattern.charAt(at);
-            int end = at + 1;
-            if (pattern.startsWith("''", at)) {
-                written.append('\'');
-                end = at + 2;
-            } else if (letter == '\'') {
-                end = quoted(at);
-            } else if (isLetter(letter)) {
-                while (end < pattern.length() && pattern.charAt(end) == letter) {
+    private String format() {
+        int position = 0;
+        while (position < pattern.length()) {
+            char c = pattern.charAt(position);
+            int end = position + 1;
+            if (pattern.startsWith("''", position)) {
+                output.append('\'');
+                end = position + 2;
+            } else if (c == '\'') {
+                end = appendQuoted(position);
+            } else if (isLetter(c)) {
+                while (end < pattern.length() && pattern.charAt(end) == c) {
                     end++;
                 }
-                written.append(part(pattern.substring(at, end)));
+                output.append(formatSpecifier(pattern.substring(position, end)));
             } else {
-                written.append(letter);
+                output.append(c);
             }
-            at = end;
+            position = end;
         }
-        return written.toString();
+        return output.toString();
     }
 
-    private static boolean isLetter(char letter) {
-        return (letter >= 'a' && letter <= 'z') || (letter >= 'A' && letter <= 'Z');
+    private static boolean isLetter(char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
     }
 
     /** Appends text in single quotes literally and returns the position after it. Two single quotes stand for one. */
-    private int quoted(int start) {
-        int at = start + 1;
-        while (at < pattern.length()) {
-            if (pattern.charAt(at) != '\'') {
-                written.append(pattern.charAt(at));
-                at++;
-            } else if (pattern.startsWith("''", at)) {
-                written.append('\'');
-                at += 2;
+    private int appendQuoted(int start) {
+        int position = start + 1;
+        while (position < pattern.length()) {
+            if (pattern.charAt(position) != '\'') {
+                output.append(pattern.charAt(position));
+                position++;
+            } else if (pattern.startsWith("''", position)) {
+                output.append('\'');
+                position += 2;
             } else {
-                return at + 1;
+                return position + 1;
             }
         }
-        throw FunctionArguments.wrong(0, "The format has an unclosed single quote.");
+        throw FunctionArguments.invalidArgument(0, "The format has an unclosed single quote.");
     }
 
-    private String part(String letters) {
-        return date(letters)
-                .or(() -> clock(letters))
-                .or(() -> zone(letters))
-                .orElseThrow(() -> FunctionArguments.wrong(
+    private String formatSpecifier(String specifier) {
+        return formatDate(specifier)
+                .or(() -> formatTime(specifier))
+                .or(() -> formatZone(specifier))
+                .orElseThrow(() -> FunctionArguments.invalidArgument(
                         0,
-                        "\"" + letters + "\" is not a valid date format specifier. Put literal letters in single quotes."));
+                        "\"" + specifier + "\" is not a valid date format specifier. Put literal letters in single quotes."));
     }
 
-    private Optional<String> date(String letters) {
-        return switch (letters) {
-            case "YYYY" -> Optional.of(padded(time.getYear(), 4));
-            case "YY" -> Optional.of(padded(time.getYear() % 100, 2));
+    private Optional<String> formatDate(String specifier) {
+        return switch (specifier) {
+            case "YYYY" -> Optional.of(zeroPad(time.getYear(), 4));
+            case "YY" -> Optional.of(zeroPad(time.getYear() % 100, 2));
             case "MMMM" -> Optional.of(time.getMonth().getDisplayName(TextStyle.FULL, Locale.ENGLISH));
             case "MMM" ->
                 Optional.of(time.getMonth()
                         .getDisplayName(TextStyle.FULL, Locale.ENGLISH)
                         .substring(0, 3));
-            case "MM" -> Optional.of(padded(time.getMonthValue(), 2));
-            case "M" -> Optional.of(padded(time.getMonthValue(), 1));
-            case "DD" -> Optional.of(padded(time.getDayOfMonth(), 2));
-            case "D" -> Optional.of(padded(time.getDayOfMonth(), 1));
+            case "MM" -> Optional.of(zeroPad(time.getMonthValue(), 2));
+            case "M" -> Optional.of(zeroPad(time.getMonthValue(), 1));
+            case "DD" -> Optional.of(zeroPad(time.getDayOfMonth(), 2));
+            case "D" -> Optional.of(zeroPad(time.getDayOfMonth(), 1));
             case "EEEE" -> Optional.of(time.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ENGLISH));
             case "EEE" ->
                 Optional.of(time.getDayOfWeek()
@@ -100,40 +100,40 @@ final class DateFormatter {
         };
     }
 
-    private Optional<String> clock(String letters) {
-        int half = time.getHour() % 12 == 0 ? 12 : time.getHour() % 12;
-        String side = time.getHour() < 12 ? "am" : "pm";
-        return switch (letters) {
-            case "hh" -> Optional.of(padded(time.getHour(), 2));
-            case "h" -> Optional.of(padded(time.getHour(), 1));
-            case "HH" -> Optional.of(padded(half, 2));
-            case "H" -> Optional.of(padded(half, 1));
-            case "AA" -> Optional.of(side.toUpperCase(Locale.ROOT));
-            case "aa" -> Optional.of(side);
-            case "mm" -> Optional.of(padded(time.getMinute(), 2));
-            case "m" -> Optional.of(padded(time.getMinute(), 1));
-            case "ss" -> Optional.of(padded(time.getSecond(), 2));
-            case "s" -> Optional.of(padded(time.getSecond(), 1));
+    private Optional<String> formatTime(String specifier) {
+        int hour12 = time.getHour() % 12 == 0 ? 12 : time.getHour() % 12;
+        String meridiem = time.getHour() < 12 ? "am" : "pm";
+        return switch (specifier) {
+            case "hh" -> Optional.of(zeroPad(time.getHour(), 2));
+            case "h" -> Optional.of(zeroPad(time.getHour(), 1));
+            case "HH" -> Optional.of(zeroPad(hour12, 2));
+            case "H" -> Optional.of(zeroPad(hour12, 1));
+            case "AA" -> Optional.of(meridiem.toUpperCase(Locale.ROOT));
+            case "aa" -> Optional.of(meridiem);
+            case "mm" -> Optional.of(zeroPad(time.getMinute(), 2));
+            case "m" -> Optional.of(zeroPad(time.getMinute(), 1));
+            case "ss" -> Optional.of(zeroPad(time.getSecond(), 2));
+            case "s" -> Optional.of(zeroPad(time.getSecond(), 1));
             default -> Optional.empty();
         };
     }
 
-    private Optional<String> zone(String letters) {
+    private Optional<String> formatZone(String specifier) {
         boolean utc = TimeFunctions.isUtc(time);
-        return switch (letters) {
-            case "Z" -> Optional.of(offset("XXX"));
-            case "ZZZ" -> Optional.of(utc ? "UTC" : offset("xx"));
-            case "ZZZZ" -> Optional.of(offset("xx"));
-            case "ZZZZZ" -> Optional.of(offset("xxx"));
+        return switch (specifier) {
+            case "Z" -> Optional.of(formatOffset("XXX"));
+            case "ZZZ" -> Optional.of(utc ? "UTC" : formatOffset("xx"));
+            case "ZZZZ" -> Optional.of(formatOffset("xx"));
+            case "ZZZZZ" -> Optional.of(formatOffset("xxx"));
             default -> Optional.empty();
         };
     }
 
-    private String offset(String form) {
-        return DateTimeFormatter.ofPattern(form, Locale.ROOT).format(time);
+    private String formatOffset(String offsetPattern) {
+        return DateTimeFormatter.ofPattern(offsetPattern, Locale.ROOT).format(time);
     }
 
-    private static String padded(int number, int digits) {
+    private static String zeroPad(int number, int digits) {
         return String.format(Locale.ROOT, "%0" + digits + "d", number);
     }
 }

@@ -26,31 +26,31 @@ import java.util.zip.GZIPOutputStream;
 final class EncodingFunctions {
 
     static final List<Function> ALL = List.of(
-            Function.named("jsonencode").takes(NULLABLE, "val").gives(with -> new Text(JsonEncoder.of(with.any(0)))),
-            Function.named("jsondecode").takes(TEXT, "str").gives(with -> JsonDecoder.value(with.text(0))),
-            Function.named("yamlencode").takes(NULLABLE, "value").gives(with -> new Text(YamlEncoder.of(with.any(0)))),
-            Function.named("yamldecode").takes(TEXT, "src").gives(with -> YamlDecoder.value(with.text(0))),
-            Function.named("csvdecode").takes(TEXT, "str").gives(with -> CsvDecoder.value(with.text(0))),
+            Function.named("jsonencode").param(NULLABLE, "val").implementedBy(args -> new Text(JsonEncoder.encode(args.get(0)))),
+            Function.named("jsondecode").param(TEXT, "str").implementedBy(args -> JsonDecoder.decode(args.text(0))),
+            Function.named("yamlencode").param(NULLABLE, "value").implementedBy(args -> new Text(YamlEncoder.encode(args.get(0)))),
+            Function.named("yamldecode").param(TEXT, "src").implementedBy(args -> YamlDecoder.decode(args.text(0))),
+            Function.named("csvdecode").param(TEXT, "str").implementedBy(args -> CsvDecoder.decode(args.text(0))),
             Function.named("base64encode")
-                    .takes(TEXT, "str")
-                    .gives(with -> base64(with.text(0).getBytes(StandardCharsets.UTF_8))),
+                    .param(TEXT, "str")
+                    .implementedBy(args -> base64(args.text(0).getBytes(StandardCharsets.UTF_8))),
             Function.named("base64decode")
-                    .takes(TEXT, "str")
-                    .gives(with -> new Text(decoded(with, StandardCharsets.UTF_8))),
+                    .param(TEXT, "str")
+                    .implementedBy(args -> new Text(decodeText(args, StandardCharsets.UTF_8))),
             Function.named("base64gzip")
-                    .takes(TEXT, "str")
-                    .gives(with -> base64(zipped(with.text(0).getBytes(StandardCharsets.UTF_8)))),
+                    .param(TEXT, "str")
+                    .implementedBy(args -> base64(gzip(args.text(0).getBytes(StandardCharsets.UTF_8)))),
             Function.named("textencodebase64")
-                    .takes(TEXT, "string")
-                    .takes(TEXT, "encoding")
-                    .gives(EncodingFunctions::encoded),
+                    .param(TEXT, "string")
+                    .param(TEXT, "encoding")
+                    .implementedBy(EncodingFunctions::encodeText),
             Function.named("textdecodebase64")
-                    .takes(TEXT, "source")
-                    .takes(TEXT, "encoding")
-                    .gives(with -> new Text(decoded(with, charset(with)))),
+                    .param(TEXT, "source")
+                    .param(TEXT, "encoding")
+                    .implementedBy(args -> new Text(decodeText(args, charset(args)))),
             Function.named("urlencode")
-                    .takes(TEXT, "str")
-                    .gives(with -> new Text(URLEncoder.encode(with.text(0), StandardCharsets.UTF_8)
+                    .param(TEXT, "str")
+                    .implementedBy(args -> new Text(URLEncoder.encode(args.text(0), StandardCharsets.UTF_8)
                             .replace("%7E", "~")
                             .replace("*", "%2A"))));
 
@@ -60,53 +60,53 @@ final class EncodingFunctions {
         return new Text(Base64.getEncoder().encodeToString(bytes));
     }
 
-    private static byte[] zipped(byte[] bytes) {
-        ByteArrayOutputStream zipped = new ByteArrayOutputStream();
-        try (GZIPOutputStream zip = new GZIPOutputStream(zipped)) {
+    private static byte[] gzip(byte[] bytes) {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (GZIPOutputStream zip = new GZIPOutputStream(compressed)) {
             zip.write(bytes);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("cannot compress in memory", impossible);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot compress in memory", e);
         }
-        return zipped.toByteArray();
+        return compressed.toByteArray();
     }
 
-    private static Value encoded(FunctionArguments with) {
-        Charset charset = charset(with);
+    private static Value encodeText(FunctionArguments args) {
+        Charset charset = charset(args);
         try {
-            ByteBuffer bytes = charset.newEncoder().encode(CharBuffer.wrap(with.text(0)));
+            ByteBuffer bytes = charset.newEncoder().encode(CharBuffer.wrap(args.text(0)));
             byte[] copy = new byte[bytes.remaining()];
             bytes.get(copy);
             return base64(copy);
-        } catch (CharacterCodingException unmappable) {
-            throw FunctionArguments.wrong(0, "The string contains characters that cannot be encoded in " + charset.name() + ".");
-        } catch (UnsupportedOperationException readOnly) {
-            throw FunctionArguments.wrong(1, charset.name() + " is supported only for decoding.");
+        } catch (CharacterCodingException e) {
+            throw FunctionArguments.invalidArgument(0, "The string contains characters that cannot be encoded in " + charset.name() + ".");
+        } catch (UnsupportedOperationException e) {
+            throw FunctionArguments.invalidArgument(1, charset.name() + " is supported only for decoding.");
         }
     }
 
-    private static Charset charset(FunctionArguments with) {
+    private static Charset charset(FunctionArguments args) {
         try {
-            return Charset.forName(with.text(1));
-        } catch (IllegalCharsetNameException | UnsupportedCharsetException unknown) {
-            throw FunctionArguments.wrong(1, "The encoding is not supported. Use an IANA name, such as UTF-16LE.");
-        } catch (IllegalArgumentException empty) {
-            throw FunctionArguments.wrong(1, "An encoding name is required, such as UTF-16LE.");
+            return Charset.forName(args.text(1));
+        } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
+            throw FunctionArguments.invalidArgument(1, "The encoding is not supported. Use an IANA name, such as UTF-16LE.");
+        } catch (IllegalArgumentException e) {
+            throw FunctionArguments.invalidArgument(1, "An encoding name is required, such as UTF-16LE.");
         }
     }
 
-    private static String decoded(FunctionArguments with, Charset charset) {
-        String written = with.text(0).replace("\n", "").replace("\r", "");
+    private static String decodeText(FunctionArguments args, Charset charset) {
+        String base64 = args.text(0).replace("\n", "").replace("\r", "");
         try {
-            if (written.length() % 4 != 0) {
-                throw FunctionArguments.wrong(
+            if (base64.length() % 4 != 0) {
+                throw FunctionArguments.invalidArgument(
                         0, "Invalid Base64: the length must be padded with \"=\" to a multiple of 4.");
             }
-            byte[] bytes = Base64.getDecoder().decode(written);
+            byte[] bytes = Base64.getDecoder().decode(base64);
             return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        } catch (IllegalArgumentException notBase64) {
-            throw FunctionArguments.wrong(0, "The string is not valid Base64.");
-        } catch (CharacterCodingException notText) {
-            throw FunctionArguments.wrong(0, "The decoded data is not valid " + charset.name() + " text.");
+        } catch (IllegalArgumentException e) {
+            throw FunctionArguments.invalidArgument(0, "The string is not valid Base64.");
+        } catch (CharacterCodingException e) {
+            throw FunctionArguments.invalidArgument(0, "The decoded data is not valid " + charset.name() + " text.");
         }
     }
 }

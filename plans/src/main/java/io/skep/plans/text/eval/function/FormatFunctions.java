@@ -17,42 +17,42 @@ final class FormatFunctions {
 
     static final List<Function> ALL = List.of(
             Function.named("format")
-                    .takes(TEXT, "format")
-                    .rest(NULLABLE, "args")
-                    .gives(with ->
-                            new Text(FormatString.text(with.text(0), with.values().subList(1, with.count())))),
+                    .param(TEXT, "format")
+                    .varargs(NULLABLE, "args")
+                    .implementedBy(args ->
+                            new Text(FormatString.format(args.text(0), args.values().subList(1, args.count())))),
             Function.named("formatlist")
-                    .takes(TEXT, "format")
-                    .rest(NULLABLE, "args")
-                    .gives(FormatFunctions::each));
+                    .param(TEXT, "format")
+                    .varargs(NULLABLE, "args")
+                    .implementedBy(FormatFunctions::formatList));
 
     private FormatFunctions() {}
 
     /**
      * Formats once per element of the list arguments, which must have the same length. Other arguments are repeated.
      */
-    private static Value each(FunctionArguments with) {
-        List<Value> given = with.values().subList(1, with.count());
-        List<Optional<List<Value>>> lists = given.stream().map(Conversions::toList).toList();
+    private static Value formatList(FunctionArguments args) {
+        List<Value> values = args.values().subList(1, args.count());
+        List<Optional<List<Value>>> lists = values.stream().map(Conversions::toList).toList();
         List<Integer> sizes = lists.stream()
                 .flatMap(Optional::stream)
                 .map(List::size)
                 .distinct()
                 .toList();
         if (sizes.size() > 1) {
-            throw with.failed("all lists must have the same length, but their lengths are " + sizes + ".");
+            throw args.callFailure("all lists must have the same length, but their lengths are " + sizes + ".");
         }
-        int turns = sizes.isEmpty() ? 1 : sizes.getFirst();
+        int rowCount = sizes.isEmpty() ? 1 : sizes.getFirst();
         List<Value> texts = new ArrayList<>();
         long length = 0;
-        for (int turn = 0; turn < turns; turn++) {
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
             List<Value> row = new ArrayList<>();
-            for (int index = 0; index < given.size(); index++) {
-                row.add(lists.get(index).isPresent() ? lists.get(index).get().get(turn) : given.get(index));
+            for (int index = 0; index < values.size(); index++) {
+                row.add(lists.get(index).isPresent() ? lists.get(index).get().get(rowIndex) : values.get(index));
             }
-            String text = FormatString.text(with.text(0), row);
+            String text = FormatString.format(args.text(0), row);
             length += text.length();
-            ValueLimits.text(length);
+            ValueLimits.checkStringLength(length);
             texts.add(new Text(text));
         }
         return new Items(texts);

@@ -23,121 +23,121 @@ import java.util.regex.Pattern;
 final class FormatString {
 
     private static final Pattern VERB = Pattern.compile("%([-+ 0#]*)(\\d+)?(?:\\.(\\d+)?)?(?:\\[(\\d+)])?([a-zA-Z%])?");
-    private static final Pattern HAS_POINT = Pattern.compile("%[-+ 0#]*\\d*\\.");
-    private static final int WIDEST = 10_000;
-    private static final int SHORTEST_DIGITS = 6;
+    private static final Pattern HAS_PRECISION = Pattern.compile("%[-+ 0#]*\\d*\\.");
+    private static final int MAX_WIDTH = 10_000;
+    private static final int DEFAULT_EXPONENT_THRESHOLD = 6;
 
     private final List<Value> values;
-    private int next;
-    private int used;
+    private int nextIndex;
+    private int usedCount;
 
     private FormatString(List<Value> values) {
         this.values = values;
     }
 
-    static String text(String format, List<Value> values) {
-        return new FormatString(values).fill(format);
+    static String format(String format, List<Value> values) {
+        return new FormatString(values).render(format);
     }
 
-    private String fill(String format) {
-        StringBuilder filled = new StringBuilder();
+    private String render(String format) {
+        StringBuilder output = new StringBuilder();
         Matcher verb = VERB.matcher(format);
-        int done = 0;
-        while (verb.find(done)) {
-            filled.append(format, done, verb.start()).append(filled(verb));
-            ValueLimits.text(filled.length());
-            done = verb.end();
+        int position = 0;
+        while (verb.find(position)) {
+            output.append(format, position, verb.start()).append(renderVerb(verb));
+            ValueLimits.checkStringLength(output.length());
+            position = verb.end();
         }
-        filled.append(format, done, format.length());
-        if (used < values.size()) {
-            throw FunctionArguments.wrong(used + 1, "The format string has no verb for this argument.");
+        output.append(format, position, format.length());
+        if (usedCount < values.size()) {
+            throw FunctionArguments.invalidArgument(usedCount + 1, "The format string has no verb for this argument.");
         }
-        return filled.toString();
+        return output.toString();
     }
 
-    private String filled(Matcher verb) {
-        String kind = verb.group(5);
-        if (kind == null) {
-            throw FunctionArguments.wrong(0, "\"" + verb.group() + "\" in the format string is an incomplete verb. Use a verb such as %s.");
+    private String renderVerb(Matcher verb) {
+        String verbLetter = verb.group(5);
+        if (verbLetter == null) {
+            throw FunctionArguments.invalidArgument(0, "\"" + verb.group() + "\" in the format string is an incomplete verb. Use a verb such as %s.");
         }
-        if (kind.equals("%")) {
+        if (verbLetter.equals("%")) {
             if (verb.group().length() > 2) {
-                throw FunctionArguments.wrong(0, "\"%%\" in the format string is a literal percent sign and takes no flags, width or precision.");
+                throw FunctionArguments.invalidArgument(0, "\"%%\" in the format string is a literal percent sign and takes no flags, width or precision.");
             }
             return "%";
         }
-        int index = verb.group(4) == null ? next : small(verb.group(4)) - 1;
+        int index = verb.group(4) == null ? nextIndex : parseBounded(verb.group(4)) - 1;
         if (index < 0 || index >= values.size()) {
-            throw FunctionArguments.wrong(0, "There is no argument for \"" + verb.group() + "\" in the format string.");
+            throw FunctionArguments.invalidArgument(0, "There is no argument for \"" + verb.group() + "\" in the format string.");
         }
-        next = index + 1;
-        used = Math.max(used, next);
+        nextIndex = index + 1;
+        usedCount = Math.max(usedCount, nextIndex);
         int precision = verb.group(3) != null
-                ? small(verb.group(3))
-                : HAS_POINT.matcher(verb.group()).find() ? 0 : -1;
-        String body = body(kind.charAt(0), values.get(index), precision, index);
+                ? parseBounded(verb.group(3))
+                : HAS_PRECISION.matcher(verb.group()).find() ? 0 : -1;
+        String body = formatValue(verbLetter.charAt(0), values.get(index), precision, index);
         String flags = verb.group(1);
         if (flags.contains("#")) {
-            body = marked(kind.charAt(0), body, values.get(index));
+            body = applyAlternateForm(verbLetter.charAt(0), body, values.get(index));
         }
-        boolean number = "dboxXeEfgG".indexOf(kind.charAt(0)) >= 0;
-        if (number && !body.startsWith("-")) {
+        boolean isNumeric = "dboxXeEfgG".indexOf(verbLetter.charAt(0)) >= 0;
+        if (isNumeric && !body.startsWith("-")) {
             body = (flags.contains("+") ? "+" : flags.contains(" ") ? " " : "") + body;
         }
-        return padded(body, flags, verb.group(2) == null ? 0 : small(verb.group(2)), number);
+        return pad(body, flags, verb.group(2) == null ? 0 : parseBounded(verb.group(2)), isNumeric);
     }
 
-    private static String body(char kind, Value value, int precision, int index) {
-        return switch (kind) {
-            case 'v' -> plain(value);
-            case 's' -> cut(string(value, index), precision);
-            case 'q' -> ValuePrinter.quoted(string(value, index));
+    private static String formatValue(char verbLetter, Value value, int precision, int index) {
+        return switch (verbLetter) {
+            case 'v' -> formatDefault(value);
+            case 's' -> truncate(requireString(value, index), precision);
+            case 'q' -> ValuePrinter.quote(requireString(value, index));
             case 't' ->
                 Boolean.toString(Conversions.toBool(value)
-                        .orElseThrow(() -> unfit(index, "true or false", value))
+                        .orElseThrow(() -> typeMismatch(index, "true or false", value))
                         .truth());
-            case 'd' -> whole(value, index).toString();
-            case 'b' -> whole(value, index).toString(2);
-            case 'o' -> whole(value, index).toString(8);
-            case 'x' -> whole(value, index).toString(16);
-            case 'X' -> whole(value, index).toString(16).toUpperCase(Locale.ROOT);
+            case 'd' -> requireInteger(value, index).toString();
+            case 'b' -> requireInteger(value, index).toString(2);
+            case 'o' -> requireInteger(value, index).toString(8);
+            case 'x' -> requireInteger(value, index).toString(16);
+            case 'X' -> requireInteger(value, index).toString(16).toUpperCase(Locale.ROOT);
             case 'f' ->
-                number(value, index)
+                requireNumber(value, index)
                         .setScale(precision < 0 ? 6 : precision, RoundingMode.HALF_EVEN)
                         .toPlainString();
-            case 'e' -> scientific(number(value, index), precision < 0 ? 6 : precision);
+            case 'e' -> formatScientific(requireNumber(value, index), precision < 0 ? 6 : precision);
             case 'E' ->
-                scientific(number(value, index), precision < 0 ? 6 : precision).toUpperCase(Locale.ROOT);
-            case 'g' -> shortest(number(value, index), precision);
-            case 'G' -> shortest(number(value, index), precision).toUpperCase(Locale.ROOT);
-            default -> throw FunctionArguments.wrong(0, "The format verb \"%" + kind + "\" is not supported.");
+                formatScientific(requireNumber(value, index), precision < 0 ? 6 : precision).toUpperCase(Locale.ROOT);
+            case 'g' -> formatGeneral(requireNumber(value, index), precision);
+            case 'G' -> formatGeneral(requireNumber(value, index), precision).toUpperCase(Locale.ROOT);
+            default -> throw FunctionArguments.invalidArgument(0, "The format verb \"%" + verbLetter + "\" is not supported.");
         };
     }
 
-    private static String padded(String body, String flags, int width, boolean number) {
-        int missing = width - body.codePointCount(0, body.length());
-        if (missing <= 0) {
+    private static String pad(String body, String flags, int width, boolean isNumeric) {
+        int padding = width - body.codePointCount(0, body.length());
+        if (padding <= 0) {
             return body;
         }
         if (flags.contains("-")) {
-            return body + " ".repeat(missing);
+            return body + " ".repeat(padding);
         }
         if (!flags.contains("0")) {
-            return " ".repeat(missing) + body;
+            return " ".repeat(padding) + body;
         }
-        int sign = number && !body.isEmpty() && "+- ".indexOf(body.charAt(0)) >= 0 ? 1 : 0;
-        return body.substring(0, sign) + "0".repeat(missing) + body.substring(sign);
+        int sign = isNumeric && !body.isEmpty() && "+- ".indexOf(body.charAt(0)) >= 0 ? 1 : 0;
+        return body.substring(0, sign) + "0".repeat(padding) + body.substring(sign);
     }
 
-    private static String cut(String text, int precision) {
-        List<String> letters = precision < 0 ? List.of() : Graphemes.of(text);
-        return precision < 0 || letters.size() <= precision ? text : String.join("", letters.subList(0, precision));
+    private static String truncate(String text, int precision) {
+        List<String> graphemes = precision < 0 ? List.of() : Graphemes.split(text);
+        return precision < 0 || graphemes.size() <= precision ? text : String.join("", graphemes.subList(0, precision));
     }
 
-    private static String plain(Value value) {
+    private static String formatDefault(Value value) {
         return switch (value) {
             case Value.Text(String text) -> text;
-            case Value.Numeric number -> shortest(number.number(), -1);
+            case Value.Numeric number -> formatGeneral(number.number(), -1);
             case Value.Bool _,
                     Value.Nothing _,
                     Value.Items _,
@@ -145,74 +145,74 @@ final class FormatString {
                     Value.Entries _,
                     Value.Later _,
                     Value.Secret _,
-                    Value.Masked _ -> JsonEncoder.of(value);
+                    Value.Masked _ -> JsonEncoder.encode(value);
         };
     }
 
     /** Applies the {@code #} flag, which adds the radix prefix or selects JSON notation. */
-    private static String marked(char kind, String body, Value value) {
-        String prefix = switch (kind) {
+    private static String applyAlternateForm(char verbLetter, String body, Value value) {
+        String prefix = switch (verbLetter) {
             case 'x' -> "0x";
             case 'X' -> "0X";
             case 'b' -> "0b";
             case 'o' -> "0";
             default -> "";
         };
-        if (kind == 'v') {
-            return JsonEncoder.of(value);
+        if (verbLetter == 'v') {
+            return JsonEncoder.encode(value);
         }
         return body.startsWith("-") ? "-" + prefix + body.substring(1) : prefix + body;
     }
 
     /** Formats a number without trailing zeros, using an exponent only if it is very large or very small. */
-    private static String shortest(BigDecimal number, int precision) {
+    private static String formatGeneral(BigDecimal number, int precision) {
         if (number.signum() == 0) {
             return "0";
         }
-        int wanted = precision == 0 ? 1 : precision;
-        BigDecimal rounded = (wanted < 0 ? number : number.round(new MathContext(wanted, RoundingMode.HALF_EVEN)))
+        int significantDigits = precision == 0 ? 1 : precision;
+        BigDecimal rounded = (significantDigits < 0 ? number : number.round(new MathContext(significantDigits, RoundingMode.HALF_EVEN)))
                 .stripTrailingZeros();
         int digits = rounded.precision();
         int exponent = digits - rounded.scale() - 1;
-        int widest = wanted < 0 ? SHORTEST_DIGITS : wanted > digits && digits > exponent ? digits : wanted;
-        boolean plain = exponent >= -4 && exponent < widest;
-        return plain ? rounded.toPlainString() : scientific(rounded, digits - 1);
+        int exponentThreshold = significantDigits < 0 ? DEFAULT_EXPONENT_THRESHOLD : significantDigits > digits && digits > exponent ? digits : significantDigits;
+        boolean plain = exponent >= -4 && exponent < exponentThreshold;
+        return plain ? rounded.toPlainString() : formatScientific(rounded, digits - 1);
     }
 
-    private static String scientific(BigDecimal number, int precision) {
+    private static String formatScientific(BigDecimal number, int precision) {
         // Java writes the exponent of a ten-digit BigDecimal with one digit; Terraform always writes two.
         return String.format(Locale.ROOT, "%." + precision + "e", number).replaceFirst("(e[-+])(\\d)$", "$10$2");
     }
 
-    private static String string(Value value, int index) {
+    private static String requireString(Value value, int index) {
         return Conversions.toText(value)
-                .orElseThrow(() -> unfit(index, "a string", value))
+                .orElseThrow(() -> typeMismatch(index, "a string", value))
                 .text();
     }
 
-    private static BigDecimal number(Value value, int index) {
+    private static BigDecimal requireNumber(Value value, int index) {
         return Conversions.toNumber(value)
-                .orElseThrow(() -> unfit(index, "a number", value))
+                .orElseThrow(() -> typeMismatch(index, "a number", value))
                 .number();
     }
 
-    private static BigInteger whole(Value value, int index) {
-        BigDecimal number = number(value, index);
+    private static BigInteger requireInteger(Value value, int index) {
+        BigDecimal number = requireNumber(value, index);
         if (number.scale() > 0) {
-            throw unfit(index, "a whole number", value);
+            throw typeMismatch(index, "a whole number", value);
         }
         return number.toBigInteger();
     }
 
-    private static OperandException unfit(int index, String wanted, Value value) {
-        return FunctionArguments.wrong(
-                index + 1, "The format verb requires " + wanted + ", but the argument is " + ValuePrinter.kind(value) + ".");
+    private static OperandException typeMismatch(int index, String expected, Value value) {
+        return FunctionArguments.invalidArgument(
+                index + 1, "The format verb requires " + expected + ", but the argument is " + ValuePrinter.describeType(value) + ".");
     }
 
-    private static int small(String digits) {
+    private static int parseBounded(String digits) {
         int number = digits.length() > 5 ? Integer.MAX_VALUE : Integer.parseInt(digits);
-        if (number > WIDEST) {
-            throw FunctionArguments.wrong(0, "A width, precision or index in the format string is greater than " + WIDEST + ".");
+        if (number > MAX_WIDTH) {
+            throw FunctionArguments.invalidArgument(0, "A width, precision or index in the format string is greater than " + MAX_WIDTH + ".");
         }
         return number;
     }

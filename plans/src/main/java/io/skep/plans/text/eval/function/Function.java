@@ -23,9 +23,9 @@ public final class Function {
 
     private final String name;
     private final List<FunctionParameter> parameters = new ArrayList<>();
-    private int required;
-    private @Nullable FunctionParameter rest;
-    private Predicate<List<Value>> deep = _ -> true;
+    private int requiredCount;
+    private @Nullable FunctionParameter variadicParameter;
+    private Predicate<List<Value>> inspectsElements = _ -> true;
     private Body body = _ -> Value.NOTHING;
 
     private Function(String name) {
@@ -36,36 +36,36 @@ public final class Function {
         return new Function(name);
     }
 
-    Function takes(ParameterType kind, String parameter) {
-        parameters.add(new FunctionParameter(parameter, kind));
-        required = parameters.size();
+    Function param(ParameterType type, String parameter) {
+        parameters.add(new FunctionParameter(parameter, type));
+        requiredCount = parameters.size();
         return this;
     }
 
-    Function mayTake(ParameterType kind, String parameter) {
-        parameters.add(new FunctionParameter(parameter, kind));
+    Function optionalParam(ParameterType type, String parameter) {
+        parameters.add(new FunctionParameter(parameter, type));
         return this;
     }
 
-    Function rest(ParameterType kind, String parameter) {
-        rest = new FunctionParameter(parameter, kind);
+    Function varargs(ParameterType type, String parameter) {
+        variadicParameter = new FunctionParameter(parameter, type);
         return this;
     }
 
     /** Marks the function as passing collection elements through unchanged, so they may be unknown or sensitive. */
     Function structural() {
-        deep = _ -> false;
+        inspectsElements = _ -> false;
         return this;
     }
 
     /** Marks the function as {@link #structural}, except for arguments that match the predicate. */
-    Function structuralUnless(Predicate<List<Value>> looksInside) {
-        deep = looksInside;
+    Function structuralUnless(Predicate<List<Value>> condition) {
+        inspectsElements = condition;
         return this;
     }
 
-    Function gives(Body what) {
-        body = what;
+    Function implementedBy(Body implementation) {
+        body = implementation;
         return this;
     }
 
@@ -75,12 +75,12 @@ public final class Function {
 
     /** Returns whether the function inspects the elements of these arguments, and not only the arguments themselves. */
     public boolean looksDeep(List<Value> arguments) {
-        return deep.test(arguments);
+        return inspectsElements.test(arguments);
     }
 
     /** Returns whether the argument or any element of it is unknown or sensitive. */
-    static boolean opaqueInside(Value argument) {
-        return OpaqueValues.hasLater(argument) || OpaqueValues.hasSecret(argument);
+    static boolean containsOpaque(Value argument) {
+        return OpaqueValues.containsUnknown(argument) || OpaqueValues.containsSecret(argument);
     }
 
     /**
@@ -89,36 +89,36 @@ public final class Function {
      * @throws OperandException if the call fails, with the index of the invalid argument if there is one
      */
     public Value call(List<Value> arguments) {
-        count(arguments.size());
+        checkArgumentCount(arguments.size());
         List<Value> converted = new ArrayList<>();
         for (int index = 0; index < arguments.size(); index++) {
-            converted.add(FunctionArguments.converted(parameter(index), arguments.get(index), index));
+            converted.add(FunctionArguments.convert(parameterAt(index), arguments.get(index), index));
         }
         return body.result(new FunctionArguments(name, converted));
     }
 
-    private FunctionParameter parameter(int index) {
+    private FunctionParameter parameterAt(int index) {
         if (index < parameters.size()) {
             return parameters.get(index);
         }
-        return Objects.requireNonNull(rest, "the argument count was already checked");
+        return Objects.requireNonNull(variadicParameter, "the argument count was already checked");
     }
 
-    private void count(int given) {
-        if (given < required) {
+    private void checkArgumentCount(int actualCount) {
+        if (actualCount < requiredCount) {
             throw OperandException.of(
                     "Not enough function arguments",
-                    "The function \"" + name + "\" requires " + (rest == null && required == parameters.size() ? "" : "at least ") + are(required) + ", but the call has " + given + ". The first missing argument is \"" + parameters.get(given).name() + "\".");
+                    "The function \"" + name + "\" requires " + (variadicParameter == null && requiredCount == parameters.size() ? "" : "at least ") + describeArgumentCount(requiredCount) + ", but the call has " + actualCount + ". The first missing argument is \"" + parameters.get(actualCount).name() + "\".");
         }
-        if (rest == null && given > parameters.size()) {
-            throw OperandException.at(
+        if (variadicParameter == null && actualCount > parameters.size()) {
+            throw OperandException.forOperand(
                     parameters.size(),
                     "Too many function arguments",
-                    "The function \"" + name + "\" takes " + (required == parameters.size() ? "" : "at most ") + are(parameters.size()) + ", but the call has " + given + ".");
+                    "The function \"" + name + "\" takes " + (requiredCount == parameters.size() ? "" : "at most ") + describeArgumentCount(parameters.size()) + ", but the call has " + actualCount + ".");
         }
     }
 
-    private static String are(int count) {
+    private static String describeArgumentCount(int count) {
         return count == 1 ? "1 argument" : count + " arguments";
     }
 }

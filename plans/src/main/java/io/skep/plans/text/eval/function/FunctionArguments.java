@@ -18,40 +18,40 @@ import java.util.SortedMap;
 /** The arguments of one call, converted to the parameter types. Indexes are zero-based. */
 record FunctionArguments(String function, List<Value> values) {
 
-    static Value converted(FunctionParameter parameter, Value value, int index) {
-        if (value instanceof Nothing && parameter.kind() != ParameterType.NULLABLE) {
-            throw wrong(index, "The argument \"" + parameter.name() + "\" must not be null.");
+    static Value convert(FunctionParameter parameter, Value value, int index) {
+        if (value instanceof Nothing && parameter.type() != ParameterType.NULLABLE) {
+            throw invalidArgument(index, "The argument \"" + parameter.name() + "\" must not be null.");
         }
-        Optional<? extends Value> converted = switch (parameter.kind()) {
+        Optional<? extends Value> converted = switch (parameter.type()) {
             case TEXT -> Conversions.toText(value);
             case NUMBER -> Conversions.toNumber(value);
-            case WHOLE -> Conversions.toNumber(value).filter(FunctionArguments::isWhole);
+            case INTEGER -> Conversions.toNumber(value).filter(FunctionArguments::isWhole);
             case LIST -> Conversions.toList(value).map(Items::new);
             case MAP -> value instanceof Entries ? Optional.of(value) : Optional.empty();
             case ANY, NULLABLE -> Optional.of(value);
         };
         if (converted.isEmpty()) {
-            throw wrong(
+            throw invalidArgument(
                     index,
-                    "The argument \"" + parameter.name() + "\" must be " + parameter.kind().words() + ", but it is " + found(value) + ".");
+                    "The argument \"" + parameter.name() + "\" must be " + parameter.type().description() + ", but it is " + describe(value) + ".");
         }
         return converted.get();
     }
 
-    static OperandException wrong(int index, String detail) {
-        return OperandException.at(index, "Invalid function argument", detail);
+    static OperandException invalidArgument(int index, String detail) {
+        return OperandException.forOperand(index, "Invalid function argument", detail);
     }
 
     /** Creates an exception for a call that fails as a whole, rather than because of one argument. */
-    OperandException failed(String why) {
-        return OperandException.of("Error in function call", "The function \"" + function + "\" failed: " + why);
+    OperandException callFailure(String reason) {
+        return OperandException.of("Error in function call", "The function \"" + function + "\" failed: " + reason);
     }
 
     int count() {
         return values.size();
     }
 
-    Value any(int index) {
+    Value get(int index) {
         return values.get(index);
     }
 
@@ -63,11 +63,11 @@ record FunctionArguments(String function, List<Value> values) {
         return values.get(index) instanceof Numeric number ? number.number() : BigDecimal.ZERO;
     }
 
-    int whole(int index) {
+    int integer(int index) {
         try {
             return number(index).intValueExact();
-        } catch (ArithmeticException tooLarge) {
-            throw wrong(index, "The number is too large for this argument.");
+        } catch (ArithmeticException e) {
+            throw invalidArgument(index, "The number is too large for this argument.");
         }
     }
 
@@ -80,14 +80,14 @@ record FunctionArguments(String function, List<Value> values) {
     }
 
     /** Returns the elements of a list argument as strings. */
-    List<String> texts(int index) {
-        return list(index).stream().map(item -> textOf(item, index)).toList();
+    List<String> strings(int index) {
+        return list(index).stream().map(item -> requireString(item, index)).toList();
     }
 
-    private static String textOf(Value item, int index) {
+    private static String requireString(Value item, int index) {
         return Conversions.toText(item)
                 .orElseThrow(
-                        () -> wrong(index, "The elements must be strings, but one is " + ValuePrinter.kind(item) + "."))
+                        () -> invalidArgument(index, "The elements must be strings, but one is " + ValuePrinter.describeType(item) + "."))
                 .text();
     }
 
@@ -95,9 +95,9 @@ record FunctionArguments(String function, List<Value> values) {
         return number.whole().isPresent() || number.number().scale() <= 0;
     }
 
-    private static String found(Value value) {
+    private static String describe(Value value) {
         return switch (value) {
-            case Text _, Numeric _ -> ValuePrinter.kind(value) + ", " + ValuePrinter.brief(value);
+            case Text _, Numeric _ -> ValuePrinter.describeType(value) + ", " + ValuePrinter.summarize(value);
             case Value.Bool _,
                     Nothing _,
                     Items _,
@@ -105,7 +105,7 @@ record FunctionArguments(String function, List<Value> values) {
                     Entries _,
                     Value.Later _,
                     Value.Secret _,
-                    Value.Masked _ -> ValuePrinter.kind(OpaqueValues.revealed(value));
+                    Value.Masked _ -> ValuePrinter.describeType(OpaqueValues.reveal(value));
         };
     }
 }

@@ -30,21 +30,21 @@ public final class Functions {
     /**
      * Creates the built-in functions.
      *
-     * @param folder the directory against which {@code file} and similar functions resolve relative paths, and which
+     * @param directory the directory against which {@code file} and similar functions resolve relative paths, and which
      *     those paths must stay inside
      */
-    public static Functions in(Path folder) {
-        return in(folder, InstantSource.system());
+    public static Functions in(Path directory) {
+        return in(directory, InstantSource.system());
     }
 
     /** Creates the built-in functions for a topology that may read environment variables and run programs. */
-    public static Functions in(Path folder, Outside outside) {
-        return new Functions(in(folder).families, outside);
+    public static Functions in(Path directory, Outside outside) {
+        return new Functions(in(directory).families, outside);
     }
 
     /** Creates the built-in functions with the clock for {@code plantimestamp}, which is read at most once. */
-    public static Functions in(Path folder, InstantSource clock) {
-        BaseDirectory files = new BaseDirectory(folder);
+    public static Functions in(Path directory, InstantSource clock) {
+        RootDirectory baseDirectory = new RootDirectory(directory);
         return new Functions(
                 () -> List.of(
                         NumberFunctions.ALL,
@@ -60,8 +60,8 @@ public final class Functions {
                         HashFunctions.ALL,
                         NetworkFunctions.ALL,
                         new TimeFunctions(clock).all(),
-                        new PathFunctions(files).all(),
-                        new FileFunctions(files).all()),
+                        new PathFunctions(baseDirectory).all(),
+                        new FileFunctions(baseDirectory).all()),
                 Outside.NONE);
     }
 
@@ -76,7 +76,7 @@ public final class Functions {
 
     /** Returns whether a function's result depends on more than its arguments, so that a plan must store it. */
     public static boolean readsOutside(String name) {
-        return FileFunctions.readsOutside(name);
+        return FileFunctions.readsExternalState(name);
     }
 
     public Collection<String> names() {
@@ -88,16 +88,16 @@ public final class Functions {
      * function.
      */
     private synchronized Map<String, Function> byName() {
-        Map<String, Function> made = byName;
-        if (made == null) {
-            made = new TreeMap<>();
+        Map<String, Function> index = byName;
+        if (index == null) {
+            index = new TreeMap<>();
             for (List<Function> family : families.get()) {
                 for (Function function : family) {
-                    made.put(function.name(), function);
+                    index.put(function.name(), function);
                 }
             }
-            byName = made;
+            byName = index;
         }
-        return made;
+        return index;
     }
 }

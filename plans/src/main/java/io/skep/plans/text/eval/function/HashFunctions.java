@@ -18,68 +18,68 @@ import java.util.UUID;
 final class HashFunctions {
 
     /** The namespaces listed in RFC 9562, section 6.6. */
-    private static final Map<String, String> NAME_SPACES = Map.of(
+    private static final Map<String, String> NAMESPACES = Map.of(
             "dns", "6ba7b810-9dad-11d1-80b4-00c04fd430c8",
             "url", "6ba7b811-9dad-11d1-80b4-00c04fd430c8",
             "oid", "6ba7b812-9dad-11d1-80b4-00c04fd430c8",
             "x500", "6ba7b814-9dad-11d1-80b4-00c04fd430c8");
 
     static final List<Function> ALL = List.of(
-            Function.named("md5").takes(TEXT, "str").gives(with -> hexadecimal("MD5", bytes(with))),
-            Function.named("sha1").takes(TEXT, "str").gives(with -> hexadecimal("SHA-1", bytes(with))),
-            Function.named("sha256").takes(TEXT, "str").gives(with -> hexadecimal("SHA-256", bytes(with))),
-            Function.named("sha512").takes(TEXT, "str").gives(with -> hexadecimal("SHA-512", bytes(with))),
-            Function.named("base64sha256").takes(TEXT, "str").gives(with -> base64("SHA-256", bytes(with))),
-            Function.named("base64sha512").takes(TEXT, "str").gives(with -> base64("SHA-512", bytes(with))),
+            Function.named("md5").param(TEXT, "str").implementedBy(args -> hexDigest("MD5", utf8Bytes(args))),
+            Function.named("sha1").param(TEXT, "str").implementedBy(args -> hexDigest("SHA-1", utf8Bytes(args))),
+            Function.named("sha256").param(TEXT, "str").implementedBy(args -> hexDigest("SHA-256", utf8Bytes(args))),
+            Function.named("sha512").param(TEXT, "str").implementedBy(args -> hexDigest("SHA-512", utf8Bytes(args))),
+            Function.named("base64sha256").param(TEXT, "str").implementedBy(args -> base64Digest("SHA-256", utf8Bytes(args))),
+            Function.named("base64sha512").param(TEXT, "str").implementedBy(args -> base64Digest("SHA-512", utf8Bytes(args))),
             Function.named("uuidv5")
-                    .takes(TEXT, "namespace")
-                    .takes(TEXT, "name")
-                    .gives(HashFunctions::uuid));
+                    .param(TEXT, "namespace")
+                    .param(TEXT, "name")
+                    .implementedBy(HashFunctions::uuidV5));
 
     private HashFunctions() {}
 
-    static Value hexadecimal(String algorithm, byte[] bytes) {
+    static Value hexDigest(String algorithm, byte[] bytes) {
         return new Text(HexFormat.of().formatHex(digest(algorithm, bytes)));
     }
 
-    static Value base64(String algorithm, byte[] bytes) {
+    static Value base64Digest(String algorithm, byte[] bytes) {
         return new Text(Base64.getEncoder().encodeToString(digest(algorithm, bytes)));
     }
 
-    private static byte[] bytes(FunctionArguments with) {
-        return with.text(0).getBytes(StandardCharsets.UTF_8);
+    private static byte[] utf8Bytes(FunctionArguments args) {
+        return args.text(0).getBytes(StandardCharsets.UTF_8);
     }
 
     private static byte[] digest(String algorithm, byte[] bytes) {
         try {
             return MessageDigest.getInstance(algorithm).digest(bytes);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java runtime does not support " + algorithm, missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java runtime does not support " + algorithm, e);
         }
     }
 
-    private static Value uuid(FunctionArguments with) {
-        UUID space = space(with.text(0));
-        byte[] name = with.text(1).getBytes(StandardCharsets.UTF_8);
-        ByteBuffer hashed = ByteBuffer.allocate(Long.BYTES * 2 + name.length)
-                .putLong(space.getMostSignificantBits())
-                .putLong(space.getLeastSignificantBits())
+    private static Value uuidV5(FunctionArguments args) {
+        UUID namespace = parseNamespace(args.text(0));
+        byte[] name = args.text(1).getBytes(StandardCharsets.UTF_8);
+        ByteBuffer input = ByteBuffer.allocate(Long.BYTES * 2 + name.length)
+                .putLong(namespace.getMostSignificantBits())
+                .putLong(namespace.getLeastSignificantBits())
                 .put(name);
-        ByteBuffer digest = ByteBuffer.wrap(digest("SHA-1", hashed.array()));
-        long most = (digest.getLong() & ~0xF000L) | 0x5000L;
-        long least = (digest.getLong() & 0x3FFFFFFFFFFFFFFFL) | 0x8000000000000000L;
-        return new Text(new UUID(most, least).toString());
+        ByteBuffer digest = ByteBuffer.wrap(digest("SHA-1", input.array()));
+        long highBits = (digest.getLong() & ~0xF000L) | 0x5000L;
+        long lowBits = (digest.getLong() & 0x3FFFFFFFFFFFFFFFL) | 0x8000000000000000L;
+        return new Text(new UUID(highBits, lowBits).toString());
     }
 
-    private static UUID space(String name) {
+    private static UUID parseNamespace(String name) {
         try {
-            UUID space = UUID.fromString(NAME_SPACES.getOrDefault(name, name));
-            if (name.length() == space.toString().length() || NAME_SPACES.containsKey(name)) {
-                return space;
+            UUID namespace = UUID.fromString(NAMESPACES.getOrDefault(name, name));
+            if (name.length() == namespace.toString().length() || NAMESPACES.containsKey(name)) {
+                return namespace;
             }
-        } catch (IllegalArgumentException notAnId) {
-            throw FunctionArguments.wrong(0, "The namespace must be a UUID or one of dns, url, oid and x500.");
+        } catch (IllegalArgumentException e) {
+            throw FunctionArguments.invalidArgument(0, "The namespace must be a UUID or one of dns, url, oid and x500.");
         }
-        throw FunctionArguments.wrong(0, "The namespace must be a UUID or one of dns, url, oid and x500.");
+        throw FunctionArguments.invalidArgument(0, "The namespace must be a UUID or one of dns, url, oid and x500.");
     }
 }

@@ -23,34 +23,34 @@ public final class JsonDecoder {
 
     private JsonDecoder() {}
 
-    public static Value value(String json) {
+    public static Value decode(String json) {
         try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), json)) {
             JsonToken first = parser.nextToken();
             if (first == null) {
-                throw FunctionArguments.wrong(0, "Invalid JSON: the string is empty.");
+                throw FunctionArguments.invalidArgument(0, "Invalid JSON: the string is empty.");
             }
-            Value value = value(parser, first);
+            Value value = decode(parser, first);
             if (parser.nextToken() != null) {
-                throw FunctionArguments.wrong(0, "Invalid JSON: extra content follows the value.");
+                throw FunctionArguments.invalidArgument(0, "Invalid JSON: extra content follows the value.");
             }
             return value;
-        } catch (JacksonException wrong) {
-            throw FunctionArguments.wrong(0, "Invalid JSON: " + firstSentence(wrong.getOriginalMessage()) + ".");
+        } catch (JacksonException e) {
+            throw FunctionArguments.invalidArgument(0, "Invalid JSON: " + stripParserDetails(e.getOriginalMessage()) + ".");
         }
     }
 
     /** Removes the parenthesized remainder of a Jackson message, which describes the parser rather than the input. */
-    private static String firstSentence(String message) {
+    private static String stripParserDetails(String message) {
         int end = message.indexOf(" (");
         return end < 0 ? message : message.substring(0, end);
     }
 
-    private static Value value(JsonParser parser, JsonToken token) {
+    private static Value decode(JsonParser parser, JsonToken token) {
         return switch (token) {
-            case START_OBJECT -> object(parser);
-            case START_ARRAY -> list(parser);
-            case VALUE_STRING -> new Text(paired(parser.getString()));
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser);
+            case START_OBJECT -> readObject(parser);
+            case START_ARRAY -> readList(parser);
+            case VALUE_STRING -> new Text(replaceLoneSurrogates(parser.getString()));
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> readNumber(parser);
             case VALUE_TRUE -> new Bool(true);
             case VALUE_FALSE -> new Bool(false);
             case VALUE_NULL -> Value.NOTHING;
@@ -60,41 +60,41 @@ public final class JsonDecoder {
     }
 
     /** Replaces each unpaired surrogate with the Unicode replacement character. */
-    private static String paired(String text) {
-        boolean whole = text.chars().noneMatch(letter -> Character.isSurrogate((char) letter));
-        return whole
+    private static String replaceLoneSurrogates(String text) {
+        boolean hasNoSurrogates = text.chars().noneMatch(c -> Character.isSurrogate((char) c));
+        return hasNoSurrogates
                 ? text
                 : text.codePoints()
-                        .map(letter -> letter >= Character.MIN_SURROGATE && letter <= Character.MAX_SURROGATE
+                        .map(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE
                                 ? 0xfffd
-                                : letter)
+                                : c)
                         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                         .toString();
     }
 
-    private static Value number(JsonParser parser) {
+    private static Value readNumber(JsonParser parser) {
         BigDecimal number = parser.getDecimalValue();
-        if (!Conversions.fits(number)) {
-            throw FunctionArguments.wrong(0, "A number in the JSON has too many digits.");
+        if (!Conversions.isWithinLimit(number)) {
+            throw FunctionArguments.invalidArgument(0, "A number in the JSON has too many digits.");
         }
         return new Numeric(number);
     }
 
-    private static Value object(JsonParser parser) {
+    private static Value readObject(JsonParser parser) {
         TreeMap<String, Value> entries = new TreeMap<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String key = parser.currentName();
-            entries.put(key, value(parser, parser.nextToken()));
-            ValueLimits.elements(entries.size());
+            entries.put(key, decode(parser, parser.nextToken()));
+            ValueLimits.checkElementCount(entries.size());
         }
         return new Entries(entries);
     }
 
-    private static Value list(JsonParser parser) {
+    private static Value readList(JsonParser parser) {
         List<Value> items = new ArrayList<>();
         for (JsonToken token = parser.nextToken(); token != JsonToken.END_ARRAY; token = parser.nextToken()) {
-            items.add(value(parser, token));
-            ValueLimits.elements(items.size());
+            items.add(decode(parser, token));
+            ValueLimits.checkElementCount(items.size());
         }
         return new Items(items);
     }

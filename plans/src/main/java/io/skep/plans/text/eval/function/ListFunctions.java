@@ -1,9 +1,9 @@
 package io.skep.plans.text.eval.function;
 
 import static io.skep.plans.text.eval.function.ParameterType.ANY;
+import static io.skep.plans.text.eval.function.ParameterType.INTEGER;
 import static io.skep.plans.text.eval.function.ParameterType.LIST;
 import static io.skep.plans.text.eval.function.ParameterType.NUMBER;
-import static io.skep.plans.text.eval.function.ParameterType.WHOLE;
 
 import io.skep.plans.hcl.codec.Graphemes;
 import io.skep.plans.hcl.codec.ValueLimits;
@@ -26,143 +26,143 @@ import java.util.Set;
 /** Functions that operate on lists. */
 final class ListFunctions {
 
-    private static final int LONGEST_RANGE = 1024;
+    private static final int MAX_RANGE_LENGTH = 1024;
 
     static final List<Function> ALL = List.of(
-            Function.named("length").takes(ANY, "value").structural().gives(ListFunctions::length),
-            Function.named("concat").rest(LIST, "seqs").structural().gives(ListFunctions::joined),
+            Function.named("length").param(ANY, "value").structural().implementedBy(ListFunctions::length),
+            Function.named("concat").varargs(LIST, "seqs").structural().implementedBy(ListFunctions::concat),
             Function.named("contains")
-                    .takes(LIST, "list")
-                    .takes(ANY, "value")
-                    .gives(with -> new Bool(with.list(0).contains(with.any(1)))),
-            Function.named("index").takes(LIST, "list").takes(ANY, "value").gives(ListFunctions::position),
-            Function.named("distinct").takes(LIST, "list").gives(ListFunctions::distinct),
+                    .param(LIST, "list")
+                    .param(ANY, "value")
+                    .implementedBy(args -> new Bool(args.list(0).contains(args.get(1)))),
+            Function.named("index").param(LIST, "list").param(ANY, "value").implementedBy(ListFunctions::indexOf),
+            Function.named("distinct").param(LIST, "list").implementedBy(ListFunctions::distinct),
             Function.named("flatten")
-                    .takes(LIST, "list")
-                    .structuralUnless(values -> values.stream().anyMatch(ListFunctions::opaqueList))
-                    .gives(with -> flat(with.list(0))),
+                    .param(LIST, "list")
+                    .structuralUnless(values -> values.stream().anyMatch(ListFunctions::containsOpaqueList))
+                    .implementedBy(args -> flatten(args.list(0))),
             Function.named("reverse")
-                    .takes(LIST, "list")
+                    .param(LIST, "list")
                     .structural()
-                    .gives(with -> new Items(with.list(0).reversed())),
+                    .implementedBy(args -> new Items(args.list(0).reversed())),
             Function.named("sort")
-                    .takes(LIST, "list")
-                    .gives(with -> Values.texts(with.texts(0).stream().sorted().toList())),
+                    .param(LIST, "list")
+                    .implementedBy(args -> Values.texts(args.strings(0).stream().sorted().toList())),
             Function.named("element")
-                    .takes(LIST, "list")
-                    .takes(WHOLE, "index")
+                    .param(LIST, "list")
+                    .param(INTEGER, "index")
                     .structural()
-                    .gives(ListFunctions::element),
+                    .implementedBy(ListFunctions::element),
             Function.named("slice")
-                    .takes(LIST, "list")
-                    .takes(WHOLE, "start_index")
-                    .takes(WHOLE, "end_index")
+                    .param(LIST, "list")
+                    .param(INTEGER, "start_index")
+                    .param(INTEGER, "end_index")
                     .structural()
-                    .gives(ListFunctions::slice),
+                    .implementedBy(ListFunctions::slice),
             Function.named("chunklist")
-                    .takes(LIST, "list")
-                    .takes(WHOLE, "size")
+                    .param(LIST, "list")
+                    .param(INTEGER, "size")
                     .structural()
-                    .gives(ListFunctions::chunks),
-            Function.named("compact").takes(LIST, "list").gives(ListFunctions::compact),
-            Function.named("one").takes(LIST, "list").structural().gives(ListFunctions::one),
-            Function.named("sum").takes(LIST, "list").gives(ListFunctions::sum),
+                    .implementedBy(ListFunctions::chunkList),
+            Function.named("compact").param(LIST, "list").implementedBy(ListFunctions::compact),
+            Function.named("one").param(LIST, "list").structural().implementedBy(ListFunctions::one),
+            Function.named("sum").param(LIST, "list").implementedBy(ListFunctions::sum),
             Function.named("matchkeys")
-                    .takes(LIST, "values")
-                    .takes(LIST, "keys")
-                    .takes(LIST, "searchset")
-                    .gives(ListFunctions::matching),
+                    .param(LIST, "values")
+                    .param(LIST, "keys")
+                    .param(LIST, "searchset")
+                    .implementedBy(ListFunctions::matchKeys),
             Function.named("range")
-                    .takes(NUMBER, "first")
-                    .mayTake(NUMBER, "limit")
-                    .mayTake(NUMBER, "step")
-                    .gives(ListFunctions::range));
+                    .param(NUMBER, "first")
+                    .optionalParam(NUMBER, "limit")
+                    .optionalParam(NUMBER, "step")
+                    .implementedBy(ListFunctions::range));
 
     private ListFunctions() {}
 
-    private static Value length(FunctionArguments with) {
-        return switch (with.any(0)) {
-            case Text(String text) -> Values.number(Graphemes.of(text).size());
+    private static Value length(FunctionArguments args) {
+        return switch (args.get(0)) {
+            case Text(String text) -> Values.number(Graphemes.split(text).size());
             case Items(var items) -> Values.number(items.size());
             case Value.Unique(var members) -> Values.number(members.size());
             case Entries(var entries) -> Values.number(entries.size());
             case Numeric _, Bool _, Value.Nothing _, Value.Later _, Value.Secret _, Value.Masked _ ->
-                throw FunctionArguments.wrong(
+                throw FunctionArguments.invalidArgument(
                         0,
-                        "The argument \"value\" must be a list, a set, an object or a string, but it is " + ValuePrinter.kind(with.any(0)) + ".");
+                        "The argument \"value\" must be a list, a set, an object or a string, but it is " + ValuePrinter.describeType(args.get(0)) + ".");
         };
     }
 
-    private static Value joined(FunctionArguments with) {
-        if (with.count() == 0) {
-            throw with.failed("at least one list is required.");
+    private static Value concat(FunctionArguments args) {
+        if (args.count() == 0) {
+            throw args.callFailure("at least one list is required.");
         }
-        List<Value> joined = new ArrayList<>();
-        for (int index = 0; index < with.count(); index++) {
-            joined.addAll(with.list(index));
-            ValueLimits.elements(joined.size());
+        List<Value> result = new ArrayList<>();
+        for (int index = 0; index < args.count(); index++) {
+            result.addAll(args.list(index));
+            ValueLimits.checkElementCount(result.size());
         }
-        return new Items(joined);
+        return new Items(result);
     }
 
-    private static Value distinct(FunctionArguments with) {
-        List<Value> unified = Unification.all(with.list(0)).orElse(with.list(0));
+    private static Value distinct(FunctionArguments args) {
+        List<Value> unified = Unification.unify(args.list(0)).orElse(args.list(0));
         return new Items(List.copyOf(new LinkedHashSet<>(unified)));
     }
 
-    private static Value position(FunctionArguments with) {
-        int position = with.list(0).indexOf(with.any(1));
+    private static Value indexOf(FunctionArguments args) {
+        int position = args.list(0).indexOf(args.get(1));
         if (position < 0) {
-            throw with.failed("the list does not contain the value.");
+            throw args.callFailure("the list does not contain the value.");
         }
         return Values.number(position);
     }
 
     /** Returns whether flattening would have to inspect an unknown or sensitive value. */
-    private static boolean opaqueList(Value value) {
+    private static boolean containsOpaqueList(Value value) {
         return Conversions.toList(value)
-                .map(items -> items.stream().anyMatch(ListFunctions::opaqueList))
-                .orElse(!(value instanceof Entries) && Function.opaqueInside(value));
+                .map(items -> items.stream().anyMatch(ListFunctions::containsOpaqueList))
+                .orElse(!(value instanceof Entries) && Function.containsOpaque(value));
     }
 
-    private static Items flat(List<Value> items) {
-        List<Value> flat = new ArrayList<>();
+    private static Items flatten(List<Value> items) {
+        List<Value> result = new ArrayList<>();
         for (Value item : items) {
-            ValueLimits.elements(flat.size());
+            ValueLimits.checkElementCount(result.size());
             Conversions.toList(item)
-                    .ifPresentOrElse(inner -> flat.addAll(flat(inner).items()), () -> flat.add(item));
+                    .ifPresentOrElse(inner -> result.addAll(flatten(inner).items()), () -> result.add(item));
         }
-        return new Items(flat);
+        return new Items(result);
     }
 
     /** Returns the element at an index, wrapping around at both ends of the list. */
-    private static Value element(FunctionArguments with) {
-        List<Value> list = with.list(0);
+    private static Value element(FunctionArguments args) {
+        List<Value> list = args.list(0);
         if (list.isEmpty()) {
-            throw FunctionArguments.wrong(0, "The list must not be empty.");
+            throw FunctionArguments.invalidArgument(0, "The list must not be empty.");
         }
-        return list.get(Math.floorMod(with.whole(1), list.size()));
+        return list.get(Math.floorMod(args.integer(1), list.size()));
     }
 
-    private static Value slice(FunctionArguments with) {
-        List<Value> list = with.list(0);
-        int start = with.whole(1);
-        int end = with.whole(2);
+    private static Value slice(FunctionArguments args) {
+        List<Value> list = args.list(0);
+        int start = args.integer(1);
+        int end = args.integer(2);
         if (start < 0 || start > end) {
-            throw FunctionArguments.wrong(1, "The start index must not be negative or greater than the end index.");
+            throw FunctionArguments.invalidArgument(1, "The start index must not be negative or greater than the end index.");
         }
         if (end > list.size()) {
-            throw FunctionArguments.wrong(2, "The end index must not be greater than the length of the list, which is " + list.size() + ".");
+            throw FunctionArguments.invalidArgument(2, "The end index must not be greater than the length of the list, which is " + list.size() + ".");
         }
         return new Items(list.subList(start, end));
     }
 
-    private static Value chunks(FunctionArguments with) {
-        int size = with.whole(1);
+    private static Value chunkList(FunctionArguments args) {
+        int size = args.integer(1);
         if (size < 0) {
-            throw FunctionArguments.wrong(1, "The size must not be negative.");
+            throw FunctionArguments.invalidArgument(1, "The size must not be negative.");
         }
-        List<Value> list = with.list(0);
+        List<Value> list = args.list(0);
         if (size == 0) {
             return new Items(list.isEmpty() ? List.of() : List.of(new Items(list)));
         }
@@ -173,74 +173,74 @@ final class ListFunctions {
         return new Items(chunks);
     }
 
-    private static Value compact(FunctionArguments with) {
-        return new Items(with.list(0).stream()
+    private static Value compact(FunctionArguments args) {
+        return new Items(args.list(0).stream()
                 .filter(item -> !(item instanceof Value.Nothing))
                 .map(item ->
-                        Conversions.toText(item).orElseThrow(() -> FunctionArguments.wrong(0, "The elements must be strings.")))
+                        Conversions.toText(item).orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be strings.")))
                 .filter(text -> !text.text().isEmpty())
                 .map(Value.class::cast)
                 .toList());
     }
 
-    private static Value one(FunctionArguments with) {
-        List<Value> list = with.list(0);
+    private static Value one(FunctionArguments args) {
+        List<Value> list = args.list(0);
         if (list.size() > 1) {
-            throw FunctionArguments.wrong(0, "The argument must be a list or set with at most one element.");
+            throw FunctionArguments.invalidArgument(0, "The argument must be a list or set with at most one element.");
         }
         return list.isEmpty() ? Value.NOTHING : list.getFirst();
     }
 
     /** Returns the values whose key, at the same index in the list of keys, is in the search set. */
-    private static Value matching(FunctionArguments with) {
-        List<Value> values = with.list(0);
-        if (values.size() != with.list(1).size()) {
-            throw with.failed(
-                    "there are " + values.size() + " values and " + with.list(1).size() + " keys.");
+    private static Value matchKeys(FunctionArguments args) {
+        List<Value> values = args.list(0);
+        if (values.size() != args.list(1).size()) {
+            throw args.callFailure(
+                    "there are " + values.size() + " values and " + args.list(1).size() + " keys.");
         }
-        List<Value> both = new ArrayList<>(with.list(1));
-        both.addAll(with.list(2));
+        List<Value> keysAndSearchSet = new ArrayList<>(args.list(1));
+        keysAndSearchSet.addAll(args.list(2));
         List<Value> unified =
-                Unification.all(both).orElseThrow(() -> FunctionArguments.wrong(2, "The search set must have the same element type as the keys."));
-        Set<Value> searched = Set.copyOf(unified.subList(values.size(), unified.size()));
-        List<Value> found = new ArrayList<>();
+                Unification.unify(keysAndSearchSet).orElseThrow(() -> FunctionArguments.invalidArgument(2, "The search set must have the same element type as the keys."));
+        Set<Value> searchSet = Set.copyOf(unified.subList(values.size(), unified.size()));
+        List<Value> matches = new ArrayList<>();
         for (int index = 0; index < values.size(); index++) {
-            if (searched.contains(unified.get(index))) {
-                found.add(values.get(index));
+            if (searchSet.contains(unified.get(index))) {
+                matches.add(values.get(index));
             }
         }
-        return new Items(found);
+        return new Items(matches);
     }
 
-    private static Value sum(FunctionArguments with) {
-        if (with.list(0).isEmpty()) {
-            throw FunctionArguments.wrong(0, "Cannot sum an empty list.");
+    private static Value sum(FunctionArguments args) {
+        if (args.list(0).isEmpty()) {
+            throw FunctionArguments.invalidArgument(0, "Cannot sum an empty list.");
         }
         BigDecimal sum = BigDecimal.ZERO;
-        for (Value item : with.list(0)) {
+        for (Value item : args.list(0)) {
             sum = sum.add(Conversions.toNumber(item)
-                    .orElseThrow(() -> FunctionArguments.wrong(0, "The elements must be numbers."))
+                    .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be numbers."))
                     .number());
         }
-        if (!Conversions.fits(sum)) {
-            throw with.failed("the sum has more than " + Conversions.LARGEST_NUMBER + " digits.");
+        if (!Conversions.isWithinLimit(sum)) {
+            throw args.callFailure("the sum has more than " + Conversions.MAX_DIGITS + " digits.");
         }
         return new Numeric(sum);
     }
 
-    private static Value range(FunctionArguments with) {
-        BigDecimal first = with.count() == 1 ? BigDecimal.ZERO : with.number(0);
-        BigDecimal limit = with.count() == 1 ? with.number(0) : with.number(1);
-        boolean down = limit.compareTo(first) < 0;
-        BigDecimal step = with.count() == 3 ? with.number(2) : down ? BigDecimal.ONE.negate() : BigDecimal.ONE;
-        if (step.signum() == 0 || (down != (step.signum() < 0) && limit.compareTo(first) != 0)) {
-            throw FunctionArguments.wrong(2, "The step must be nonzero and move from the first number toward the limit.");
+    private static Value range(FunctionArguments args) {
+        BigDecimal first = args.count() == 1 ? BigDecimal.ZERO : args.number(0);
+        BigDecimal limit = args.count() == 1 ? args.number(0) : args.number(1);
+        boolean descending = limit.compareTo(first) < 0;
+        BigDecimal step = args.count() == 3 ? args.number(2) : descending ? BigDecimal.ONE.negate() : BigDecimal.ONE;
+        if (step.signum() == 0 || (descending != (step.signum() < 0) && limit.compareTo(first) != 0)) {
+            throw FunctionArguments.invalidArgument(2, "The step must be nonzero and move from the first number toward the limit.");
         }
         List<Value> numbers = new ArrayList<>();
-        for (BigDecimal at = first; down ? at.compareTo(limit) > 0 : at.compareTo(limit) < 0; at = at.add(step)) {
-            numbers.add(new Numeric(at));
-            if (numbers.size() > LONGEST_RANGE) {
-                throw with.failed("the range has more than " + LONGEST_RANGE + " elements.");
+        for (BigDecimal current = first; descending ? current.compareTo(limit) > 0 : current.compareTo(limit) < 0; current = current.add(step)) {
+            numbers.add(new Numeric(current));
+            if (numbers.size() > MAX_RANGE_LENGTH) {
+                throw args.callFailure("the range has more than " + MAX_RANGE_LENGTH + " elements.");
             }
         }
         return new Items(numbers);

@@ -22,81 +22,81 @@ final class MapFunctions {
 
     static final List<Function> ALL = List.of(
             Function.named("keys")
-                    .takes(MAP, "inputMap")
+                    .param(MAP, "inputMap")
                     .structural()
-                    .gives(with -> Values.texts(List.copyOf(with.map(0).keySet()))),
+                    .implementedBy(args -> Values.texts(List.copyOf(args.map(0).keySet()))),
             Function.named("values")
-                    .takes(MAP, "mapping")
+                    .param(MAP, "mapping")
                     .structural()
-                    .gives(with -> new Items(List.copyOf(with.map(0).values()))),
+                    .implementedBy(args -> new Items(List.copyOf(args.map(0).values()))),
             Function.named("lookup")
-                    .takes(MAP, "inputMap")
-                    .takes(TEXT, "key")
-                    .mayTake(NULLABLE, "default")
+                    .param(MAP, "inputMap")
+                    .param(TEXT, "key")
+                    .optionalParam(NULLABLE, "default")
                     .structural()
-                    .gives(MapFunctions::lookup),
-            Function.named("merge").rest(NULLABLE, "maps").structural().gives(MapFunctions::merged),
-            Function.named("transpose").takes(MAP, "values").gives(MapFunctions::turned),
+                    .implementedBy(MapFunctions::lookup),
+            Function.named("merge").varargs(NULLABLE, "maps").structural().implementedBy(MapFunctions::merge),
+            Function.named("transpose").param(MAP, "values").implementedBy(MapFunctions::transpose),
             Function.named("zipmap")
-                    .takes(LIST, "keys")
-                    .takes(LIST, "values")
-                    .structuralUnless(values -> !values.isEmpty() && Function.opaqueInside(values.getFirst()))
-                    .gives(MapFunctions::zipped));
+                    .param(LIST, "keys")
+                    .param(LIST, "values")
+                    .structuralUnless(values -> !values.isEmpty() && Function.containsOpaque(values.getFirst()))
+                    .implementedBy(MapFunctions::zipMap));
 
     private MapFunctions() {}
 
-    private static Value lookup(FunctionArguments with) {
-        String key = with.text(1);
-        Value found = with.map(0).get(key);
+    private static Value lookup(FunctionArguments args) {
+        String key = args.text(1);
+        Value found = args.map(0).get(key);
         if (found != null) {
             return found;
         }
-        if (with.count() == 3) {
-            return with.any(2);
+        if (args.count() == 3) {
+            return args.get(2);
         }
-        throw FunctionArguments.wrong(1, "This object has no element " + ValuePrinter.quoted(key) + ", and no default was given.")
-                .withHint(NameSuggester.hint(key, with.map(0).keySet()).orElse(null));
+        throw FunctionArguments.invalidArgument(1, "This object has no element " + ValuePrinter.quote(key) + ", and no default was given.")
+                .withHint(NameSuggester.hint(key, args.map(0).keySet()).orElse(null));
     }
 
-    private static Value merged(FunctionArguments with) {
+    private static Value merge(FunctionArguments args) {
         Entries merged = Entries.NONE;
-        for (int index = 0; index < with.count(); index++) {
-            merged = switch (with.any(index)) {
+        for (int index = 0; index < args.count(); index++) {
+            merged = switch (args.get(index)) {
                 case Entries entries -> merged.overlaidWith(entries);
                 case Value.Nothing _ -> merged;
                 case Value other ->
-                    throw FunctionArguments.wrong(
+                    throw FunctionArguments.invalidArgument(
                             index,
-                            "The argument \"maps\" must be an object, but it is " + ValuePrinter.kind(other) + ".");
+                            "The argument \"maps\" must be an object, but it is " + ValuePrinter.describeType(other) + ".");
             };
-            ValueLimits.elements(merged.entries().size());
+            ValueLimits.checkElementCount(merged.entries().size());
         }
         return merged;
     }
 
     /** Maps each string in the lists to the keys whose lists contain it. */
-    private static Value turned(FunctionArguments with) {
-        TreeMap<String, List<Value>> turned = new TreeMap<>();
-        with.map(0).forEach((key, list) -> {
+    private static Value transpose(FunctionArguments args) {
+        TreeMap<String, List<Value>> transposed = new TreeMap<>();
+        args.map(0).forEach((key, list) -> {
             List<Value> items = Conversions.toList(list)
-                    .orElseThrow(() -> FunctionArguments.wrong(0, "The elements must be lists of strings."));
+                    .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be lists of strings."));
             for (Value item : items) {
                 String text = Conversions.toText(item)
-                        .orElseThrow(() -> FunctionArguments.wrong(0, "The elements must be lists of strings."))
+                        .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be lists of strings."))
                         .text();
-                turned.computeIfAbsent(text, _ -> new ArrayList<>()).add(new Value.Text(key));
+                transposed.computeIfAbsent(text, _ -> new ArrayList<>()).add(new Value.Text(key));
             }
         });
         TreeMap<String, Value> entries = new TreeMap<>();
-        turned.forEach((text, keys) -> entries.put(text, new Value.Items(keys)));
+        transposed.forEach((text, keys) -> entries.put(text, new Value.Items(keys)));
         return new Entries(entries);
     }
 
-    private static Value zipped(FunctionArguments with) {
-        List<String> keys = new ArrayList<>(with.texts(0));
-        List<Value> values = with.list(1);
+    private static Value zipMap(FunctionArguments args) {
+        List<String> keys = new ArrayList<>(args.strings(0));
+        List<Value> values = args.list(1);
         if (keys.size() != values.size()) {
-            throw with.failed("there are " + keys.size() + " keys and " + values.size() + " values.");
+            throw args.callFailure("there are " + keys.size() + " keys and " + values.size() + " values.");
         }
         TreeMap<String, Value> entries = new TreeMap<>();
         for (int index = 0; index < keys.size(); index++) {

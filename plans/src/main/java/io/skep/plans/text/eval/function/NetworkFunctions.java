@@ -1,7 +1,7 @@
 package io.skep.plans.text.eval.function;
 
+import static io.skep.plans.text.eval.function.ParameterType.INTEGER;
 import static io.skep.plans.text.eval.function.ParameterType.TEXT;
-import static io.skep.plans.text.eval.function.ParameterType.WHOLE;
 
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.text.value.Value;
@@ -16,86 +16,86 @@ final class NetworkFunctions {
 
     static final List<Function> ALL = List.of(
             Function.named("cidrhost")
-                    .takes(TEXT, "prefix")
-                    .takes(WHOLE, "hostnum")
-                    .gives(with ->
-                            new Text(host(with, prefix(with), with.number(1).toBigIntegerExact()))),
-            Function.named("cidrnetmask").takes(TEXT, "prefix").gives(NetworkFunctions::mask),
+                    .param(TEXT, "prefix")
+                    .param(INTEGER, "hostnum")
+                    .implementedBy(args ->
+                            new Text(host(args, parsePrefix(args), args.number(1).toBigIntegerExact()))),
+            Function.named("cidrnetmask").param(TEXT, "prefix").implementedBy(NetworkFunctions::netmask),
             Function.named("cidrsubnet")
-                    .takes(TEXT, "prefix")
-                    .takes(WHOLE, "newbits")
-                    .takes(WHOLE, "netnum")
-                    .gives(with -> new Text(
-                            subnet(prefix(with), with.whole(1), with.number(2).toBigIntegerExact())
+                    .param(TEXT, "prefix")
+                    .param(INTEGER, "newbits")
+                    .param(INTEGER, "netnum")
+                    .implementedBy(args -> new Text(
+                            subnet(parsePrefix(args), args.integer(1), args.number(2).toBigIntegerExact())
                                     .toCompressedString())),
             Function.named("cidrsubnets")
-                    .takes(TEXT, "prefix")
-                    .rest(WHOLE, "newbits")
-                    .gives(NetworkFunctions::subnets));
+                    .param(TEXT, "prefix")
+                    .varargs(INTEGER, "newbits")
+                    .implementedBy(NetworkFunctions::subnets));
 
     /** Terraform rejects leading zeros in IPv4 addresses, because other programs read them as octal. */
     private static final Pattern LEADING_ZERO = Pattern.compile("(?:^|\\.)0\\d");
 
     private NetworkFunctions() {}
 
-    private static Cidr prefix(FunctionArguments with) {
-        String text = with.text(0);
+    private static Cidr parsePrefix(FunctionArguments args) {
+        String text = args.text(0);
         return Cidr.parse(text)
                 .filter(block -> block.isIpv6()
                         || !(text.contains(":") || LEADING_ZERO.matcher(text).find()))
-                .orElseThrow(() -> FunctionArguments.wrong(0, "The value must be a network prefix in CIDR notation, such as \"10.0.0.0/16\"."));
+                .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The value must be a network prefix in CIDR notation, such as \"10.0.0.0/16\"."));
     }
 
-    private static String host(FunctionArguments with, Cidr prefix, BigInteger number) {
+    private static String host(FunctionArguments args, Cidr prefix, BigInteger number) {
         BigInteger size = prefix.size();
         BigInteger offset = number.signum() < 0 ? size.add(number) : number;
         if (offset.signum() < 0 || offset.compareTo(size) >= 0) {
-            throw FunctionArguments.wrong(1, "The prefix " + with.text(0) + " has no host number " + number + ".");
+            throw FunctionArguments.invalidArgument(1, "The prefix " + args.text(0) + " has no host number " + number + ".");
         }
         return prefix.address(offset);
     }
 
-    private static Value mask(FunctionArguments with) {
-        Cidr prefix = prefix(with);
+    private static Value netmask(FunctionArguments args) {
+        Cidr prefix = parsePrefix(args);
         if (prefix.isIpv6()) {
-            throw FunctionArguments.wrong(0, "Only IPv4 prefixes have a netmask.");
+            throw FunctionArguments.invalidArgument(0, "Only IPv4 prefixes have a netmask.");
         }
         BigInteger ones = BigInteger.ONE.shiftLeft(prefix.bits()).subtract(BigInteger.ONE);
         return new Text(new Cidr(ones, prefix.bits(), prefix.prefixLength()).address(BigInteger.ZERO));
     }
 
-    private static Cidr subnet(Cidr prefix, int moreBits, BigInteger number) {
-        int free = prefix.hostBits() - moreBits;
-        if (moreBits < 0 || free < 0) {
-            throw FunctionArguments.wrong(
+    private static Cidr subnet(Cidr prefix, int newBits, BigInteger number) {
+        int hostBits = prefix.hostBits() - newBits;
+        if (newBits < 0 || hostBits < 0) {
+            throw FunctionArguments.invalidArgument(
                     1,
-                    "The prefix " + prefix.toCompressedString() + " cannot be extended by " + moreBits + " bits.");
+                    "The prefix " + prefix.toCompressedString() + " cannot be extended by " + newBits + " bits.");
         }
-        if (number.signum() < 0 || number.bitLength() > moreBits) {
-            throw FunctionArguments.wrong(2, "A prefix extension of " + moreBits + " bits has no subnet number " + number + ".");
+        if (number.signum() < 0 || number.bitLength() > newBits) {
+            throw FunctionArguments.invalidArgument(2, "A prefix extension of " + newBits + " bits has no subnet number " + number + ".");
         }
-        BigInteger network = prefix.network().add(number.shiftLeft(free));
-        return new Cidr(network, prefix.bits(), prefix.prefixLength() + moreBits);
+        BigInteger network = prefix.network().add(number.shiftLeft(hostBits));
+        return new Cidr(network, prefix.bits(), prefix.prefixLength() + newBits);
     }
 
-    private static Value subnets(FunctionArguments with) {
-        Cidr prefix = prefix(with);
+    private static Value subnets(FunctionArguments args) {
+        Cidr prefix = parsePrefix(args);
         BigInteger end = prefix.end();
         BigInteger next = prefix.network();
         List<Value> subnets = new ArrayList<>();
-        for (int index = 1; index < with.count(); index++) {
-            int free = prefix.hostBits() - with.whole(index);
-            if (free < 0 || with.whole(index) < 1) {
-                throw FunctionArguments.wrong(
+        for (int index = 1; index < args.count(); index++) {
+            int hostBits = prefix.hostBits() - args.integer(index);
+            if (hostBits < 0 || args.integer(index) < 1) {
+                throw FunctionArguments.invalidArgument(
                         index, "The prefix " + prefix.toCompressedString() + " cannot be extended by this number of bits.");
             }
-            BigInteger size = BigInteger.ONE.shiftLeft(free);
+            BigInteger size = BigInteger.ONE.shiftLeft(hostBits);
             BigInteger network =
                     next.add(size).subtract(BigInteger.ONE).divide(size).multiply(size);
             if (network.add(size).compareTo(end) > 0) {
-                throw FunctionArguments.wrong(index, "Not enough address space is left in " + prefix.toCompressedString() + ".");
+                throw FunctionArguments.invalidArgument(index, "Not enough address space is left in " + prefix.toCompressedString() + ".");
             }
-            subnets.add(new Text(new Cidr(network, prefix.bits(), prefix.bits() - free).toCompressedString()));
+            subnets.add(new Text(new Cidr(network, prefix.bits(), prefix.bits() - hostBits).toCompressedString()));
             next = network.add(size);
         }
         return new Value.Items(subnets);

@@ -1,8 +1,8 @@
 package io.skep.plans.text.eval.function;
 
+import static io.skep.plans.text.eval.function.ParameterType.INTEGER;
 import static io.skep.plans.text.eval.function.ParameterType.NUMBER;
 import static io.skep.plans.text.eval.function.ParameterType.TEXT;
-import static io.skep.plans.text.eval.function.ParameterType.WHOLE;
 
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
@@ -16,93 +16,93 @@ import java.util.function.BinaryOperator;
 /** Numeric functions. */
 final class NumberFunctions {
 
-    private static final BigDecimal LARGEST_POWER = BigDecimal.valueOf(Conversions.LARGEST_NUMBER);
-    private static final int LARGEST_BASE = 62;
+    private static final BigDecimal MAX_EXACT_EXPONENT = BigDecimal.valueOf(Conversions.MAX_DIGITS);
+    private static final int MAX_BASE = 62;
 
     static final List<Function> ALL = List.of(
             Function.named("abs")
-                    .takes(NUMBER, "num")
-                    .gives(with -> new Numeric(with.number(0).abs())),
-            Function.named("ceil").takes(NUMBER, "num").gives(with -> rounded(with, RoundingMode.CEILING)),
-            Function.named("floor").takes(NUMBER, "num").gives(with -> rounded(with, RoundingMode.FLOOR)),
-            Function.named("max").rest(NUMBER, "numbers").gives(with -> best(with, BigDecimal::max)),
-            Function.named("min").rest(NUMBER, "numbers").gives(with -> best(with, BigDecimal::min)),
+                    .param(NUMBER, "num")
+                    .implementedBy(args -> new Numeric(args.number(0).abs())),
+            Function.named("ceil").param(NUMBER, "num").implementedBy(args -> round(args, RoundingMode.CEILING)),
+            Function.named("floor").param(NUMBER, "num").implementedBy(args -> round(args, RoundingMode.FLOOR)),
+            Function.named("max").varargs(NUMBER, "numbers").implementedBy(args -> reduce(args, BigDecimal::max)),
+            Function.named("min").varargs(NUMBER, "numbers").implementedBy(args -> reduce(args, BigDecimal::min)),
             Function.named("signum")
-                    .takes(WHOLE, "number")
-                    .gives(with -> Numeric.of(with.number(0).signum())),
-            Function.named("pow").takes(NUMBER, "num").takes(NUMBER, "power").gives(NumberFunctions::power),
-            Function.named("log").takes(NUMBER, "num").takes(NUMBER, "base").gives(NumberFunctions::logarithm),
+                    .param(INTEGER, "number")
+                    .implementedBy(args -> Numeric.of(args.number(0).signum())),
+            Function.named("pow").param(NUMBER, "num").param(NUMBER, "power").implementedBy(NumberFunctions::power),
+            Function.named("log").param(NUMBER, "num").param(NUMBER, "base").implementedBy(NumberFunctions::logarithm),
             Function.named("parseint")
-                    .takes(TEXT, "number")
-                    .takes(WHOLE, "base")
-                    .gives(NumberFunctions::parsed));
+                    .param(TEXT, "number")
+                    .param(INTEGER, "base")
+                    .implementedBy(NumberFunctions::parseInt));
 
     private NumberFunctions() {}
 
-    private static Value rounded(FunctionArguments with, RoundingMode mode) {
-        return new Numeric(with.number(0).setScale(0, mode));
+    private static Value round(FunctionArguments args, RoundingMode mode) {
+        return new Numeric(args.number(0).setScale(0, mode));
     }
 
-    private static Value best(FunctionArguments with, BinaryOperator<BigDecimal> better) {
-        if (with.count() == 0) {
-            throw with.failed("at least one number is required.");
+    private static Value reduce(FunctionArguments args, BinaryOperator<BigDecimal> selector) {
+        if (args.count() == 0) {
+            throw args.callFailure("at least one number is required.");
         }
-        BigDecimal best = with.number(0);
-        for (int index = 1; index < with.count(); index++) {
-            best = better.apply(best, with.number(index));
+        BigDecimal result = args.number(0);
+        for (int index = 1; index < args.count(); index++) {
+            result = selector.apply(result, args.number(index));
         }
-        return new Numeric(best);
+        return new Numeric(result);
     }
 
-    private static Value power(FunctionArguments with) {
-        BigDecimal base = with.number(0);
-        BigDecimal power = with.number(1);
-        boolean exact = power.scale() <= 0 && power.signum() >= 0 && power.compareTo(LARGEST_POWER) <= 0;
+    private static Value power(FunctionArguments args) {
+        BigDecimal base = args.number(0);
+        BigDecimal exponent = args.number(1);
+        boolean exact = exponent.scale() <= 0 && exponent.signum() >= 0 && exponent.compareTo(MAX_EXACT_EXPONENT) <= 0;
         if (!exact) {
-            return floating(with, Math.pow(base.doubleValue(), power.doubleValue()));
+            return fromDouble(args, Math.pow(base.doubleValue(), exponent.doubleValue()));
         }
-        long digits = (long) base.precision() * power.intValueExact();
-        if (digits > Conversions.LARGEST_NUMBER
-                || Math.abs((long) base.scale()) * power.intValueExact() > Conversions.LARGEST_NUMBER) {
-            throw with.failed("the result would have more than " + Conversions.LARGEST_NUMBER + " digits.");
+        long digits = (long) base.precision() * exponent.intValueExact();
+        if (digits > Conversions.MAX_DIGITS
+                || Math.abs((long) base.scale()) * exponent.intValueExact() > Conversions.MAX_DIGITS) {
+            throw args.callFailure("the result would have more than " + Conversions.MAX_DIGITS + " digits.");
         }
-        return new Numeric(base.pow(power.intValueExact()));
+        return new Numeric(base.pow(exponent.intValueExact()));
     }
 
-    private static Value logarithm(FunctionArguments with) {
-        double base = Math.log(with.number(1).doubleValue());
-        return floating(with, Math.log(with.number(0).doubleValue()) / base);
+    private static Value logarithm(FunctionArguments args) {
+        double base = Math.log(args.number(1).doubleValue());
+        return fromDouble(args, Math.log(args.number(0).doubleValue()) / base);
     }
 
     /** Converts a result that has no exact decimal form, and therefore has only the precision of a double. */
-    private static Value floating(FunctionArguments with, double result) {
+    private static Value fromDouble(FunctionArguments args, double result) {
         if (Double.isNaN(result) || Double.isInfinite(result)) {
-            throw with.failed("the result is not a finite real number.");
+            throw args.callFailure("the result is not a finite real number.");
         }
         return new Numeric(new BigDecimal(Double.toString(result)));
     }
 
-    private static Value parsed(FunctionArguments with) {
-        int base = with.whole(1);
-        if (base < Character.MIN_RADIX || base > LARGEST_BASE) {
-            throw FunctionArguments.wrong(1, "The base must be between 2 and " + LARGEST_BASE + ".");
+    private static Value parseInt(FunctionArguments args) {
+        int base = args.integer(1);
+        if (base < Character.MIN_RADIX || base > MAX_BASE) {
+            throw FunctionArguments.invalidArgument(1, "The base must be between 2 and " + MAX_BASE + ".");
         }
-        String written = with.text(0);
-        String digits = written.startsWith("-") || written.startsWith("+") ? written.substring(1) : written;
-        if (digits.isEmpty() || digits.length() > Conversions.LARGEST_NUMBER) {
-            throw FunctionArguments.wrong(0, "The string is not a whole number in base " + base + ".");
+        String text = args.text(0);
+        String digits = text.startsWith("-") || text.startsWith("+") ? text.substring(1) : text;
+        if (digits.isEmpty() || digits.length() > Conversions.MAX_DIGITS) {
+            throw FunctionArguments.invalidArgument(0, "The string is not a whole number in base " + base + ".");
         }
         BigInteger number = BigInteger.ZERO;
         for (int index = 0; index < digits.length(); index++) {
-            int digit = digit(digits.charAt(index), base);
+            int digit = digitValue(digits.charAt(index), base);
             if (digit < 0 || digit >= base) {
-                throw FunctionArguments.wrong(0, "The string is not a whole number in base " + base + ".");
+                throw FunctionArguments.invalidArgument(0, "The string is not a whole number in base " + base + ".");
             }
             number = number.multiply(BigInteger.valueOf(base)).add(BigInteger.valueOf(digit));
         }
-        BigDecimal signed = new BigDecimal(written.startsWith("-") ? number.negate() : number);
-        if (!Conversions.fits(signed)) {
-            throw FunctionArguments.wrong(0, "The number has more than " + Conversions.LARGEST_NUMBER + " digits.");
+        BigDecimal signed = new BigDecimal(text.startsWith("-") ? number.negate() : number);
+        if (!Conversions.isWithinLimit(signed)) {
+            throw FunctionArguments.invalidArgument(0, "The number has more than " + Conversions.MAX_DIGITS + " digits.");
         }
         return new Numeric(signed);
     }
@@ -111,14 +111,14 @@ final class NumberFunctions {
      * Returns the value of a digit, or -1. Digits are case-insensitive up to base 36; in higher bases, uppercase
      * letters follow lowercase ones.
      */
-    private static int digit(char letter, int base) {
-        if (letter >= '0' && letter <= '9') {
-            return letter - '0';
+    private static int digitValue(char c, int base) {
+        if (c >= '0' && c <= '9') {
+            return c - '0';
         }
-        if (letter >= 'a' && letter <= 'z') {
-            return letter - 'a' + 10;
+        if (c >= 'a' && c <= 'z') {
+            return c - 'a' + 10;
         }
-        boolean capital = letter >= 'A' && letter <= 'Z';
-        return capital ? letter - 'A' + (base <= Character.MAX_RADIX ? 10 : Character.MAX_RADIX) : -1;
+        boolean isUppercase = c >= 'A' && c <= 'Z';
+        return isUppercase ? c - 'A' + (base <= Character.MAX_RADIX ? 10 : Character.MAX_RADIX) : -1;
     }
 }

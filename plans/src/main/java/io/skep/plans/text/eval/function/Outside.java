@@ -18,7 +18,7 @@ public interface Outside {
         }
 
         @Override
-        public String program(List<String> words) {
+        public String program(List<String> command) {
             throw OperandException.of("Programs not available", "skep runs programs only when it plans or applies a topology.");
         }
     };
@@ -35,5 +35,5 @@ public interface Outside {
      *
      * @throws OperandException if the program fails
      */
-    String program(List<String> words);
+    String program(List<String> command);
 }

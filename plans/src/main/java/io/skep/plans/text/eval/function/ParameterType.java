@@ -4,7 +4,7 @@ package io.skep.plans.text.eval.function;
 enum ParameterType {
     TEXT("a string"),
     NUMBER("a number"),
-    WHOLE("a whole number"),
+    INTEGER("a whole number"),
     LIST("a list or set"),
     MAP("an object"),
     /** Any value except null. */
@@ -12,13 +12,13 @@ enum ParameterType {
     /** Any value, including null. */
     NULLABLE("a value");
 
-    private final String words;
+    private final String description;
 
-    ParameterType(String words) {
-        this.words = words;
+    ParameterType(String description) {
+        this.description = description;
     }
 
-    String words() {
-        return words;
+    String description() {
+        return description;
     }
 }

@@ -21,25 +21,25 @@ import java.util.stream.Stream;
 /** Functions that operate on file and directory paths. The path separator is always {@code /}. */
 final class PathFunctions {
 
-    private final BaseDirectory folder;
+    private final RootDirectory directory;
 
-    PathFunctions(BaseDirectory folder) {
-        this.folder = folder;
+    PathFunctions(RootDirectory directory) {
+        this.directory = directory;
     }
 
     List<Function> all() {
         return List.of(
-                Function.named("basename").takes(TEXT, "path").gives(with -> new Text(last(with.text(0)))),
-                Function.named("dirname").takes(TEXT, "path").gives(with -> new Text(around(with.text(0)))),
-                Function.named("pathexpand").takes(TEXT, "path").gives(with -> new Text(BaseDirectory.expanded(with.text(0)))),
-                Function.named("abspath").takes(TEXT, "path").gives(with -> new Text(absolute(with.text(0)))),
+                Function.named("basename").param(TEXT, "path").implementedBy(args -> new Text(baseName(args.text(0)))),
+                Function.named("dirname").param(TEXT, "path").implementedBy(args -> new Text(dirName(args.text(0)))),
+                Function.named("pathexpand").param(TEXT, "path").implementedBy(args -> new Text(RootDirectory.expandHome(args.text(0)))),
+                Function.named("abspath").param(TEXT, "path").implementedBy(args -> new Text(toAbsolute(args.text(0)))),
                 Function.named("fileset")
-                        .takes(TEXT, "path")
-                        .takes(TEXT, "pattern")
-                        .gives(this::found));
+                        .param(TEXT, "path")
+                        .param(TEXT, "pattern")
+                        .implementedBy(this::fileSet));
     }
 
-    private static String last(String path) {
+    private static String baseName(String path) {
         String trimmed = path.replaceAll("/+$", "");
         if (trimmed.isEmpty()) {
             return path.isEmpty() ? "." : "/";
@@ -47,95 +47,95 @@ final class PathFunctions {
         return trimmed.substring(trimmed.lastIndexOf('/') + 1);
     }
 
-    private static String around(String path) {
+    private static String dirName(String path) {
         int slash = path.lastIndexOf('/');
-        return slash < 0 ? "." : clean(path.substring(0, slash + 1));
+        return slash < 0 ? "." : normalize(path.substring(0, slash + 1));
     }
 
     /** Normalizes a path lexically, without accessing the file system. */
-    private static String clean(String path) {
-        boolean rooted = path.startsWith("/");
+    private static String normalize(String path) {
+        boolean isAbsolute = path.startsWith("/");
         List<String> parts = new ArrayList<>();
         for (String part : path.split("/", -1)) {
-            boolean up = part.equals("..");
-            if (up && !parts.isEmpty() && !parts.getLast().equals("..")) {
+            boolean isParent = part.equals("..");
+            if (isParent && !parts.isEmpty() && !parts.getLast().equals("..")) {
                 parts.removeLast();
-            } else if (!part.isEmpty() && !part.equals(".") && !(up && rooted)) {
+            } else if (!part.isEmpty() && !part.equals(".") && !(isParent && isAbsolute)) {
                 parts.add(part);
             }
         }
-        String joined = (rooted ? "/" : "") + String.join("/", parts);
+        String joined = (isAbsolute ? "/" : "") + String.join("/", parts);
         return joined.isEmpty() ? "." : joined;
     }
 
-    private String absolute(String path) {
-        return clean(path.startsWith("/") ? path : folder.path() + "/" + path);
+    private String toAbsolute(String path) {
+        return normalize(path.startsWith("/") ? path : directory.path() + "/" + path);
     }
 
     /** Returns the files under a directory whose relative path matches a glob pattern. */
-    private Value found(FunctionArguments with) {
-        Path start = folder.find(with.text(0));
-        Pattern pattern = pattern(with.text(1));
-        TreeSet<String> found = new TreeSet<>();
+    private Value fileSet(FunctionArguments args) {
+        Path start = directory.resolve(args.text(0));
+        Pattern pattern = compileGlob(args.text(1));
+        TreeSet<String> matches = new TreeSet<>();
         if (!Files.isDirectory(start)) {
-            return new Unique(found);
+            return new Unique(matches);
         }
-        try (Stream<Path> below = Files.walk(start)) {
-            int seen = 0;
-            for (Iterator<Path> each = below.iterator(); each.hasNext(); ) {
-                Path file = each.next();
-                ValueLimits.elements(seen++);
+        try (Stream<Path> paths = Files.walk(start)) {
+            int visitedCount = 0;
+            for (Iterator<Path> iterator = paths.iterator(); iterator.hasNext(); ) {
+                Path file = iterator.next();
+                ValueLimits.checkElementCount(visitedCount++);
                 String path = start.relativize(file).toString().replace('\\', '/');
                 if (pattern.matches(path) && Files.isRegularFile(file)) {
-                    found.add(path);
+                    matches.add(path);
                 }
             }
-        } catch (IOException | UncheckedIOException failure) {
-            throw FunctionArguments.wrong(
-                    0, "Cannot read directory \"" + with.text(0) + "\": " + failure.getMessage() + ".");
+        } catch (IOException | UncheckedIOException e) {
+            throw FunctionArguments.invalidArgument(
+                    0, "Cannot read directory \"" + args.text(0) + "\": " + e.getMessage() + ".");
         }
-        return new Unique(found);
+        return new Unique(matches);
     }
 
     /**
      * Compiles a glob. {@code *} and {@code ?} match within one directory, <code>**</code> matches across directories,
      * and <code>{a,b}</code> and {@code [a-c]} match alternatives.
      */
-    private static Pattern pattern(String glob) {
+    private static Pattern compileGlob(String glob) {
         StringBuilder regex = new StringBuilder("(?s)");
-        int braces = 0;
-        for (int at = 0; at < glob.length(); at++) {
-            char letter = glob.charAt(at);
-            if (glob.startsWith("**/", at)) {
+        int braceDepth = 0;
+        for (int position = 0; position < glob.length(); position++) {
+            char c = glob.charAt(position);
+            if (glob.startsWith("**/", position)) {
                 regex.append("(?:.*/)?");
-                at += 2;
-            } else if (glob.startsWith("**", at)) {
+                position += 2;
+            } else if (glob.startsWith("**", position)) {
                 regex.append(".*");
-                at++;
-            } else if (letter == '[') {
-                int end = glob.indexOf(']', at);
+                position++;
+            } else if (c == '[') {
+                int end = glob.indexOf(']', position);
                 if (end < 0) {
-                    throw FunctionArguments.wrong(1, "The pattern has an unclosed bracket.");
+                    throw FunctionArguments.invalidArgument(1, "The pattern has an unclosed bracket.");
                 }
-                regex.append(glob.substring(at, end + 1).replace("\\", "\\\\"));
-                at = end;
+                regex.append(glob.substring(position, end + 1).replace("\\", "\\\\"));
+                position = end;
             } else {
-                braces += letter == '{' ? 1 : letter == '}' ? -1 : 0;
+                braceDepth += c == '{' ? 1 : c == '}' ? -1 : 0;
                 regex.append(
-                        switch (letter) {
+                        switch (c) {
                             case '*' -> "[^/]*";
                             case '?' -> "[^/]";
                             case '{' -> "(?:";
                             case '}' -> ")";
-                            case ',' -> braces > 0 ? "|" : ",";
-                            default -> Pattern.quote(String.valueOf(letter));
+                            case ',' -> braceDepth > 0 ? "|" : ",";
+                            default -> Pattern.quote(String.valueOf(c));
                         });
             }
         }
         try {
             return Pattern.compile(regex.toString());
-        } catch (PatternSyntaxException wrong) {
-            throw FunctionArguments.wrong(1, "The pattern is not a valid glob, such as \"conf/**/*.json\".");
+        } catch (PatternSyntaxException e) {
+            throw FunctionArguments.invalidArgument(1, "The pattern is not a valid glob, such as \"conf/**/*.json\".");
         }
     }
 }

@@ -23,119 +23,119 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegexFunctions {
 
-    private static final int LONGEST_PATTERN = 10_000;
-    private static final int LARGEST_PATTERN = 100_000;
-    private static final java.util.regex.Pattern NAMED =
+    private static final int MAX_PATTERN_LENGTH = 10_000;
+    private static final int MAX_EXPANDED_SIZE = 100_000;
+    private static final java.util.regex.Pattern NAMED_GROUP_START =
             java.util.regex.Pattern.compile("(?<!\\\\)\\(\\?<(?=[A-Za-z])");
 
     static final List<Function> ALL = List.of(
             Function.named("replace")
-                    .takes(TEXT, "str")
-                    .takes(TEXT, "substr")
-                    .takes(TEXT, "replace")
-                    .gives(RegexFunctions::replaced),
-            Function.named("regex").takes(TEXT, "pattern").takes(TEXT, "string").gives(RegexFunctions::first),
+                    .param(TEXT, "str")
+                    .param(TEXT, "substr")
+                    .param(TEXT, "replace")
+                    .implementedBy(RegexFunctions::replace),
+            Function.named("regex").param(TEXT, "pattern").param(TEXT, "string").implementedBy(RegexFunctions::findFirst),
             Function.named("regexall")
-                    .takes(TEXT, "pattern")
-                    .takes(TEXT, "string")
-                    .gives(RegexFunctions::all));
+                    .param(TEXT, "pattern")
+                    .param(TEXT, "string")
+                    .implementedBy(RegexFunctions::findAll));
 
     private RegexFunctions() {}
 
-    private static Value replaced(FunctionArguments with) {
-        String search = with.text(1);
-        String text = with.text(0);
+    private static Value replace(FunctionArguments args) {
+        String search = args.text(1);
+        String text = args.text(0);
         if (search.length() > 1 && search.startsWith("/") && search.endsWith("/")) {
-            return new Text(replaced(text, pattern(search.substring(1, search.length() - 1), 1), with.text(2)));
+            return new Text(replace(text, compile(search.substring(1, search.length() - 1), 1), args.text(2)));
         }
-        long growth = (long) (text.length() + 1) * with.text(2).length();
-        ValueLimits.text(search.isEmpty() ? growth : Math.max(growth / search.length(), text.length()));
-        return new Text(text.replace(search, with.text(2)));
+        long growth = (long) (text.length() + 1) * args.text(2).length();
+        ValueLimits.checkStringLength(search.isEmpty() ? growth : Math.max(growth / search.length(), text.length()));
+        return new Text(text.replace(search, args.text(2)));
     }
 
-    private static String replaced(String text, Pattern pattern, String replacement) {
+    private static String replace(String text, Pattern pattern, String replacement) {
         RegexReplacement template = new RegexReplacement(replacement, pattern);
-        StringBuilder replaced = new StringBuilder();
+        StringBuilder result = new StringBuilder();
         Matcher matcher = pattern.matcher(text);
-        int done = 0;
+        int position = 0;
         int lastEnd = -1;
         while (matcher.find()) {
-            if (isNew(matcher, lastEnd)) {
-                template.append(matcher, replaced.append(text, done, matcher.start()));
-                ValueLimits.text(replaced.length());
-                done = matcher.end();
+            if (isDistinctMatch(matcher, lastEnd)) {
+                template.append(matcher, result.append(text, position, matcher.start()));
+                ValueLimits.checkStringLength(result.length());
+                position = matcher.end();
             }
             lastEnd = matcher.end();
         }
-        return replaced.append(text, done, text.length()).toString();
+        return result.append(text, position, text.length()).toString();
     }
 
     /** Returns whether a match counts. An empty match directly after another match does not. */
-    private static boolean isNew(Matcher matcher, int lastEnd) {
+    private static boolean isDistinctMatch(Matcher matcher, int lastEnd) {
         return matcher.end() > matcher.start() || matcher.start() != lastEnd;
     }
 
-    private static Value first(FunctionArguments with) {
-        Pattern pattern = pattern(with.text(0), 0);
-        Matcher matcher = pattern.matcher(with.text(1));
+    private static Value findFirst(FunctionArguments args) {
+        Pattern pattern = compile(args.text(0), 0);
+        Matcher matcher = pattern.matcher(args.text(1));
         if (!matcher.find()) {
-            throw with.failed("the pattern does not match any part of the string.");
+            throw args.callFailure("the pattern does not match any part of the string.");
         }
-        return match(pattern, matcher);
+        return matchValue(pattern, matcher);
     }
 
-    private static Value all(FunctionArguments with) {
-        Pattern pattern = pattern(with.text(0), 0);
-        Matcher matcher = pattern.matcher(with.text(1));
-        List<Value> found = new ArrayList<>();
+    private static Value findAll(FunctionArguments args) {
+        Pattern pattern = compile(args.text(0), 0);
+        Matcher matcher = pattern.matcher(args.text(1));
+        List<Value> matches = new ArrayList<>();
         int lastEnd = -1;
         while (matcher.find()) {
-            if (isNew(matcher, lastEnd)) {
-                found.add(match(pattern, matcher));
-                ValueLimits.elements(found.size());
+            if (isDistinctMatch(matcher, lastEnd)) {
+                matches.add(matchValue(pattern, matcher));
+                ValueLimits.checkElementCount(matches.size());
             }
             lastEnd = matcher.end();
         }
-        return new Items(found);
+        return new Items(matches);
     }
 
-    private static Pattern pattern(String text, int argument) {
-        if (text.length() > LONGEST_PATTERN) {
-            throw FunctionArguments.wrong(argument, "A regular expression can have at most " + LONGEST_PATTERN + " characters.");
+    private static Pattern compile(String text, int argumentIndex) {
+        if (text.length() > MAX_PATTERN_LENGTH) {
+            throw FunctionArguments.invalidArgument(argumentIndex, "A regular expression can have at most " + MAX_PATTERN_LENGTH + " characters.");
         }
-        if (RegexSize.of(text) > LARGEST_PATTERN) {
-            throw FunctionArguments.wrong(argument, "The regular expression is too large once its counted repetitions are expanded.");
+        if (RegexSize.estimate(text) > MAX_EXPANDED_SIZE) {
+            throw FunctionArguments.invalidArgument(argumentIndex, "The regular expression is too large once its counted repetitions are expanded.");
         }
         Pattern pattern;
         try {
-            pattern = Pattern.compile(NAMED.matcher(text).replaceAll("(?P<"));
-        } catch (PatternSyntaxException wrong) {
-            throw FunctionArguments.wrong(argument, "Invalid regular expression: " + wrong.getDescription() + ".");
+            pattern = Pattern.compile(NAMED_GROUP_START.matcher(text).replaceAll("(?P<"));
+        } catch (PatternSyntaxException e) {
+            throw FunctionArguments.invalidArgument(argumentIndex, "Invalid regular expression: " + e.getDescription() + ".");
         }
-        int named = pattern.namedGroups().size();
-        if (argument == 0 && named > 0 && named != pattern.groupCount()) {
-            throw FunctionArguments.wrong(argument, "A pattern cannot mix named and unnamed groups.");
+        int namedGroupCount = pattern.namedGroups().size();
+        if (argumentIndex == 0 && namedGroupCount > 0 && namedGroupCount != pattern.groupCount()) {
+            throw FunctionArguments.invalidArgument(argumentIndex, "A pattern cannot mix named and unnamed groups.");
         }
         return pattern;
     }
 
-    private static Value match(Pattern pattern, Matcher matcher) {
+    private static Value matchValue(Pattern pattern, Matcher matcher) {
         if (!pattern.namedGroups().isEmpty()) {
             TreeMap<String, Value> groups = new TreeMap<>();
-            pattern.namedGroups().forEach((name, number) -> groups.put(name, text(matcher.group(number))));
+            pattern.namedGroups().forEach((name, number) -> groups.put(name, textOrNull(matcher.group(number))));
             return new Entries(groups);
         }
         if (pattern.groupCount() == 0) {
-            return text(matcher.group());
+            return textOrNull(matcher.group());
         }
         List<Value> groups = new ArrayList<>();
         for (int number = 1; number <= pattern.groupCount(); number++) {
-            groups.add(text(matcher.group(number)));
+            groups.add(textOrNull(matcher.group(number)));
         }
         return new Items(groups);
     }
 
-    private static Value text(@Nullable String group) {
+    private static Value textOrNull(@Nullable String group) {
         return group == null ? Value.NOTHING : new Text(group);
     }
 }

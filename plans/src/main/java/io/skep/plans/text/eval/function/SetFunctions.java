@@ -26,40 +26,40 @@ final class SetFunctions {
 
     static final List<Function> ALL = List.of(
             Function.named("setunion")
-                    .takes(LIST, "first")
-                    .rest(LIST, "others")
-                    .gives(with -> combined(with, Set::addAll)),
+                    .param(LIST, "first")
+                    .varargs(LIST, "others")
+                    .implementedBy(args -> combine(args, Set::addAll)),
             Function.named("setintersection")
-                    .takes(LIST, "first")
-                    .rest(LIST, "others")
-                    .gives(with -> combined(with, Set::retainAll)),
+                    .param(LIST, "first")
+                    .varargs(LIST, "others")
+                    .implementedBy(args -> combine(args, Set::retainAll)),
             Function.named("setsubtract")
-                    .takes(LIST, "a")
-                    .takes(LIST, "b")
-                    .gives(with -> combined(with, Set::removeAll)),
-            Function.named("setproduct").rest(LIST, "sets").structural().gives(SetFunctions::product));
+                    .param(LIST, "a")
+                    .param(LIST, "b")
+                    .implementedBy(args -> combine(args, Set::removeAll)),
+            Function.named("setproduct").varargs(LIST, "sets").structural().implementedBy(SetFunctions::product));
 
     private SetFunctions() {}
 
-    private static Value combined(FunctionArguments with, BiConsumer<Set<Value>, List<Value>> step) {
+    private static Value combine(FunctionArguments args, BiConsumer<Set<Value>, List<Value>> operation) {
         List<Value> all = new ArrayList<>();
-        for (int index = 0; index < with.count(); index++) {
-            all.addAll(with.list(index));
+        for (int index = 0; index < args.count(); index++) {
+            all.addAll(args.list(index));
         }
-        List<Value> unified = unified(all);
-        int from = with.list(0).size();
+        List<Value> unified = unify(all);
+        int from = args.list(0).size();
         Set<Value> result = new LinkedHashSet<>(unified.subList(0, from));
-        for (int index = 1; index < with.count(); index++) {
-            int to = from + with.list(index).size();
-            step.accept(result, unified.subList(from, to));
+        for (int index = 1; index < args.count(); index++) {
+            int to = from + args.list(index).size();
+            operation.accept(result, unified.subList(from, to));
             from = to;
         }
-        return of(List.copyOf(result));
+        return toSet(List.copyOf(result));
     }
 
     /** Converts the elements to a set. */
-    static Value of(List<Value> items) {
-        List<Value> unified = unified(items);
+    static Value toSet(List<Value> items) {
+        List<Value> unified = unify(items);
         if (unified.stream().allMatch(Text.class::isInstance)) {
             TreeSet<String> members = new TreeSet<>();
             unified.stream().map(Text.class::cast).forEach(text -> members.add(text.text()));
@@ -74,27 +74,27 @@ final class SetFunctions {
         return new Items(distinct);
     }
 
-    private static List<Value> unified(List<Value> items) {
-        return Unification.all(items)
-                .orElseThrow(() -> FunctionArguments.wrong(0, "All elements of a set must have the same type."));
+    private static List<Value> unify(List<Value> items) {
+        return Unification.unify(items)
+                .orElseThrow(() -> FunctionArguments.invalidArgument(0, "All elements of a set must have the same type."));
     }
 
-    private static Value product(FunctionArguments with) {
-        if (with.count() < 2) {
-            throw with.failed("at least two sets are required.");
+    private static Value product(FunctionArguments args) {
+        if (args.count() < 2) {
+            throw args.callFailure("at least two sets are required.");
         }
         List<List<Value>> rows = List.of(List.of());
-        for (int index = 0; index < with.count(); index++) {
-            ValueLimits.elements((long) rows.size() * with.list(index).size());
-            List<List<Value>> longer = new ArrayList<>();
+        for (int index = 0; index < args.count(); index++) {
+            ValueLimits.checkElementCount((long) rows.size() * args.list(index).size());
+            List<List<Value>> extendedRows = new ArrayList<>();
             for (List<Value> row : rows) {
-                for (Value item : with.list(index)) {
-                    List<Value> more = new ArrayList<>(row);
-                    more.add(item);
-                    longer.add(more);
+                for (Value item : args.list(index)) {
+                    List<Value> extendedRow = new ArrayList<>(row);
+                    extendedRow.add(item);
+                    extendedRows.add(extendedRow);
                 }
             }
-            rows = longer;
+            rows = extendedRows;
         }
         return new Items(rows.stream().<Value>map(Items::new).toList());
     }

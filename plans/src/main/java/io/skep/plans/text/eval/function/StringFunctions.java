@@ -1,8 +1,8 @@
 package io.skep.plans.text.eval.function;
 
+import static io.skep.plans.text.eval.function.ParameterType.INTEGER;
 import static io.skep.plans.text.eval.function.ParameterType.LIST;
 import static io.skep.plans.text.eval.function.ParameterType.TEXT;
-import static io.skep.plans.text.eval.function.ParameterType.WHOLE;
 
 import io.skep.plans.hcl.codec.Graphemes;
 import io.skep.plans.hcl.codec.ValueLimits;
@@ -21,61 +21,61 @@ final class StringFunctions {
 
     static final List<Function> ALL = List.of(
             Function.named("upper")
-                    .takes(TEXT, "str")
-                    .gives(with -> new Text(each(with.text(0), Character::toUpperCase))),
+                    .param(TEXT, "str")
+                    .implementedBy(args -> new Text(mapCodePoints(args.text(0), Character::toUpperCase))),
             Function.named("lower")
-                    .takes(TEXT, "str")
-                    .gives(with -> new Text(each(with.text(0), Character::toLowerCase))),
-            Function.named("title").takes(TEXT, "str").gives(with -> new Text(titled(with.text(0)))),
+                    .param(TEXT, "str")
+                    .implementedBy(args -> new Text(mapCodePoints(args.text(0), Character::toLowerCase))),
+            Function.named("title").param(TEXT, "str").implementedBy(args -> new Text(toTitleCase(args.text(0)))),
             Function.named("strrev")
-                    .takes(TEXT, "str")
-                    .gives(with ->
-                            new Text(String.join("", Graphemes.of(with.text(0)).reversed()))),
+                    .param(TEXT, "str")
+                    .implementedBy(args ->
+                            new Text(String.join("", Graphemes.split(args.text(0)).reversed()))),
             Function.named("chomp")
-                    .takes(TEXT, "str")
-                    .gives(with -> new Text(with.text(0).replaceAll("[\\r\\n]+\\z", ""))),
-            Function.named("indent").takes(WHOLE, "spaces").takes(TEXT, "str").gives(StringFunctions::indented),
-            Function.named("trimspace").takes(TEXT, "str").gives(with -> new Text(bare(with.text(0)))),
-            Function.named("trim").takes(TEXT, "str").takes(TEXT, "cutset").gives(StringFunctions::trimmed),
+                    .param(TEXT, "str")
+                    .implementedBy(args -> new Text(args.text(0).replaceAll("[\\r\\n]+\\z", ""))),
+            Function.named("indent").param(INTEGER, "spaces").param(TEXT, "str").implementedBy(StringFunctions::indent),
+            Function.named("trimspace").param(TEXT, "str").implementedBy(args -> new Text(trimSpace(args.text(0)))),
+            Function.named("trim").param(TEXT, "str").param(TEXT, "cutset").implementedBy(StringFunctions::trim),
             Function.named("trimprefix")
-                    .takes(TEXT, "str")
-                    .takes(TEXT, "prefix")
-                    .gives(StringFunctions::withoutPrefix),
+                    .param(TEXT, "str")
+                    .param(TEXT, "prefix")
+                    .implementedBy(StringFunctions::trimPrefix),
             Function.named("trimsuffix")
-                    .takes(TEXT, "str")
-                    .takes(TEXT, "suffix")
-                    .gives(StringFunctions::withoutSuffix),
+                    .param(TEXT, "str")
+                    .param(TEXT, "suffix")
+                    .implementedBy(StringFunctions::trimSuffix),
             Function.named("substr")
-                    .takes(TEXT, "str")
-                    .takes(WHOLE, "offset")
-                    .takes(WHOLE, "length")
-                    .gives(StringFunctions::part),
+                    .param(TEXT, "str")
+                    .param(INTEGER, "offset")
+                    .param(INTEGER, "length")
+                    .implementedBy(StringFunctions::substring),
             Function.named("startswith")
-                    .takes(TEXT, "str")
-                    .takes(TEXT, "prefix")
-                    .gives(with -> new Bool(with.text(0).startsWith(with.text(1)))),
+                    .param(TEXT, "str")
+                    .param(TEXT, "prefix")
+                    .implementedBy(args -> new Bool(args.text(0).startsWith(args.text(1)))),
             Function.named("endswith")
-                    .takes(TEXT, "str")
-                    .takes(TEXT, "suffix")
-                    .gives(with -> new Bool(with.text(0).endsWith(with.text(1)))),
+                    .param(TEXT, "str")
+                    .param(TEXT, "suffix")
+                    .implementedBy(args -> new Bool(args.text(0).endsWith(args.text(1)))),
             Function.named("strcontains")
-                    .takes(TEXT, "str")
-                    .takes(TEXT, "substr")
-                    .gives(with -> new Bool(with.text(0).contains(with.text(1)))),
-            Function.named("join").takes(TEXT, "separator").rest(LIST, "lists").gives(StringFunctions::joined),
-            Function.named("split").takes(TEXT, "separator").takes(TEXT, "str").gives(StringFunctions::split));
+                    .param(TEXT, "str")
+                    .param(TEXT, "substr")
+                    .implementedBy(args -> new Bool(args.text(0).contains(args.text(1)))),
+            Function.named("join").param(TEXT, "separator").varargs(LIST, "lists").implementedBy(StringFunctions::join),
+            Function.named("split").param(TEXT, "separator").param(TEXT, "str").implementedBy(StringFunctions::split));
 
     private StringFunctions() {}
 
     /** Maps each code point separately, so that the length never changes. For example, \u00df stays as it is. */
-    private static String each(String text, IntUnaryOperator change) {
+    private static String mapCodePoints(String text, IntUnaryOperator mapper) {
         return text.codePoints()
-                .map(change)
+                .map(mapper)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
     }
 
-    private static String bare(String text) {
+    private static String trimSpace(String text) {
         int start = 0;
         int end = text.length();
         while (start < end && isSpace(text.charAt(start))) {
@@ -87,52 +87,52 @@ final class StringFunctions {
         return text.substring(start, end);
     }
 
-    private static boolean isSpace(char letter) {
-        return Character.isSpaceChar(letter) || (letter >= '\t' && letter <= '\r') || letter == 0x85;
+    private static boolean isSpace(char c) {
+        return Character.isSpaceChar(c) || (c >= '\t' && c <= '\r') || c == 0x85;
     }
 
-    private static String titled(String text) {
-        StringBuilder titled = new StringBuilder();
+    private static String toTitleCase(String text) {
+        StringBuilder result = new StringBuilder();
         boolean inWord = false;
-        for (int letter : text.codePoints().toArray()) {
-            titled.appendCodePoint(inWord ? letter : Character.toTitleCase(letter));
-            inWord = Character.isLetterOrDigit(letter) || letter == '_';
+        for (int c : text.codePoints().toArray()) {
+            result.appendCodePoint(inWord ? c : Character.toTitleCase(c));
+            inWord = Character.isLetterOrDigit(c) || c == '_';
         }
-        return titled.toString();
+        return result.toString();
     }
 
-    private static Value indented(FunctionArguments with) {
-        int spaces = with.whole(0);
+    private static Value indent(FunctionArguments args) {
+        int spaces = args.integer(0);
         if (spaces < 0) {
-            throw FunctionArguments.wrong(0, "The number of spaces must not be negative.");
+            throw FunctionArguments.invalidArgument(0, "The number of spaces must not be negative.");
         }
-        ValueLimits.text((long) spaces * with.text(1).lines().count() + with.text(1).length());
-        return new Text(with.text(1).replace("\n", "\n" + " ".repeat(spaces)));
+        ValueLimits.checkStringLength((long) spaces * args.text(1).lines().count() + args.text(1).length());
+        return new Text(args.text(1).replace("\n", "\n" + " ".repeat(spaces)));
     }
 
-    private static Value trimmed(FunctionArguments with) {
-        String text = with.text(0);
-        String cut = with.text(1);
+    private static Value trim(FunctionArguments args) {
+        String text = args.text(0);
+        String cutset = args.text(1);
         int start = 0;
-        while (start < text.length() && cut.indexOf(text.codePointAt(start)) >= 0) {
+        while (start < text.length() && cutset.indexOf(text.codePointAt(start)) >= 0) {
             start += Character.charCount(text.codePointAt(start));
         }
         int end = text.length();
-        while (end > start && cut.indexOf(text.codePointBefore(end)) >= 0) {
+        while (end > start && cutset.indexOf(text.codePointBefore(end)) >= 0) {
             end -= Character.charCount(text.codePointBefore(end));
         }
         return new Text(text.substring(start, end));
     }
 
-    private static Value withoutPrefix(FunctionArguments with) {
-        String text = with.text(0);
-        String prefix = with.text(1);
+    private static Value trimPrefix(FunctionArguments args) {
+        String text = args.text(0);
+        String prefix = args.text(1);
         return new Text(text.startsWith(prefix) ? text.substring(prefix.length()) : text);
     }
 
-    private static Value withoutSuffix(FunctionArguments with) {
-        String text = with.text(0);
-        String suffix = with.text(1);
+    private static Value trimSuffix(FunctionArguments args) {
+        String text = args.text(0);
+        String suffix = args.text(1);
         return new Text(text.endsWith(suffix) ? text.substring(0, text.length() - suffix.length()) : text);
     }
 
@@ -140,35 +140,35 @@ final class StringFunctions {
      * Returns a substring, counted in grapheme clusters. A negative offset counts from the end, and a negative length
      * selects the rest of the string.
      */
-    private static Value part(FunctionArguments with) {
-        List<String> letters = Graphemes.of(with.text(0));
-        int size = letters.size();
-        int offset = with.whole(1);
-        int length = with.whole(2);
+    private static Value substring(FunctionArguments args) {
+        List<String> graphemes = Graphemes.split(args.text(0));
+        int size = graphemes.size();
+        int offset = args.integer(1);
+        int length = args.integer(2);
         int start = Math.min(size, offset < 0 ? Math.max(0, size + offset) : offset);
         long end = length < 0 ? size : Math.min(size, (long) start + length);
-        return new Text(String.join("", letters.subList(start, (int) end)));
+        return new Text(String.join("", graphemes.subList(start, (int) end)));
     }
 
-    private static Value joined(FunctionArguments with) {
-        if (with.count() < 2) {
-            throw with.failed("at least one list is required.");
+    private static Value join(FunctionArguments args) {
+        if (args.count() < 2) {
+            throw args.callFailure("at least one list is required.");
         }
         List<String> parts = new ArrayList<>();
-        for (int index = 1; index < with.count(); index++) {
-            parts.addAll(with.texts(index));
+        for (int index = 1; index < args.count(); index++) {
+            parts.addAll(args.strings(index));
         }
-        long separators = (long) parts.size() * with.text(0).length();
-        ValueLimits.text(separators + parts.stream().mapToLong(String::length).sum());
-        return new Text(String.join(with.text(0), parts));
+        long separators = (long) parts.size() * args.text(0).length();
+        ValueLimits.checkStringLength(separators + parts.stream().mapToLong(String::length).sum());
+        return new Text(String.join(args.text(0), parts));
     }
 
-    private static Value split(FunctionArguments with) {
-        if (with.text(0).isEmpty()) {
-            return Values.texts(Graphemes.of(with.text(1)));
+    private static Value split(FunctionArguments args) {
+        if (args.text(0).isEmpty()) {
+            return Values.texts(Graphemes.split(args.text(1)));
         }
-        List<String> parts = Arrays.asList(with.text(1).split(Pattern.quote(with.text(0)), -1));
-        ValueLimits.elements(parts.size());
+        List<String> parts = Arrays.asList(args.text(1).split(Pattern.quote(args.text(0)), -1));
+        ValueLimits.checkElementCount(parts.size());
         return Values.texts(parts);
     }
 }

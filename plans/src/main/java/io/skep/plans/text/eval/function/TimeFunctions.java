@@ -21,12 +21,12 @@ import java.util.regex.Pattern;
 /** Functions that operate on RFC 3339 timestamps, including {@code plantimestamp}. */
 final class TimeFunctions {
 
-    private static final Pattern FORM =
+    private static final Pattern TIMESTAMP =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?(Z|[+-]\\d\\d:\\d\\d)");
-    private static final DateTimeFormatter WRITTEN = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssXXX");
-    private static final Pattern STEP = Pattern.compile("(\\d+\\.?\\d*|\\.\\d+)(ns|us|µs|μs|ms|s|m|h)");
-    private static final int LONGEST_DURATION = 100;
-    private static final Map<String, BigDecimal> NANOSECONDS = Map.of(
+    private static final DateTimeFormatter OUTPUT_FORMAT = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssXXX");
+    private static final Pattern DURATION_COMPONENT = Pattern.compile("(\\d+\\.?\\d*|\\.\\d+)(ns|us|µs|μs|ms|s|m|h)");
+    private static final int MAX_DURATION_LENGTH = 100;
+    private static final Map<String, BigDecimal> NANOS_PER_UNIT = Map.of(
             "ns", BigDecimal.ONE,
             "us", BigDecimal.valueOf(1_000),
             "µs", BigDecimal.valueOf(1_000),
@@ -36,76 +36,76 @@ final class TimeFunctions {
             "m", BigDecimal.valueOf(60_000_000_000L),
             "h", BigDecimal.valueOf(3_600_000_000_000L));
 
-    private final Instant planned;
+    private final Instant planTime;
 
     /** Reads the clock once, so that every call of {@code plantimestamp} returns the same time. */
     TimeFunctions(InstantSource clock) {
-        this.planned = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        this.planTime = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     }
 
     List<Function> all() {
         return List.of(
-                Function.named("plantimestamp").gives(_ -> new Text(planned.toString())),
+                Function.named("plantimestamp").implementedBy(_ -> new Text(planTime.toString())),
                 Function.named("formatdate")
-                        .takes(TEXT, "format")
-                        .takes(TEXT, "time")
-                        .gives(with -> new Text(DateFormatter.text(with.text(0), time(with, 1)))),
+                        .param(TEXT, "format")
+                        .param(TEXT, "time")
+                        .implementedBy(args -> new Text(DateFormatter.format(args.text(0), parseTimestamp(args, 1)))),
                 Function.named("timeadd")
-                        .takes(TEXT, "timestamp")
-                        .takes(TEXT, "duration")
-                        .gives(with -> new Text(sum(time(with, 0), duration(with.text(1))))),
+                        .param(TEXT, "timestamp")
+                        .param(TEXT, "duration")
+                        .implementedBy(args -> new Text(add(parseTimestamp(args, 0), parseDuration(args.text(1))))),
                 Function.named("timecmp")
-                        .takes(TEXT, "timestamp_a")
-                        .takes(TEXT, "timestamp_b")
-                        .gives(with -> Values.number(Integer.signum(time(with, 0)
+                        .param(TEXT, "timestamp_a")
+                        .param(TEXT, "timestamp_b")
+                        .implementedBy(args -> Values.number(Integer.signum(parseTimestamp(args, 0)
                                 .toInstant()
-                                .compareTo(time(with, 1).toInstant())))));
+                                .compareTo(parseTimestamp(args, 1).toInstant())))));
     }
 
-    private static OffsetDateTime time(FunctionArguments with, int index) {
-        String written = with.text(index);
+    private static OffsetDateTime parseTimestamp(FunctionArguments args, int index) {
+        String text = args.text(index);
         try {
-            if (FORM.matcher(written).matches()) {
-                return OffsetDateTime.parse(written);
+            if (TIMESTAMP.matcher(text).matches()) {
+                return OffsetDateTime.parse(text);
             }
-        } catch (DateTimeException noSuchTime) {
-            throw FunctionArguments.wrong(index, "The timestamp " + written + " is not a valid date and time.");
+        } catch (DateTimeException e) {
+            throw FunctionArguments.invalidArgument(index, "The timestamp " + text + " is not a valid date and time.");
         }
-        throw FunctionArguments.wrong(index, "The timestamp must be in RFC 3339 format, such as 2026-11-21T10:00:00Z.");
+        throw FunctionArguments.invalidArgument(index, "The timestamp must be in RFC 3339 format, such as 2026-11-21T10:00:00Z.");
     }
 
-    private static String sum(OffsetDateTime time, Duration duration) {
+    private static String add(OffsetDateTime time, Duration duration) {
         try {
             OffsetDateTime sum = time.plus(duration);
             if (sum.getYear() >= 0 && sum.getYear() <= 9999) {
-                return WRITTEN.format(sum);
+                return OUTPUT_FORMAT.format(sum);
             }
-        } catch (DateTimeException | ArithmeticException tooFar) {
-            throw FunctionArguments.wrong(1, "The result is outside the years 0 to 9999.");
+        } catch (DateTimeException | ArithmeticException e) {
+            throw FunctionArguments.invalidArgument(1, "The result is outside the years 0 to 9999.");
         }
-        throw FunctionArguments.wrong(1, "The result is outside the years 0 to 9999.");
+        throw FunctionArguments.invalidArgument(1, "The result is outside the years 0 to 9999.");
     }
 
     /** Parses a duration such as {@code -1h30m} or {@code 1.5h}. {@code 0} needs no unit. */
-    private static Duration duration(String written) {
-        String steps = written.startsWith("-") || written.startsWith("+") ? written.substring(1) : written;
-        if (steps.equals("0")) {
+    private static Duration parseDuration(String text) {
+        String unsigned = text.startsWith("-") || text.startsWith("+") ? text.substring(1) : text;
+        if (unsigned.equals("0")) {
             return Duration.ZERO;
         }
         BigDecimal nanoseconds = BigDecimal.ZERO;
-        Matcher step = STEP.matcher(steps);
-        int done = 0;
-        while (steps.length() <= LONGEST_DURATION && step.find() && step.start() == done) {
-            BigDecimal unit = NANOSECONDS.getOrDefault(step.group(2), BigDecimal.ZERO);
-            nanoseconds = nanoseconds.add(new BigDecimal(step.group(1)).multiply(unit));
-            done = step.end();
+        Matcher component = DURATION_COMPONENT.matcher(unsigned);
+        int position = 0;
+        while (unsigned.length() <= MAX_DURATION_LENGTH && component.find() && component.start() == position) {
+            BigDecimal unit = NANOS_PER_UNIT.getOrDefault(component.group(2), BigDecimal.ZERO);
+            nanoseconds = nanoseconds.add(new BigDecimal(component.group(1)).multiply(unit));
+            position = component.end();
         }
-        if (done == 0 || done < steps.length() || nanoseconds.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-            throw FunctionArguments.wrong(
+        if (position == 0 || position < unsigned.length() || nanoseconds.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
+            throw FunctionArguments.invalidArgument(
                     1, "Invalid duration. Use a value such as \"1h30m\" or \"-10s\", with the units h, m, s, ms, us and ns.");
         }
         Duration duration = Duration.ofNanos(nanoseconds.longValue());
-        return written.startsWith("-") ? duration.negated() : duration;
+        return text.startsWith("-") ? duration.negated() : duration;
     }
 
     /** Returns whether the timestamp is in UTC, which determines how its time zone is named. */

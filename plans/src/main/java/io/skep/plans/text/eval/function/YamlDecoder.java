@@ -24,56 +24,56 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 /** Decodes one YAML 1.2 document into a value. It uses the core schema, as topology files do. */
 final class YamlDecoder {
 
-    private int parts;
+    private int valueCount;
 
     private YamlDecoder() {}
 
-    static Value value(String yaml) {
-        ValueLimits.text(yaml.length());
+    static Value decode(String yaml) {
+        ValueLimits.checkStringLength(yaml.length());
         try {
             if (yaml.isBlank()) {
-                throw FunctionArguments.wrong(0, "Invalid YAML: the string is empty.");
+                throw FunctionArguments.invalidArgument(0, "Invalid YAML: the string is empty.");
             }
-            return new YamlDecoder().value(YamlInput.load(yaml, new CoreSchema()));
+            return new YamlDecoder().decode(YamlInput.load(yaml, new CoreSchema()));
         } catch (YamlInput.NestingTooDeepException tooDeep) {
-            throw FunctionArguments.wrong(0, "The YAML is " + tooDeep.getMessage() + ".");
-        } catch (MarkedYamlEngineException wrong) {
-            int line = YamlInput.line(wrong.getProblemMark());
-            throw FunctionArguments.wrong(0, "Invalid YAML on line " + line + ": " + wrong.getProblem() + ".");
-        } catch (YamlEngineException | NumberFormatException wrong) {
-            throw FunctionArguments.wrong(0, "The string is not valid YAML 1.2.");
+            throw FunctionArguments.invalidArgument(0, "The YAML is " + tooDeep.getMessage() + ".");
+        } catch (MarkedYamlEngineException e) {
+            int line = YamlInput.line(e.getProblemMark());
+            throw FunctionArguments.invalidArgument(0, "Invalid YAML on line " + line + ": " + e.getProblem() + ".");
+        } catch (YamlEngineException | NumberFormatException e) {
+            throw FunctionArguments.invalidArgument(0, "The string is not valid YAML 1.2.");
         }
     }
 
     /** Converts a parsed object. Aliases share their target, so its values count toward the limit on every use. */
-    private Value value(@Nullable Object loaded) {
-        parts++;
-        ValueLimits.elements(parts);
+    private Value decode(@Nullable Object loaded) {
+        valueCount++;
+        ValueLimits.checkElementCount(valueCount);
         return switch (loaded) {
             case null -> Value.NOTHING;
             case String text -> new Text(text);
-            case Boolean truth -> new Bool(truth);
+            case Boolean bool -> new Bool(bool);
             case Integer number -> number(BigDecimal.valueOf(number));
             case Long number -> number(BigDecimal.valueOf(number));
             case BigInteger number -> number(new BigDecimal(number));
             case Double number -> decimal(number);
             case List<?> list -> list(list);
             case Map<?, ?> map -> map(map);
-            case Optional<?> none -> value(none.orElse(null));
-            default -> throw FunctionArguments.wrong(0, "The YAML contains a value of an unsupported type.");
+            case Optional<?> optional -> decode(optional.orElse(null));
+            default -> throw FunctionArguments.invalidArgument(0, "The YAML contains a value of an unsupported type.");
         };
     }
 
     private static Value decimal(double number) {
         if (Double.isNaN(number) || Double.isInfinite(number)) {
-            throw FunctionArguments.wrong(0, "The YAML contains infinity or NaN, which are not supported.");
+            throw FunctionArguments.invalidArgument(0, "The YAML contains infinity or NaN, which are not supported.");
         }
         return number(new BigDecimal(Double.toString(number)));
     }
 
     private static Value number(BigDecimal number) {
-        if (!Conversions.fits(number)) {
-            throw FunctionArguments.wrong(0, "The YAML contains a number with too many digits.");
+        if (!Conversions.isWithinLimit(number)) {
+            throw FunctionArguments.invalidArgument(0, "The YAML contains a number with too many digits.");
         }
         return new Numeric(number);
     }
@@ -81,7 +81,7 @@ final class YamlDecoder {
     private Value list(List<?> list) {
         List<Value> items = new ArrayList<>();
         for (Object item : list) {
-            items.add(value(item));
+            items.add(decode(item));
         }
         return new Items(items);
     }
@@ -89,10 +89,10 @@ final class YamlDecoder {
     private Value map(Map<?, ?> map) {
         TreeMap<String, Value> entries = new TreeMap<>();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            String key = Conversions.toText(value(entry.getKey()))
-                    .orElseThrow(() -> FunctionArguments.wrong(0, "The YAML contains a key that is not a string."))
+            String key = Conversions.toText(decode(entry.getKey()))
+                    .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The YAML contains a key that is not a string."))
                     .text();
-            entries.put(key, value(entry.getValue()));
+            entries.put(key, decode(entry.getValue()));
         }
         return new Entries(entries);
     }

@@ -20,12 +20,12 @@ class ComputedBlocksTest {
         Topology computed = Example.of(
                         VARIABLES + "host \"a\" {\n  driver = { (var.where) = local.ways[var.where] }\n}\n")
                 .topology();
-        Topology written = Example.of("host \"a\" {\n  driver \"generic\" { address = \"10.0.0.1\" }\n}\n")
+        Topology literal = Example.of("host \"a\" {\n  driver \"generic\" { address = \"10.0.0.1\" }\n}\n")
                 .topology();
 
-        assertThat(computed.resources().values().stream().map(each -> each.spec()))
-                .containsExactlyElementsOf(written.resources().values().stream()
-                        .map(each -> each.spec())
+        assertThat(computed.resources().values().stream().map(resource -> resource.spec()))
+                .containsExactlyElementsOf(literal.resources().values().stream()
+                        .map(resource -> resource.spec())
                         .toList());
     }
 

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class DynamicBlocksTest {
 
-    private static List<String> mounts(String inside) {
-        Value mounts = Example.of("service \"web\" {\n  image = \"x\"\n" + inside + "}\n")
+    private static List<String> mountSources(String body) {
+        Value mounts = Example.of("service \"web\" {\n  image = \"x\"\n" + body + "}\n")
                 .resource("service.web")
                 .spec()
                 .get("mount");
@@ -23,8 +23,8 @@ class DynamicBlocksTest {
                 : List.of();
     }
 
-    private static String problem(String inside) {
-        List<String> problems = Example.of("service \"web\" {\n  image = \"x\"\n" + inside + "}\n")
+    private static String singleError(String body) {
+        List<String> problems = Example.of("service \"web\" {\n  image = \"x\"\n" + body + "}\n")
                 .problems();
         assertThat(problems).hasSize(1);
         return problems.getFirst();
@@ -32,7 +32,7 @@ class DynamicBlocksTest {
 
     @Test
     void generates_one_block_for_each_element() {
-        assertThat(mounts("""
+        assertThat(mountSources("""
                   mount { source = "/first" }
                   dynamic "mount" {
                     for_each = { a = "/one", b = "/two" }
@@ -41,14 +41,14 @@ class DynamicBlocksTest {
                     }
                   }
                 """)).containsExactly("/first", "/one/a", "/two/b");
-        assertThat(mounts("""
+        assertThat(mountSources("""
                   dynamic "mount" {
                     for_each = ["/x", "/y"]
                     iterator = each_mount
                     content { source = "${each_mount.value}-${each_mount.key}" }
                   }
                 """)).containsExactly("/x-0", "/y-1");
-        assertThat(mounts("""
+        assertThat(mountSources("""
                   dynamic "mount" {
                     for_each = toset([])
                     content { source = "never" }
@@ -58,7 +58,7 @@ class DynamicBlocksTest {
 
     @Test
     void generated_blocks_can_reference_the_enclosing_scope() {
-        Value image = Example.of("""
+        Value driverSpec = Example.of("""
                 host "web" {
                   for_each = { a = ["10.0.0.1"] }
                   dynamic "driver" {
@@ -72,7 +72,7 @@ class DynamicBlocksTest {
                 }
                 """).resource("host.web[\"a\"]").spec().get("driver");
 
-        assertThat(image)
+        assertThat(driverSpec)
                 .isInstanceOfSatisfying(
                         Entries.class,
                         driver -> assertThat(Values.textOf(Values.entriesOf(driver, "generic"), "user"))
@@ -107,17 +107,17 @@ class DynamicBlocksTest {
 
     @Test
     void reports_invalid_dynamic_blocks_with_their_location() {
-        assertThat(problem("dynamic \"mount\" { for_each = 3\n content {} }\n"))
+        assertThat(singleError("dynamic \"mount\" { for_each = 3\n content {} }\n"))
                 .contains("main.hcl:3:")
                 .contains("must be a list, a set or a map");
-        assertThat(problem("dynamic \"mount\" { content { source = 1 } }\n"))
+        assertThat(singleError("dynamic \"mount\" { content { source = 1 } }\n"))
                 .contains("requires the attribute \"for_each\"");
-        assertThat(problem("dynamic \"mount\" { for_each = [1] }\n")).contains("one content { ... } block");
-        assertThat(problem("dynamic { for_each = [1]\n content {} }\n")).contains("one label");
-        assertThat(problem("dynamic \"mownt\" { for_each = [1]\n content {} }\n"))
+        assertThat(singleError("dynamic \"mount\" { for_each = [1] }\n")).contains("one content { ... } block");
+        assertThat(singleError("dynamic { for_each = [1]\n content {} }\n")).contains("one label");
+        assertThat(singleError("dynamic \"mownt\" { for_each = [1]\n content {} }\n"))
                 .contains("mownt")
                 .contains("mount");
-        assertThat(problem("dynamic \"mount\" { for_each = [1]\n content { source = 1\n sorce = 2 } }\n"))
+        assertThat(singleError("dynamic \"mount\" { for_each = [1]\n content { source = 1\n sorce = 2 } }\n"))
                 .contains("main.hcl:5:2")
                 .contains("sorce");
     }

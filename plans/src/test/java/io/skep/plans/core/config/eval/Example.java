@@ -25,14 +25,14 @@ import java.util.TreeMap;
 public final class Example {
 
     public static final List<BlockType> TYPES = List.of(
-            new Kind("host", true, hostSchema(), List.of("address", "id"), true),
-            new Kind("engine", true, engineSchema(), List.of(), false),
-            new Kind("network", true, networkSchema(), List.of("id"), true),
-            new Kind("service", true, serviceSchema(), List.of(), true),
-            new Kind("swarm", false, swarmSchema(), List.of("id"), true));
+            new FakeBlockType("host", true, hostSchema(), List.of("address", "id"), true),
+            new FakeBlockType("engine", true, engineSchema(), List.of(), false),
+            new FakeBlockType("network", true, networkSchema(), List.of("id"), true),
+            new FakeBlockType("service", true, serviceSchema(), List.of(), true),
+            new FakeBlockType("swarm", false, swarmSchema(), List.of("id"), true));
 
     private final Map<String, String> sources = new TreeMap<>();
-    private final List<VariableInput> given = new ArrayList<>();
+    private final List<VariableInput> inputs = new ArrayList<>();
     private final Diagnostics diagnostics = new Diagnostics();
 
     public static Example of(String hcl) {
@@ -45,16 +45,16 @@ public final class Example {
     }
 
     public Example var(String name, String text) {
-        given.add(new VariableInput.Typed(name, text));
+        inputs.add(new VariableInput.Flag(name, text));
         return this;
     }
 
     public Topology topology() {
-        return read().orElseThrow(() -> new AssertionError(String.join("\n", texts())));
+        return read().orElseThrow(() -> new AssertionError(String.join("\n", diagnosticMessages())));
     }
 
     Optional<Topology> read() {
-        return new TopologyReader(TYPES, Map.of(), diagnostics).read(Path.of("demo"), sources, Map.of(), given);
+        return new TopologyReader(TYPES, Map.of(), diagnostics).read(Path.of("demo"), sources, Map.of(), inputs);
     }
 
     /** Returns the diagnostics in the order reported. Fails if the topology is valid. */
@@ -63,7 +63,7 @@ public final class Example {
         if (topology.isPresent()) {
             throw new AssertionError("expected errors, but the topology is valid");
         }
-        return texts();
+        return diagnosticMessages();
     }
 
     public Resource resource(String address) {
@@ -74,7 +74,7 @@ public final class Example {
         return resource;
     }
 
-    private List<String> texts() {
+    private List<String> diagnosticMessages() {
         return diagnostics.list().stream().map(Diagnostic::toString).toList();
     }
 
@@ -135,16 +135,16 @@ public final class Example {
     }
 
     /** A block type whose resource, if it creates one, uses the block's body as its spec. */
-    private record Kind(String name, boolean named, Schema schema, List<String> outputs, boolean makes)
+    private record FakeBlockType(String name, boolean hasLabel, Schema schema, List<String> outputs, boolean createsResource)
             implements BlockType {
         @Override
-        public List<Resource> resources(EvaluatedBlock item) {
-            return makes
+        public List<Resource> resources(EvaluatedBlock block) {
+            return createsResource
                     ? List.of(new Resource(
-                            item.address(),
-                            item.body(),
-                            item.needs(),
-                            item.place().toString()))
+                            block.address(),
+                            block.body(),
+                            block.dependencies(),
+                            block.range().toString()))
                     : List.of();
         }
     }

@@ -54,16 +54,16 @@ class ExpressionResolverTest {
                 "split(\"-\", host.db.id)[*] | [\"id\", \"of\", \"host.db\"]",
             })
     void resolves_an_unknown_value_once_the_outputs_exist(String expression, String result) {
-        Value later = output(expression, false);
-        assertThat(ValuePrinter.line(later)).contains("(known after apply)");
+        Value unknown = evaluateOutput(expression, false);
+        assertThat(ValuePrinter.print(unknown)).contains("(known after apply)");
 
         if (result.equals("never")) {
-            assertThatThrownBy(() -> resolver().resolve(reread(later)))
+            assertThatThrownBy(() -> resolver().resolve(roundTrip(unknown)))
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("cannot be evaluated: Invalid index");
             return;
         }
-        assertThat(ValuePrinter.line(resolver().resolve(reread(later))).replace("\\\"", "\""))
+        assertThat(ValuePrinter.print(resolver().resolve(roundTrip(unknown))).replace("\\\"", "\""))
                 .isEqualTo(result);
     }
 
@@ -85,21 +85,21 @@ class ExpressionResolverTest {
                 "sensitive(host.db.id) | \"id-of-host.db\"",
             })
     void re_evaluates_a_sensitive_value_and_keeps_it_sensitive(String expression, String result) {
-        Value kept = reread(output(expression, true));
-        assertThat(kept.toString()).doesNotContain("hunter2", "swordfish");
+        Value saved = roundTrip(evaluateOutput(expression, true));
+        assertThat(saved.toString()).doesNotContain("hunter2", "swordfish");
 
-        Value resolved = resolver().resolve(kept);
+        Value resolved = resolver().resolve(saved);
 
         assertThat(resolved).isInstanceOf(Secret.class);
-        assertThat(ValuePrinter.line(((Secret) resolved).inner())).isEqualTo(result);
+        assertThat(ValuePrinter.print(((Secret) resolved).inner())).isEqualTo(result);
     }
 
     @Test
     void explains_how_to_set_a_missing_sensitive_variable() {
-        Value kept = reread(output("\"a${var.password}\"", true));
-        ExpressionResolver without = new ExpressionResolver((_, _) -> Optional.empty(), Map.of(), functions());
+        Value saved = roundTrip(evaluateOutput("\"a${var.password}\"", true));
+        ExpressionResolver emptyResolver = new ExpressionResolver((_, _) -> Optional.empty(), Map.of(), functions());
 
-        assertThatThrownBy(() -> without.resolve(kept))
+        assertThatThrownBy(() -> emptyResolver.resolve(saved))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("\"password\"")
                 .hasMessageContaining("-var password=... or SKEP_VAR_password");
@@ -107,17 +107,17 @@ class ExpressionResolverTest {
 
     @Test
     void resolving_a_source_returns_empty_until_its_outputs_exist() {
-        Source reference = ((Later) output("host.web[\"a\"].address", false)).source();
-        Source text = ((Later) output("\"${var.password}@${host.db.id}\"", true)).source();
+        Source reference = ((Later) evaluateOutput("host.web[\"a\"].address", false)).source();
+        Source text = ((Later) evaluateOutput("\"${var.password}@${host.db.id}\"", true)).source();
         ExpressionResolver resolver = resolver();
 
         assertThat(resolver.resolve(reference, _ -> Optional.of(Values.text("10.0.0.1"))))
                 .contains(Values.text("10.0.0.1"));
-        assertThat(resolver.resolve(reread(text), _ -> Optional.of(Values.text("x"))))
+        assertThat(resolver.resolve(roundTrip(text), _ -> Optional.of(Values.text("x"))))
                 .get()
                 .isInstanceOf(Secret.class);
         assertThat(resolver.resolve(reference, _ -> Optional.empty())).isEmpty();
-        assertThat(resolver.resolve(reread(text), _ -> Optional.empty())).isEmpty();
+        assertThat(resolver.resolve(roundTrip(text), _ -> Optional.empty())).isEmpty();
         assertThat(resolver.resolve(new Source("var.password", Entries.NONE), _ -> Optional.empty()))
                 .get()
                 .isInstanceOf(Secret.class);
@@ -125,9 +125,9 @@ class ExpressionResolverTest {
 
     @Test
     void names_a_missing_output() {
-        ExpressionResolver without = new ExpressionResolver((_, _) -> Optional.empty(), Map.of(), functions());
+        ExpressionResolver emptyResolver = new ExpressionResolver((_, _) -> Optional.empty(), Map.of(), functions());
 
-        assertThatThrownBy(() -> without.resolve(output("host.db.address", false)))
+        assertThatThrownBy(() -> emptyResolver.resolve(evaluateOutput("host.db.address", false)))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("The output \"address\" of host.db");
     }
@@ -149,18 +149,18 @@ class ExpressionResolverTest {
                 .topology();
         Diagnostics diagnostics = new Diagnostics();
 
-        SortedMap<String, Value> clear = new TopologyReader(Example.TYPES, Map.of("SKEP_VAR_a", "two"), diagnostics)
-                .sensitive(
+        SortedMap<String, Value> plaintext = new TopologyReader(Example.TYPES, Map.of("SKEP_VAR_a", "two"), diagnostics)
+                .readSensitiveVariables(
                         Path.of("demo"),
                         topology.sources(),
                         topology.variables(),
-                        List.of(new VariableInput.Typed("b", "from file"), new VariableInput.Typed("d", "{ x = \"y\" }")));
+                        List.of(new VariableInput.Flag("b", "from file"), new VariableInput.Flag("d", "{ x = \"y\" }")));
 
-        assertThat(ValuePrinter.line(new Entries(clear))).isEqualTo("{a = \"two\", b = \"from file\", d = {x = \"y\"}}");
+        assertThat(ValuePrinter.print(new Entries(plaintext))).isEqualTo("{a = \"two\", b = \"from file\", d = {x = \"y\"}}");
         assertThat(diagnostics.list()).isEmpty();
     }
 
-    private static Value output(String expression, boolean sensitive) {
+    private static Value evaluateOutput(String expression, boolean sensitive) {
         Topology topology = Example.of("""
             variable "password" { sensitive = true }
             variable "tokens" {
@@ -191,35 +191,35 @@ class ExpressionResolverTest {
     }
 
     /** Simulates writing a value to a file and reading it back. Only the source of a sensitive value survives. */
-    private static Value reread(Value value) {
+    private static Value roundTrip(Value value) {
         return switch (value) {
-            case Secret(var _, Source source) -> new Masked("digest", reread(source));
-            case Later(Source source, var origins) -> new Later(reread(source), origins);
+            case Secret(var _, Source source) -> new Masked("digest", roundTrip(source));
+            case Later(Source source, var origins) -> new Later(roundTrip(source), origins);
             case Items(var items) ->
-                new Items(items.stream().map(ExpressionResolverTest::reread).toList());
-            case Entries entries -> reread(entries);
+                new Items(items.stream().map(ExpressionResolverTest::roundTrip).toList());
+            case Entries entries -> roundTrip(entries);
             case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _, Masked _ -> value;
         };
     }
 
-    private static Source reread(Source source) {
-        return new Source(source.expression(), reread(source.captured()));
+    private static Source roundTrip(Source source) {
+        return new Source(source.expression(), roundTrip(source.captured()));
     }
 
-    private static Entries reread(Entries entries) {
+    private static Entries roundTrip(Entries entries) {
         TreeMap<String, Value> copy = new TreeMap<>();
-        entries.entries().forEach((key, value) -> copy.put(key, reread(value)));
+        entries.entries().forEach((key, value) -> copy.put(key, roundTrip(value)));
         return new Entries(copy);
     }
 
     private static ExpressionResolver resolver() {
         return new ExpressionResolver(
-                ExpressionResolverTest::existing,
+                ExpressionResolverTest::fakeOutput,
                 Map.of("password", Values.text("hunter2"), "tokens", Values.textEntries(Map.of("a", "swordfish"))),
                 functions());
     }
 
-    private static Optional<Value> existing(Address resource, String name) {
+    private static Optional<Value> fakeOutput(Address resource, String name) {
         return Optional.of(Values.text(name + "-of-" + resource));
     }
 

@@ -24,44 +24,44 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests evaluating expressions against a loaded topology, as topology tests do. */
 class ExpressionSessionTest {
 
-    private static final SourceRange HERE = new SourceRange("t.skeptest.hcl", SourcePosition.START, SourcePosition.START);
+    private static final SourceRange TEST_RANGE = new SourceRange("t.skeptest.hcl", SourcePosition.START, SourcePosition.START);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Diagnostics diagnostics = new Diagnostics();
     private final TopologyReader reader = new TopologyReader(Example.TYPES, Map.of(), diagnostics);
 
-    private ExpressionSession read(String text, VariableInput... given) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), text);
-        reader.read(folder, List.of(given));
-        return reader.expressions().orElseThrow();
+    private ExpressionSession read(String text, VariableInput... inputs) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), text);
+        reader.read(directory, List.of(inputs));
+        return reader.expressionSession().orElseThrow();
     }
 
-    private static String value(ExpressionSession expressions, String text) {
-        return expressions
-                .answer(new SourceFile("t", text))
+    private static String evaluate(ExpressionSession session, String text) {
+        return session
+                .evaluate(new SourceFile("t", text))
                 .value()
-                .map(ValuePrinter::line)
+                .map(ValuePrinter::print)
                 .orElse("nothing");
     }
 
     @Test
     void resolves_known_values_through_locals_and_adds_extra_names() throws IOException {
-        ExpressionSession first = read("""
+        ExpressionSession initial = read("""
                 network "a" {}
                 locals { id = "the ${network.a.id}" }
                 """);
-        assertThat(value(first, "local.id")).isEqualTo("(known after apply)");
+        assertThat(evaluate(initial, "local.id")).isEqualTo("(known after apply)");
 
-        ExpressionSession later = first.seeing(
-                value -> OpaqueValues.isLater(value) ? Values.text("known") : value, Map.of("more", Values.text("also")));
+        ExpressionSession resolved = initial.withKnownValues(
+                value -> OpaqueValues.isUnknown(value) ? Values.text("known") : value, Map.of("more", Values.text("also")));
 
-        assertThat(value(later, "local.id")).isEqualTo("\"known\"");
-        assertThat(value(later, "more")).isEqualTo("\"also\"");
-        assertThat(value(later, "local.wrong")).isEqualTo("nothing");
-        assertThat(later.members("local")).containsExactly("id");
-        assertThat(later.members("more")).isEmpty();
+        assertThat(evaluate(resolved, "local.id")).isEqualTo("\"known\"");
+        assertThat(evaluate(resolved, "more")).isEqualTo("\"also\"");
+        assertThat(evaluate(resolved, "local.wrong")).isEqualTo("nothing");
+        assertThat(resolved.members("local")).containsExactly("id");
+        assertThat(resolved.members("more")).isEmpty();
     }
 
     @Test
@@ -79,19 +79,19 @@ class ExpressionSessionTest {
                   default = "x"
                 }
                 """;
-        assertThat(value(read(text, new VariableInput.Valued("size", Values.text("3"), HERE)), "var.size"))
+        assertThat(evaluate(read(text, new VariableInput.Computed("size", Values.text("3"), TEST_RANGE)), "var.size"))
                 .isEqualTo("3");
         assertThat(diagnostics.list()).isEmpty();
 
         Value secret = new Value.Secret(Values.text("hush"), new Value.Source("var.key", Value.Entries.NONE));
         read(
                 text,
-                new VariableInput.Valued("size", Values.text("9"), HERE),
-                new VariableInput.Valued("plain", secret, HERE),
-                new VariableInput.Valued("siez", secret, HERE));
+                new VariableInput.Computed("size", Values.text("9"), TEST_RANGE),
+                new VariableInput.Computed("plain", secret, TEST_RANGE),
+                new VariableInput.Computed("siez", secret, TEST_RANGE));
 
-        assertThat(reader.refusals()).containsOnlyKeys("size");
-        assertThat(reader.refusals().values().stream().flatMap(List::stream))
+        assertThat(reader.validationErrors()).containsOnlyKeys("size");
+        assertThat(reader.validationErrors().values().stream().flatMap(List::stream))
                 .allMatch(diagnostics.list()::contains)
                 .extracting(Diagnostic::toString)
                 .containsExactly("t.skeptest.hcl:1:1: Invalid value for variable; var.size: Too big.");
@@ -101,12 +101,12 @@ class ExpressionSessionTest {
                         "t.skeptest.hcl:1:1: Sensitive value for variable; \"var.plain\" is not declared sensitive, but" + " was given a sensitive value.",
                         "t.skeptest.hcl:1:1: Unknown variable; There is no variable named \"siez\". Did you mean"
                                 + " \"size\"?")
-                .noneMatch(each -> each.contains("hush"));
+                .noneMatch(message -> message.contains("hush"));
     }
 
     @Test
     void test_files_are_not_part_of_the_topology() throws IOException {
-        Files.writeString(folder.resolve("one.skeptest.hcl"), "run \"x\" {}\n");
+        Files.writeString(directory.resolve("one.skeptest.hcl"), "run \"x\" {}\n");
 
         read("locals { a = 1 }\n");
 

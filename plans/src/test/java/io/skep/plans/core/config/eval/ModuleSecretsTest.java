@@ -24,7 +24,7 @@ class ModuleSecretsTest {
             output "open"     { value = "known" }
             """;
 
-    private static Example calling(String hcl) {
+    private static Example withModuleCalls(String hcl) {
         return Example.of("""
                 variable "password" { sensitive = true }
                 module "one" {
@@ -64,7 +64,7 @@ class ModuleSecretsTest {
                 "[for word in [\"a\"] : module.one.unmarked]",
             })
     void a_root_output_of_a_sensitive_module_value_must_be_marked_sensitive(String expression) {
-        assertThat(calling("output \"shown\" { value = " + expression + " }\n").problems())
+        assertThat(withModuleCalls("output \"shown\" { value = " + expression + " }\n").problems())
                 .containsExactly("main.hcl:17:26: Output refers to sensitive values; The output \"shown\" contains a" + " sensitive value, so it must be marked as sensitive. Add sensitive = true to the block.");
     }
 
@@ -72,7 +72,7 @@ class ModuleSecretsTest {
     @ValueSource(
             strings = {"module.one.open", "module.one.mixed.open", "keys(module.keyed)", "nonsensitive(local.kept)"})
     void a_root_output_may_show_a_non_sensitive_module_value(String expression) {
-        assertThat(calling("output \"shown\" { value = " + expression + " }\n")
+        assertThat(withModuleCalls("output \"shown\" { value = " + expression + " }\n")
                         .topology()
                         .outputs())
                 .containsKey("shown");
@@ -80,14 +80,14 @@ class ModuleSecretsTest {
 
     @Test
     void a_value_stays_sensitive_in_an_unmarked_module_output() {
-        Value shown = calling("""
+        Value output = withModuleCalls("""
                         output "shown" {
                           value     = module.one.unmarked
                           sensitive = true
                         }
                         """).topology().outputs().get("shown");
 
-        assertThat(shown)
+        assertThat(output)
                 .isInstanceOfSatisfying(
                         Secret.class, secret -> assertThat(secret.inner()).isEqualTo(Values.text("a hunter2")));
     }
@@ -95,8 +95,8 @@ class ModuleSecretsTest {
     /** A sensitive literal in the topology is rejected, so that error shows that the output is treated as sensitive. */
     @ParameterizedTest
     @ValueSource(strings = {"true", "\"true\"", "1 == 1", "!false"})
-    void any_constant_true_expression_marks_an_output_sensitive(String truth) {
-        assertThat(marked(truth).problems())
+    void any_constant_true_expression_marks_an_output_sensitive(String trueExpression) {
+        assertThat(withSensitiveFlag(trueExpression).problems())
                 .containsExactly(
                         "inner/main.hcl:2:15: Secret in the topology; What is to be sensitive here stands in the"
                                 + " topology's files, or in a variable that is not sensitive. Plans keep both, so it would be no"
@@ -106,21 +106,21 @@ class ModuleSecretsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"null", "\"yes\"", "1", "[]"})
-    void sensitive_must_be_a_boolean(String neither) {
-        assertThat(marked(neither).problems())
+    void sensitive_must_be_a_boolean(String nonBoolean) {
+        assertThat(withSensitiveFlag(nonBoolean).problems())
                 .contains("inner/main.hcl:3:15: Invalid attribute; \"sensitive\" must be true or false.");
     }
 
     @Test
     void sensitive_must_not_contain_references() {
-        Optional<String> problem = marked("path.module == \".\"").problems().stream()
+        Optional<String> problem = withSensitiveFlag("path.module == \".\"").problems().stream()
                 .filter(line -> line.startsWith("inner/main.hcl:3:15"))
                 .findFirst();
 
         assertThat(problem).isPresent();
     }
 
-    private static Example marked(String sensitive) {
+    private static Example withSensitiveFlag(String sensitive) {
         return Example.of("""
                 module "one" { source = "./inner" }
                 output "shown" { value = module.one.word }

@@ -39,13 +39,13 @@ class ModulesTest {
             output "size"    { value = var.size }
             """;
 
-    private static Example topology(String hcl) {
+    private static Example withShopModule(String hcl) {
         return Example.of(hcl).with("modules/shop/main.hcl", SHOP);
     }
 
     @Test
     void prefixes_resource_addresses_with_the_module_path() {
-        Example example = topology("""
+        Example example = withShopModule("""
                 module "shop" {
                   source = "./modules/shop"
                   image  = "shop:1"
@@ -59,13 +59,13 @@ class ModulesTest {
         Resource web = example.resource("module.shop.service.web");
         assertThat(web.spec().get("image")).isEqualTo(Values.text("shop:1"));
         assertThat(web.spec().get("networks")).isEqualTo(Values.texts(List.of("module.shop.network.inside")));
-        assertThat(web.needs()).containsExactly(Address.parse("module.shop.network.inside"));
+        assertThat(web.dependencies()).containsExactly(Address.parse("module.shop.network.inside"));
         assertThat(topology.sources()).containsOnlyKeys("main.hcl", "modules/shop/main.hcl");
     }
 
     @Test
     void for_each_creates_one_module_instance_per_key() {
-        Topology topology = topology("""
+        Topology topology = withShopModule("""
                 module "shop" {
                   source   = "./modules/shop"
                   for_each = { north = 1, south = 3 }
@@ -86,7 +86,7 @@ class ModulesTest {
 
     @Test
     void modules_support_count_and_nesting() {
-        Topology topology = topology("""
+        Topology topology = withShopModule("""
                 module "outer" {
                   source = "./modules/outer"
                   count  = 2
@@ -105,7 +105,7 @@ class ModulesTest {
 
     @Test
     void an_unknown_module_output_adds_a_dependency_on_its_resource() {
-        Resource probe = topology("""
+        Resource probe = withShopModule("""
                 module "shop" {
                   source = "./modules/shop"
                   image  = "shop:1"
@@ -118,14 +118,14 @@ class ModulesTest {
         assertThat(probe.spec().get("image"))
                 .isInstanceOfSatisfying(
                         Later.class,
-                        later -> assertThat(later.origins())
+                        unknown -> assertThat(unknown.origins())
                                 .containsExactly(new Value.Origin("module.shop.network.inside", "id")));
-        assertThat(probe.needs()).containsExactly(Address.parse("module.shop.network.inside"));
+        assertThat(probe.dependencies()).containsExactly(Address.parse("module.shop.network.inside"));
     }
 
     @Test
     void resolves_an_unknown_module_output_once_its_resource_exists() {
-        Value later = topology("""
+        Value unknown = withShopModule("""
                 module "shop" {
                   source   = "./modules/shop"
                   for_each = toset(["a"])
@@ -139,12 +139,12 @@ class ModulesTest {
                 Map.of(),
                 Functions.in(Path.of("demo")));
 
-        assertThat(resolver.resolve(later)).isEqualTo(Values.text("on-module.shop[\"a\"].network.inside/id"));
+        assertThat(resolver.resolve(unknown)).isEqualTo(Values.text("on-module.shop[\"a\"].network.inside/id"));
     }
 
     @Test
     void depends_on_works_on_and_against_modules() {
-        Example example = topology("""
+        Example example = withShopModule("""
                 network "first" {}
                 module "shop" {
                   source     = "./modules/shop"
@@ -158,14 +158,14 @@ class ModulesTest {
                 """);
 
         Topology topology = example.topology();
-        assertThat(needs(topology, "module.shop.network.inside")).containsExactly("network.first");
-        assertThat(needs(topology, "service.last"))
+        assertThat(dependencies(topology, "module.shop.network.inside")).containsExactly("network.first");
+        assertThat(dependencies(topology, "service.last"))
                 .containsExactly("module.shop.network.inside", "module.shop.service.web");
     }
 
-    private static List<String> needs(Topology topology, String address) {
+    private static List<String> dependencies(Topology topology, String address) {
         return Optional.ofNullable(topology.resources().get(Address.parse(address))).stream()
-                .flatMap(resource -> resource.needs().stream())
+                .flatMap(resource -> resource.dependencies().stream())
                 .map(Address::toString)
                 .toList();
     }
@@ -211,14 +211,14 @@ class ModulesTest {
                 }
                 output "all" { value = "${module.one.given} ${module.two.given}" }
                 """)
-                .with("one/main.hcl", bothWays("first"))
-                .with("two/main.hcl", bothWays("second"))
+                .with("one/main.hcl", passThroughModule("first"))
+                .with("two/main.hcl", passThroughModule("second"))
                 .topology();
 
         assertThat(topology.outputs().get("all")).isEqualTo(Values.text("second first"));
     }
 
-    private static String bothWays(String plain) {
+    private static String passThroughModule(String plain) {
         return """
                 variable "given" {}
                 output "given" { value = var.given }
@@ -228,7 +228,7 @@ class ModulesTest {
 
     @Test
     void evaluates_path_module_in_the_calling_module() throws IOException {
-        assertThat(topology("""
+        assertThat(withShopModule("""
                 module "shop" {
                   source = "./modules/shop"
                   image  = path.module
@@ -239,38 +239,38 @@ class ModulesTest {
     }
 
     @Test
-    void loads_modules_from_their_directories(@TempDir Path folder) throws IOException {
-        Path modules = Files.createDirectories(folder.resolve("modules/shop"));
+    void loads_modules_from_their_directories(@TempDir Path directory) throws IOException {
+        Path modules = Files.createDirectories(directory.resolve("modules/shop"));
         Files.writeString(modules.resolve("main.hcl"), SHOP + "output \"here\" { value = path.module }\n");
-        Files.writeString(folder.resolve("main.hcl"), """
+        Files.writeString(directory.resolve("main.hcl"), """
                 module "shop" {
                   source = "./modules/shop"
                   image  = "shop:1"
                 }
                 output "here" { value = module.shop.here }
                 """);
-        Diagnostics problems = new Diagnostics();
+        Diagnostics diagnostics = new Diagnostics();
 
-        Topology topology = new TopologyReader(Example.TYPES, Map.of(), problems)
-                .read(folder, List.of())
-                .orElseThrow(() -> new AssertionError(problems.list().toString()));
+        Topology topology = new TopologyReader(Example.TYPES, Map.of(), diagnostics)
+                .read(directory, List.of())
+                .orElseThrow(() -> new AssertionError(diagnostics.list().toString()));
 
         assertThat(topology.outputs().get("here")).isEqualTo(Values.text("modules/shop"));
-        Topology again = new TopologyReader(Example.TYPES, Map.of(), problems)
-                .read(folder.resolve("elsewhere"), topology.sources(), topology.variables(), List.of())
-                .orElseThrow(() -> new AssertionError(problems.list().toString()));
-        assertThat(again.resources()).isEqualTo(topology.resources());
-        assertThat(again.digest()).isEqualTo(topology.digest());
+        Topology reloaded = new TopologyReader(Example.TYPES, Map.of(), diagnostics)
+                .read(directory.resolve("elsewhere"), topology.sources(), topology.variables(), List.of())
+                .orElseThrow(() -> new AssertionError(diagnostics.list().toString()));
+        assertThat(reloaded.resources()).isEqualTo(topology.resources());
+        assertThat(reloaded.digest()).isEqualTo(topology.digest());
     }
 
     @Test
     void reports_invalid_module_calls_with_their_location() {
-        assertThat(topology("module \"shop\" { source = \"./modules/shop\" }\n").problems())
+        assertThat(withShopModule("module \"shop\" { source = \"./modules/shop\" }\n").problems())
                 .singleElement()
                 .asString()
                 .contains("main.hcl:1:1")
                 .contains("requires a value for the variable \"image\"");
-        assertThat(topology("""
+        assertThat(withShopModule("""
                 module "shop" {
                   source = "./modules/shop"
                   image  = "x"
@@ -281,15 +281,15 @@ class ModulesTest {
                 .asString()
                 .contains("main.hcl:4:3")
                 .contains("size");
-        assertThat(topology("module \"a\" { source = \"./nowhere\" }").problems())
+        assertThat(withShopModule("module \"a\" { source = \"./nowhere\" }").problems())
                 .singleElement()
                 .asString()
                 .contains("The directory nowhere contains no");
-        assertThat(topology("module \"a\" { source = \"registry/a\" }").problems())
+        assertThat(withShopModule("module \"a\" { source = \"registry/a\" }").problems())
                 .singleElement()
                 .asString()
                 .contains("starts with ./ or ../");
-        assertThat(topology("module \"a\" {}").problems())
+        assertThat(withShopModule("module \"a\" {}").problems())
                 .singleElement()
                 .asString()
                 .contains("source");
@@ -307,7 +307,7 @@ class ModulesTest {
                 .asString()
                 .contains("a/main.hcl:1:1")
                 .contains("\"swarm\" block applies to the whole topology");
-        assertThat(topology("""
+        assertThat(withShopModule("""
                 module "shop" {
                   source = "./modules/shop"
                   image  = "x"

@@ -20,7 +20,7 @@ class OutputConditionsTest {
             }
             """;
 
-    private static Example calling() {
+    private static Example withModuleCall() {
         return Example.of("""
                 module "shop" { source = "./shop" }
                 service "web" { image = module.shop.words }
@@ -29,19 +29,19 @@ class OutputConditionsTest {
 
     @Test
     void using_an_output_inherits_its_depends_on() {
-        assertThat(Optional.ofNullable(calling().topology().resources().get(Address.parse("service.web")))
+        assertThat(Optional.ofNullable(withModuleCall().topology().resources().get(Address.parse("service.web")))
                         .orElseThrow()
-                        .needs())
+                        .dependencies())
                 .containsExactly(Address.parse("module.shop.network.inside"));
     }
 
     @Test
     void reads_output_preconditions_in_child_modules() {
-        assertThat(calling().topology().directions().outputs()).singleElement().satisfies(output -> {
+        assertThat(withModuleCall().topology().directives().outputs()).singleElement().satisfies(output -> {
             assertThat(output.name()).isEqualTo("module.shop.output.words");
             assertThat(output.asserts()).singleElement().satisfies(condition -> {
                 assertThat(condition.verdict()).isEqualTo(Condition.Verdict.FAILS);
-                assertThat(condition.text()).isEqualTo("Too short.");
+                assertThat(condition.messageText()).isEqualTo("Too short.");
             });
         });
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VariablesTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @CsvSource(
@@ -51,12 +51,12 @@ class VariablesTest {
                 "list(list(number)) | [[\"1\"], []] | [[1], []]",
                 "list(object({p = number})) | [{p = \"80\"}] | [{p = 80}]",
             })
-    void a_value_is_converted_to_the_declared_type(String type, String given, String value) {
+    void a_value_is_converted_to_the_declared_type(String type, String input, String value) {
         Topology topology = Example.of("variable \"v\" { type = " + type + " }")
-                .var("v", given)
+                .var("v", input)
                 .topology();
 
-        assertThat(ValuePrinter.line(topology.variables().getOrDefault("v", Value.NOTHING)))
+        assertThat(ValuePrinter.print(topology.variables().getOrDefault("v", Value.NOTHING)))
                 .isEqualTo(value);
     }
 
@@ -76,9 +76,9 @@ class VariablesTest {
                 "object({a = number}) | {a = \"x\"} | \"var.v.a\" must be number, but is a string.",
                 "list(string) | a b | \"var.v\" must be list(string), but the value from -var v is not a valid" + " expression",
             })
-    void rejects_a_value_of_the_wrong_type(String type, String given, String detail) {
+    void rejects_a_value_of_the_wrong_type(String type, String input, String detail) {
         assertThat(Example.of("variable \"v\" { type = " + type + " }")
-                        .var("v", given)
+                        .var("v", input)
                         .problems())
                 .singleElement()
                 .asString()
@@ -130,9 +130,9 @@ class VariablesTest {
     @Test
     void a_non_nullable_variable_uses_its_default_for_null() {
         String file = "v = null\n";
-        assertThat(read("variable \"v\" {\n default = 1\n nullable = false\n}", file))
+        assertThat(loadWithVariableFile("variable \"v\" {\n default = 1\n nullable = false\n}", file))
                 .isEqualTo("{v = 1}");
-        assertThat(read("variable \"v\" { default = 1 }", file)).isEqualTo("{v = null}");
+        assertThat(loadWithVariableFile("variable \"v\" { default = 1 }", file)).isEqualTo("{v = null}");
     }
 
     @Test
@@ -147,12 +147,12 @@ class VariablesTest {
         write("skep.skepvars", "b = \"skep\"\nc = \"skep\"\nd = \"skep\"\ne = \"skep\"\n");
         write("2.auto.skepvars", "c = \"second\"\nd = \"second\"\ne = \"second\"\n");
         write("1.auto.skepvars", "{\"c\": \"first\", \"d\": \"first\"}");
-        Path more = write("more.skepvars", "d = \"more\"\ne = \"more\"\n");
+        Path extraFile = write("more.skepvars", "d = \"more\"\ne = \"more\"\n");
         Map<String, String> environment = Map.of("SKEP_VAR_a", "env", "SKEP_VAR_b", "env", "SKEP_VAR_zzz", "unused");
 
-        assertThat(variables(environment, new VariableInput.InFile(more), new VariableInput.Typed("e", "typed")))
+        assertThat(loadVariables(environment, new VariableInput.VarFile(extraFile), new VariableInput.Flag("e", "typed")))
                 .isEqualTo("{a = \"env\", b = \"skep\", c = \"second\", d = \"more\", e = \"typed\"}");
-        assertThat(variables(environment, new VariableInput.Typed("e", "typed"), new VariableInput.InFile(more)))
+        assertThat(loadVariables(environment, new VariableInput.Flag("e", "typed"), new VariableInput.VarFile(extraFile)))
                 .endsWith("e = \"more\"}");
     }
 
@@ -160,11 +160,11 @@ class VariablesTest {
     void reports_an_unknown_name_in_a_variable_file_with_its_location() throws IOException {
         write("main.hcl", "variable \"size\" { default = 1 }");
         write("skep.skepvars", "\nsiez = 2\n");
-        Diagnostics problems = new Diagnostics();
+        Diagnostics diagnostics = new Diagnostics();
 
-        assertThat(new TopologyReader(Example.TYPES, Map.of(), problems).read(folder, List.of()))
+        assertThat(new TopologyReader(Example.TYPES, Map.of(), diagnostics).read(directory, List.of()))
                 .isEmpty();
-        assertThat(problems.list())
+        assertThat(diagnostics.list())
                 .extracting(Diagnostic::toString)
                 .containsExactly(
                         "skep.skepvars:2:1: Unknown variable; There is no variable named \"siez\". Did you mean"
@@ -178,32 +178,32 @@ class VariablesTest {
     void a_variable_file_may_contain_only_attributes(String text, String summary) throws IOException {
         write("main.hcl", "variable \"size\" { default = 1 }");
         write("skep.skepvars", text);
-        Diagnostics problems = new Diagnostics();
+        Diagnostics diagnostics = new Diagnostics();
 
-        assertThat(new TopologyReader(Example.TYPES, Map.of(), problems).read(folder, List.of()))
+        assertThat(new TopologyReader(Example.TYPES, Map.of(), diagnostics).read(directory, List.of()))
                 .isEmpty();
-        assertThat(problems.list().getFirst().toString()).startsWith("skep.skepvars:1:1: " + summary);
+        assertThat(diagnostics.list().getFirst().toString()).startsWith("skep.skepvars:1:1: " + summary);
     }
 
-    private String read(String hcl, String variables) {
+    private String loadWithVariableFile(String hcl, String variables) {
         try {
             write("main.hcl", hcl);
             write("skep.skepvars", variables);
-        } catch (IOException failure) {
-            throw new AssertionError(failure);
+        } catch (IOException e) {
+            throw new AssertionError(e);
         }
-        return variables(Map.of());
+        return loadVariables(Map.of());
     }
 
-    private String variables(Map<String, String> environment, VariableInput... given) {
-        Diagnostics problems = new Diagnostics();
-        Topology topology = new TopologyReader(Example.TYPES, environment, problems)
-                .read(folder, List.of(given))
-                .orElseThrow(() -> new AssertionError(problems.list()));
-        return ValuePrinter.line(Entries.of(topology.variables()));
+    private String loadVariables(Map<String, String> environment, VariableInput... inputs) {
+        Diagnostics diagnostics = new Diagnostics();
+        Topology topology = new TopologyReader(Example.TYPES, environment, diagnostics)
+                .read(directory, List.of(inputs))
+                .orElseThrow(() -> new AssertionError(diagnostics.list()));
+        return ValuePrinter.print(Entries.of(topology.variables()));
     }
 
     private Path write(String name, String text) throws IOException {
-        return Files.writeString(folder.resolve(name), text);
+        return Files.writeString(directory.resolve(name), text);
     }
 }

@@ -32,15 +32,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LocalEnvironmentTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private final Diagnostics problems = new Diagnostics();
+    private final Diagnostics diagnostics = new Diagnostics();
 
     @Test
     void an_environment_value_is_sensitive_and_is_read_again_on_resolve() {
-        Value told = value("\"x-${environment(\"DB\")}\"", functions(Map.of("DB", "one")));
+        Value result = evaluate("\"x-${environment(\"DB\")}\"", functions(Map.of("DB", "one")));
 
-        assertThat(told).isInstanceOfSatisfying(Secret.class, secret -> {
+        assertThat(result).isInstanceOfSatisfying(Secret.class, secret -> {
             assertThat(secret.inner()).isEqualTo(Values.text("x-one"));
             assertThat(secret.source().captured()).isEqualTo(Entries.NONE);
             ExpressionResolver resolver = new ExpressionResolver((_, _) -> Optional.empty(), Map.of(), functions(Map.of("DB", "two")));
@@ -52,14 +52,14 @@ class LocalEnvironmentTest {
     @Test
     void passes_arguments_verbatim_and_runs_a_program_once() throws IOException {
         Functions functions = functions(Map.of());
-        String count = "program(\"sh\", \"-c\", \"echo \\\"$1\\\" >> told; cat told\", \"x\", \"a  b $HOME;\")";
+        String appendingCall = "program(\"sh\", \"-c\", \"echo \\\"$1\\\" >> told; cat told\", \"x\", \"a  b $HOME;\")";
 
-        assertThat(value(count, functions))
+        assertThat(evaluate(appendingCall, functions))
                 .isInstanceOfSatisfying(
                         Secret.class, secret -> assertThat(secret.inner()).isEqualTo(Values.text("a  b $HOME;")));
-        assertThat(value(count, functions)).isInstanceOf(Secret.class);
-        assertThat(Files.readAllLines(folder.resolve("told"))).hasSize(1);
-        assertThat(Values.revealed(value("program(\"printf\", \"a\\n\\n\")", functions)))
+        assertThat(evaluate(appendingCall, functions)).isInstanceOf(Secret.class);
+        assertThat(Files.readAllLines(directory.resolve("told"))).hasSize(1);
+        assertThat(Values.revealed(evaluate("program(\"printf\", \"a\\n\\n\")", functions)))
                 .isEqualTo(Values.text("a\n"));
     }
 
@@ -74,8 +74,8 @@ class LocalEnvironmentTest {
             environment("A", "B")               | takes one argument
             """)
     void reports_invalid_and_failed_calls(String expression, String message) {
-        assertThat(expression(expression, functions(Map.of("DB", "one")))).isEmpty();
-        assertThat(problems.list())
+        assertThat(tryEvaluate(expression, functions(Map.of("DB", "one")))).isEmpty();
+        assertThat(diagnostics.list())
                 .singleElement()
                 .satisfies(problem ->
                         assertThat(problem.detail()).contains(message).doesNotContain("one\""));
@@ -83,12 +83,12 @@ class LocalEnvironmentTest {
 
     @Test
     void file_only_functions_do_not_run_programs() {
-        assertThat(expression("program(\"touch\", \"there\")", Functions.in(folder)))
+        assertThat(tryEvaluate("program(\"touch\", \"there\")", Functions.in(directory)))
                 .isEmpty();
-        assertThat(problems.list())
+        assertThat(diagnostics.list())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.summary()).isEqualTo("Not run here"));
-        assertThat(folder.resolve("there")).doesNotExist();
+        assertThat(directory.resolve("there")).doesNotExist();
     }
 
     @Test
@@ -96,25 +96,25 @@ class LocalEnvironmentTest {
         Scope scope = Scope.ofValues(new TreeMap<>(
                 Map.of("name", new Value.Later(new Source("host.a.name", Entries.NONE), new TreeSet<>()))));
         Optional<Value> value =
-                Evaluator.again(functions(Map.of())).evaluate(parsed("program(\"echo\", name)"), scope, problems);
+                Evaluator.forReevaluation(functions(Map.of())).evaluate(parse("program(\"echo\", name)"), scope, diagnostics);
         assertThat(value).get().isInstanceOf(Value.Later.class);
     }
 
     private Functions functions(Map<String, String> environment) {
-        Outside machine = new LocalEnvironment(environment, folder);
-        return Functions.in(folder, machine);
+        Outside localEnvironment = new LocalEnvironment(environment, directory);
+        return Functions.in(directory, localEnvironment);
     }
 
-    private Value value(String expression, Functions functions) {
-        return expression(expression, functions).orElseThrow(() -> new AssertionError(problems.list()));
+    private Value evaluate(String expression, Functions functions) {
+        return tryEvaluate(expression, functions).orElseThrow(() -> new AssertionError(diagnostics.list()));
     }
 
-    private Optional<Value> expression(String expression, Functions functions) {
-        return new Evaluator(functions).evaluate(parsed(expression), Scope.EMPTY, problems);
+    private Optional<Value> tryEvaluate(String expression, Functions functions) {
+        return new Evaluator(functions).evaluate(parse(expression), Scope.EMPTY, diagnostics);
     }
 
-    private Expression parsed(String expression) {
-        return HclSyntax.parseExpression(new SourceFile("main.hcl", expression), problems)
+    private Expression parse(String expression) {
+        return HclSyntax.parseExpression(new SourceFile("main.hcl", expression), diagnostics)
                 .orElseThrow();
     }
 }

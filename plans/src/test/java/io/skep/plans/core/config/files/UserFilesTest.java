@@ -35,7 +35,7 @@ class UserFilesTest {
         try (RandomAccessFile file = new RandomAccessFile(dump.toFile(), "rw")) {
             file.setLength(33 << 20);
         }
-        assertThatThrownBy(() -> UserFiles.bytes(dump)).hasMessageContaining("32 MiB");
+        assertThatThrownBy(() -> UserFiles.readBytes(dump)).hasMessageContaining("32 MiB");
     }
 
     @Test
@@ -49,8 +49,8 @@ class UserFilesTest {
     @Test
     void variable_files_are_not_kept_for_diagnostics(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("values.json"), "{}");
-        List<SourceFile> kept = new ArrayList<>();
-        assertThat(new TopologyFiles(kept, new Diagnostics()).variables(file)).isPresent();
-        assertThat(kept).isEmpty();
+        List<SourceFile> loadedFiles = new ArrayList<>();
+        assertThat(new TopologyFiles(loadedFiles, new Diagnostics()).readVariableFile(file)).isPresent();
+        assertThat(loadedFiles).isEmpty();
     }
 }

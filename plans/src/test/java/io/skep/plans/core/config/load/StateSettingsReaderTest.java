@@ -13,11 +13,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StateSettingsReaderTest {
     @TempDir
-    Path folder;
+    Path directory;
 
-    private StateSettings in(String workspace, String hcl) throws IOException {
-        Files.writeString(folder.resolve("main.hcl"), hcl);
-        return new StateSettingsReader(List.of(), Map.of("SKEP_WORKSPACE", workspace)).of(folder, List.of());
+    private StateSettings readSettings(String workspace, String hcl) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), hcl);
+        return new StateSettingsReader(List.of(), Map.of("SKEP_WORKSPACE", workspace)).read(directory, List.of());
     }
 
     @Test
@@ -34,8 +34,8 @@ class StateSettingsReaderTest {
                 }
                 """;
 
-        assertThat(in("default", hcl)).extracting("topology", "workspace").containsExactly("shop", "default");
-        assertThat(in("staging", hcl)).extracting("topology", "workspace").containsExactly("shop-staging", "staging");
+        assertThat(readSettings("default", hcl)).extracting("topology", "workspace").containsExactly("shop", "default");
+        assertThat(readSettings("staging", hcl)).extracting("topology", "workspace").containsExactly("shop-staging", "staging");
     }
 
     @Test
@@ -43,7 +43,7 @@ class StateSettingsReaderTest {
         String longest = "a".repeat(63);
         String hcl = "skep {\n  name = \"" + longest + "\"\n  state {}\n}\n";
 
-        assertThat(in("default", hcl).topology()).isEqualTo(longest);
-        assertThat(in("staging", hcl).topology()).isEqualTo("a".repeat(55) + "-staging");
+        assertThat(readSettings("default", hcl).topology()).isEqualTo(longest);
+        assertThat(readSettings("staging", hcl).topology()).isEqualTo("a".repeat(55) + "-staging");
     }
 }

@@ -89,8 +89,8 @@ class TopologyReaderTest {
     void a_resource_records_its_dependencies_and_source_location() {
         Resource redis = Example.of(CLUSTER).resource("service.redis");
 
-        assertThat(redis.needs()).containsExactly(Address.of("network", "showcase"));
-        assertThat(redis.place()).isEqualTo("main.hcl:32:1");
+        assertThat(redis.dependencies()).containsExactly(Address.of("network", "showcase"));
+        assertThat(redis.location()).isEqualTo("main.hcl:32:1");
     }
 
     @Test
@@ -127,10 +127,10 @@ class TopologyReaderTest {
                         }
                         """).resource("service.web");
 
-        Later later = (Later) Values.itemsOf(service.spec(), "args").get(1);
-        assertThat(later.origins()).containsExactly(new Origin("host.worker[\"delta\"]", "address"));
-        assertThat(later.source().expression()).isEqualTo("\"${host.worker[\"delta\"].address}:80\"");
-        assertThat(service.needs()).containsExactly(Address.each("host", "worker", "delta"));
+        Later unknown = (Later) Values.itemsOf(service.spec(), "args").get(1);
+        assertThat(unknown.origins()).containsExactly(new Origin("host.worker[\"delta\"]", "address"));
+        assertThat(unknown.source().expression()).isEqualTo("\"${host.worker[\"delta\"].address}:80\"");
+        assertThat(service.dependencies()).containsExactly(Address.each("host", "worker", "delta"));
     }
 
     @Test
@@ -153,11 +153,11 @@ class TopologyReaderTest {
                         }
                         """).topology();
 
-        assertThat(needs(topology, "host.x")).containsExactly("network.n");
-        assertThat(needs(topology, "service.late"))
+        assertThat(dependencies(topology, "host.x")).containsExactly("network.n");
+        assertThat(dependencies(topology, "service.late"))
                 .containsExactly(
                         "host.bravo", "host.worker[\"charlie\"]", "host.worker[\"delta\"]", "network.showcase");
-        assertThat(needs(topology, "service.one")).containsExactly("host.worker[\"charlie\"]");
+        assertThat(dependencies(topology, "service.one")).containsExactly("host.worker[\"charlie\"]");
     }
 
     @Test
@@ -169,8 +169,8 @@ class TopologyReaderTest {
                         }
                         """).resource("service.s[\"delta\"]");
 
-        assertThat(service.needs()).containsExactly(Address.each("host", "worker", "delta"));
-        assertThat(ValuePrinter.line(((Later) service.spec().get("image")).source().captured()))
+        assertThat(service.dependencies()).containsExactly(Address.each("host", "worker", "delta"));
+        assertThat(ValuePrinter.print(((Later) service.spec().get("image")).source().captured()))
                 .isEqualTo("{each = {key = \"delta\"}, host = {worker = {delta = {address = (known after apply)}}}}");
     }
 
@@ -187,9 +187,9 @@ class TopologyReaderTest {
                         """).topology();
 
         assertThat(spec(topology, "host.lab[1]")).isEqualTo("{driver = {lab = {memory = 536870912}}, name = \"lab2\"}");
-        assertThat(ValuePrinter.line(topology.outputs().getOrDefault("first", Value.NOTHING)))
+        assertThat(ValuePrinter.print(topology.outputs().getOrDefault("first", Value.NOTHING)))
                 .isEqualTo("\"lab1\"");
-        assertThat(ValuePrinter.line(topology.outputs().getOrDefault("addresses", Value.NOTHING)))
+        assertThat(ValuePrinter.print(topology.outputs().getOrDefault("addresses", Value.NOTHING)))
                 .isEqualTo("[(known after apply), (known after apply)]");
     }
 
@@ -261,15 +261,15 @@ class TopologyReaderTest {
                 .topology();
 
         assertThat(spec(topology, "service.s")).contains("image = \"x5\"");
-        assertThat(needs(topology, "service.s")).containsExactly("swarm.cluster");
+        assertThat(dependencies(topology, "service.s")).containsExactly("swarm.cluster");
     }
 
     private static String spec(Topology topology, String address) {
-        return ValuePrinter.line(resource(topology, address).spec());
+        return ValuePrinter.print(resource(topology, address).spec());
     }
 
-    private static List<String> needs(Topology topology, String address) {
-        return resource(topology, address).needs().stream()
+    private static List<String> dependencies(Topology topology, String address) {
+        return resource(topology, address).dependencies().stream()
                 .map(Address::toString)
                 .toList();
     }

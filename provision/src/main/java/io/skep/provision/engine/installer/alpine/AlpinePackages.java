@@ -27,10 +27,10 @@ public final class AlpinePackages implements EngineInstaller {
     private static final List<String> PACKAGES = List.of("docker", "docker-engine", "docker-cli");
 
     @Override
-    public boolean fits(HostFacts facts) {
+    public boolean matches(HostFacts facts) {
         return facts.system().equals("alpine")
                 && facts.init().equals("openrc")
-                && facts.packages().equals("apk");
+                && facts.packageManager().equals("apk");
     }
 
     @Override
@@ -39,24 +39,24 @@ public final class AlpinePackages implements EngineInstaller {
     }
 
     @Override
-    public Command lost() {
-        return PackageScript.lost("/etc/apk/repositories");
+    public Command checkDns() {
+        return PackageScript.checkDns("/etc/apk/repositories");
     }
 
     /** Always updates the package indexes, because they are small. */
     @Override
-    public Command prepare(HostFacts facts, boolean anew) {
-        return PackageScript.of(PackageScript.settled(facts) + "apk --wait 600 update\n");
+    public Command prepare(HostFacts facts, boolean forceUpdate) {
+        return PackageScript.of(PackageScript.waitForCloudInit(facts) + "apk --wait 600 update\n");
     }
 
     @Override
-    public Command offer() {
-        return Command.reading("apk", "policy", "docker");
+    public Command listVersions() {
+        return Command.readOnly("apk", "policy", "docker");
     }
 
     @Override
-    public List<String> versions(String printed) {
-        return VERSION.matcher(printed)
+    public List<String> parseVersions(String listing) {
+        return VERSION.matcher(listing)
                 .results()
                 .map((MatchResult line) -> line.group(1))
                 .distinct()
@@ -66,23 +66,23 @@ public final class AlpinePackages implements EngineInstaller {
 
     /** Always installs an exact version, even if none was requested, because that is how apk holds a package. */
     @Override
-    public Command install(Optional<String> version, String printed) {
-        String exact = version.or(() -> versions(printed).stream().findFirst())
-                .map(each -> "=" + each)
+    public Command install(Optional<String> version, String listing) {
+        String versionSuffix = version.or(() -> parseVersions(listing).stream().findFirst())
+                .map(selected -> "=" + selected)
                 .orElse("");
         return PackageScript.of(PACKAGES.stream()
-                .map(name -> name + exact)
+                .map(name -> name + versionSuffix)
                 .collect(Collectors.joining(" ", "apk --wait 600 add ", "\n")));
     }
 
     @Override
-    public Command came() {
-        return Command.reading("apk", "info", "-e", "docker");
+    public Command checkOrigin() {
+        return Command.readOnly("apk", "info", "-e", "docker");
     }
 
     @Override
-    public Command release() {
-        return Command.changing("sed", "-i", "-E", "s/^(" + String.join("|", PACKAGES) + ")=.*/\\1/", "/etc/apk/world");
+    public Command releaseHold() {
+        return Command.mutating("sed", "-i", "-E", "s/^(" + String.join("|", PACKAGES) + ")=.*/\\1/", "/etc/apk/world");
     }
 
     @Override
@@ -92,7 +92,7 @@ public final class AlpinePackages implements EngineInstaller {
     }
 
     @Override
-    public Optional<Command> patch(HostFacts facts) {
-        return Optional.of(PackageScript.of(PackageScript.settled(facts) + "apk --wait 600 --update-cache upgrade\n"));
+    public Optional<Command> upgradeSystem(HostFacts facts) {
+        return Optional.of(PackageScript.of(PackageScript.waitForCloudInit(facts) + "apk --wait 600 --update-cache upgrade\n"));
     }
 }

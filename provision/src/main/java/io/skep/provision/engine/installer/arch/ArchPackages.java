@@ -18,7 +18,7 @@ public final class ArchPackages implements EngineInstaller {
     private static final Pattern VERSION = Pattern.compile("(?m)^Version +: (?:\\d+:)?(\\S+)$");
 
     /** Defines a pacman wrapper that retries while the database is locked, because pacman itself does not wait. */
-    private static final String PACMAN = """
+    private static final String PACMAN_FUNCTION = """
             end=$(($(date +%s) + 600))
             said=$(mktemp)
             trap 'rm -f "$said"' EXIT
@@ -37,10 +37,10 @@ public final class ArchPackages implements EngineInstaller {
             """;
 
     @Override
-    public boolean fits(HostFacts facts) {
+    public boolean matches(HostFacts facts) {
         return facts.system().equals("arch")
-                && facts.systemd()
-                && facts.packages().equals("pacman");
+                && facts.usesSystemd()
+                && facts.packageManager().equals("pacman");
     }
 
     @Override
@@ -49,8 +49,8 @@ public final class ArchPackages implements EngineInstaller {
     }
 
     @Override
-    public Command lost() {
-        return PackageScript.lost("/etc/pacman.d/mirrorlist");
+    public Command checkDns() {
+        return PackageScript.checkDns("/etc/pacman.d/mirrorlist");
     }
 
     /**
@@ -58,19 +58,19 @@ public final class ArchPackages implements EngineInstaller {
      * is a partial upgrade, which Arch does not support.
      */
     @Override
-    public Command prepare(HostFacts facts, boolean anew) {
-        String there = anew ? "" : "ls /var/lib/pacman/sync/*.db > /dev/null 2>&1 && exit 0\n";
-        return PackageScript.of(PackageScript.settled(facts) + there + PACMAN + "pac -Sy\n");
+    public Command prepare(HostFacts facts, boolean forceUpdate) {
+        String skipIfSynced = forceUpdate ? "" : "ls /var/lib/pacman/sync/*.db > /dev/null 2>&1 && exit 0\n";
+        return PackageScript.of(PackageScript.waitForCloudInit(facts) + skipIfSynced + PACMAN_FUNCTION + "pac -Sy\n");
     }
 
     @Override
-    public Command offer() {
-        return Command.reading("pacman", "-Si", "docker");
+    public Command listVersions() {
+        return Command.readOnly("pacman", "-Si", "docker");
     }
 
     @Override
-    public List<String> versions(String printed) {
-        return VERSION.matcher(printed)
+    public List<String> parseVersions(String listing) {
+        return VERSION.matcher(listing)
                 .results()
                 .map((MatchResult line) -> line.group(1))
                 .distinct()
@@ -78,25 +78,25 @@ public final class ArchPackages implements EngineInstaller {
     }
 
     @Override
-    public Command install(Optional<String> version, String printed) {
-        return PackageScript.of(PACMAN
+    public Command install(Optional<String> version, String listing) {
+        return PackageScript.of(PACMAN_FUNCTION
                 + "pac -S --needed docker || exit 1\n"
                 + "echo 'note: Arch holds no versions, so the next upgrade of the system brings another engine'\n");
     }
 
     @Override
-    public Command came() {
-        return Command.reading("pacman", "-Q", "docker");
+    public Command checkOrigin() {
+        return Command.readOnly("pacman", "-Q", "docker");
     }
 
     /** Returns a no-op, because no package is held. */
     @Override
-    public Command release() {
-        return Command.changing("true");
+    public Command releaseHold() {
+        return Command.mutating("true");
     }
 
     @Override
     public Optional<Command> uninstall() {
-        return Optional.of(PackageScript.of(PACMAN + "! pacman -Q docker || pac -Rs docker\n"));
+        return Optional.of(PackageScript.of(PACMAN_FUNCTION + "! pacman -Q docker || pac -Rs docker\n"));
     }
 }

@@ -20,12 +20,12 @@ import java.util.Optional;
 public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
 
     /** The directory on the host that contains all extracted archives. */
-    public static final String ALL = EngineFiles.STATIC_VERSIONS;
+    public static final String VERSIONS_DIRECTORY = EngineFiles.STATIC_VERSIONS;
 
 
     @Override
-    public boolean fits(HostFacts facts) {
-        return facts.systemd();
+    public boolean matches(HostFacts facts) {
+        return facts.usesSystemd();
     }
 
     @Override
@@ -34,20 +34,20 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
     }
 
     @Override
-    public Optional<UploadedFile> brings() {
-        return archive.brought(packed(), Command.reading("test", "-x", folder() + "/dockerd"));
+    public Optional<UploadedFile> requiredUpload() {
+        return archive.upload(archivePath(), Command.readOnly("test", "-x", installDirectory() + "/dockerd"));
     }
 
     /** Returns a no-op, because the download itself reports DNS failures. */
     @Override
-    public Command lost() {
-        return Command.reading("true");
+    public Command checkDns() {
+        return Command.readOnly("true");
     }
 
     /** Extracts the archive next to the existing ones, which does not affect the running engine. */
     @Override
-    public Command prepare(HostFacts facts, boolean anew) {
-        return script(PackageScript.settled(facts) + """
+    public Command prepare(HostFacts facts, boolean forceUpdate) {
+        return scriptCommand(PackageScript.waitForCloudInit(facts) + """
                 umask 022
                 folder=%1$s
                 [ ! -x "$folder/dockerd" ] || exit 0
@@ -61,39 +61,39 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
                   refuse "this host cannot run docker/dockerd of the archive; is it for $(uname -m)?"
                 fi
                 mv "$folder.new" "$folder"
-                """.formatted(folder(), archive.arriving(packed())));
+                """.formatted(installDirectory(), archive.fetchAndVerifyScript(archivePath())));
     }
 
     /** Lists the versions of all extracted archives, starting with the requested one. */
     @Override
-    public Command offer() {
-        return Command.reading("sh", "-c", """
+    public Command listVersions() {
+        return Command.readOnly("sh", "-c", """
                 for folder in %s %s/????????????????; do
                   [ -L "$folder" ] || [ ! -x "$folder/dockerd" ] || echo "$folder $("$folder/dockerd" --version | sed 's/.*version \\([^ ,]*\\).*/\\1/')"
                 done
-                """.formatted(folder(), ALL));
+                """.formatted(installDirectory(), VERSIONS_DIRECTORY));
     }
 
     @Override
-    public List<String> versions(String printed) {
-        return printed.lines()
-                .filter(line -> line.startsWith(folder() + " "))
-                .map(BinaryArchive::version)
+    public List<String> parseVersions(String listing) {
+        return listing.lines()
+                .filter(line -> line.startsWith(installDirectory() + " "))
+                .map(BinaryArchive::parseVersion)
                 .distinct()
                 .toList();
     }
 
     @Override
-    public List<String> former(String printed) {
-        return printed.lines().map(BinaryArchive::version).distinct().toList();
+    public List<String> rollbackVersions(String listing) {
+        return listing.lines().map(BinaryArchive::parseVersion).distinct().toList();
     }
 
-    private static String version(String line) {
+    private static String parseVersion(String line) {
         return line.substring(line.indexOf(' ') + 1);
     }
 
     @Override
-    public boolean renewable() {
+    public boolean isRetryable() {
         return false;
     }
 
@@ -103,13 +103,13 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
      * restarted, because two archives can have the same version.
      */
     @Override
-    public Command install(Optional<String> version, String printed) {
-        String[] chosen = printed.lines()
-                .filter(line -> version.isEmpty() || version(line).equals(version.get()))
+    public Command install(Optional<String> version, String listing) {
+        String[] directoryAndVersion = listing.lines()
+                .filter(line -> version.isEmpty() || parseVersion(line).equals(version.get()))
                 .findFirst()
-                .orElse(folder() + " ?")
+                .orElse(installDirectory() + " ?")
                 .split(" ", 2);
-        return script("""
+        return scriptCommand("""
                 umask 022
                 for name in docker dockerd; do
                   there=$(command -v "$name")
@@ -130,49 +130,49 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
                 systemctl start docker.socket && systemctl restart docker.service || echo 'the engine does not start'
                 """.formatted(
                         EngineFiles.STATIC_BINARIES,
-                        chosen[0],
-                        Command.quoted(List.of(SystemdUnits.SOCKET)),
-                        Command.quoted(List.of(SystemdUnits.SERVICE)),
-                        Command.quoted(List.of(chosen[1]))));
+                        directoryAndVersion[0],
+                        Command.quoteAll(List.of(SystemdUnits.SOCKET)),
+                        Command.quoteAll(List.of(SystemdUnits.SERVICE)),
+                        Command.quoteAll(List.of(directoryAndVersion[1]))));
     }
 
     @Override
-    public Command came() {
-        return Command.reading("test", "-L", EngineFiles.STATIC_BINARIES);
+    public Command checkOrigin() {
+        return Command.readOnly("test", "-L", EngineFiles.STATIC_BINARIES);
     }
 
     @Override
-    public Command current() {
-        return Command.reading("sh", "-c", "[ \"$(readlink " + EngineFiles.STATIC_BINARIES + ")\" = " + folder() + " ]");
+    public Command checkUpToDate() {
+        return Command.readOnly("sh", "-c", "[ \"$(readlink " + EngineFiles.STATIC_BINARIES + ")\" = " + installDirectory() + " ]");
     }
 
     /** Returns a no-op, because no package manager upgrades these binaries. */
     @Override
-    public Command release() {
-        return Command.changing("true");
+    public Command releaseHold() {
+        return Command.mutating("true");
     }
 
-    private static Command script(String script) {
-        return PackageScript.of(InstallerFile.REFUSE + script);
+    private static Command scriptCommand(String script) {
+        return PackageScript.of(InstallerFile.REFUSE_FUNCTION + script);
     }
 
-    private String folder() {
-        return ALL + "/" + archive.sha256().substring(0, 16);
+    private String installDirectory() {
+        return VERSIONS_DIRECTORY + "/" + archive.sha256().substring(0, 16);
     }
 
-    private String packed() {
+    private String archivePath() {
         return "/var/lib/skep/archives/docker-" + archive.sha256().substring(0, 16) + ".tgz";
     }
 
     @Override
     public Optional<Command> uninstall() {
-        return Optional.of(script("""
+        return Optional.of(scriptCommand("""
                 [ -L %s ] || exit 0
                 systemctl disable docker.socket docker.service
                 set -e
                 rm -f /etc/systemd/system/docker.socket /etc/systemd/system/docker.service /usr/bin/docker /usr/bin/dockerd
                 systemctl daemon-reload
                 rm -rf %s
-                """.formatted(EngineFiles.STATIC_BINARIES, ALL)));
+                """.formatted(EngineFiles.STATIC_BINARIES, VERSIONS_DIRECTORY)));
     }
 }

@@ -11,14 +11,14 @@ final class AptMadison {
     private AptMadison() {}
 
     /** Returns the distinct versions of each package, in output order. */
-    static SortedMap<String, List<String>> versions(String printed) {
+    static SortedMap<String, List<String>> parseVersions(String output) {
         TreeMap<String, List<String>> versions = new TreeMap<>();
-        printed.lines().forEach(line -> {
+        output.lines().forEach(line -> {
             String[] columns = line.split("\\|", -1);
             if (columns.length == 3 && columns[2].strip().endsWith(" Packages")) {
-                List<String> known = versions.computeIfAbsent(columns[0].strip(), _ -> new ArrayList<>());
-                if (!known.contains(columns[1].strip())) {
-                    known.add(columns[1].strip());
+                List<String> packageVersions = versions.computeIfAbsent(columns[0].strip(), _ -> new ArrayList<>());
+                if (!packageVersions.contains(columns[1].strip())) {
+                    packageVersions.add(columns[1].strip());
                 }
             }
         });

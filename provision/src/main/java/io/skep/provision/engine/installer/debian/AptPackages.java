@@ -10,30 +10,30 @@ import java.util.stream.Stream;
 /**
  * A set of apt packages that are installed and held together.
  *
- * @param own the names of all packages that may be installed
- * @param others the packages that they replace; these are removed in the same apt run, keeping their configuration and
+ * @param names the names of all packages that may be installed
+ * @param replaced the packages that they replace; these are removed in the same apt run, keeping their configuration and
  *     data
  */
-record AptPackages(List<String> own, List<String> others) {
+record AptPackages(List<String> names, List<String> replaced) {
 
-    private static final List<String> DISTRIBUTED = List.of("docker.io", "docker-cli", "containerd", "runc");
-    private static final List<String> DOCKERS = List.of("docker-ce", "docker-ce-cli", "containerd.io");
+    private static final List<String> DISTRIBUTION_NAMES = List.of("docker.io", "docker-cli", "containerd", "runc");
+    private static final List<String> DOCKER_NAMES = List.of("docker-ce", "docker-ce-cli", "containerd.io");
 
     /** The packages provided by Debian and Ubuntu. */
     static final AptPackages DISTRIBUTION = new AptPackages(
-            DISTRIBUTED, with(DOCKERS, "docker-ce-rootless-extras", "docker-buildx-plugin", "docker-compose-plugin"));
+            DISTRIBUTION_NAMES, concat(DOCKER_NAMES, "docker-ce-rootless-extras", "docker-buildx-plugin", "docker-compose-plugin"));
 
     /** The packages provided by Docker. */
-    static final AptPackages DOCKER = new AptPackages(DOCKERS, with(DISTRIBUTED, "podman-docker"));
+    static final AptPackages DOCKER = new AptPackages(DOCKER_NAMES, concat(DISTRIBUTION_NAMES, "podman-docker"));
 
     /** Both sets, for commands that act on whichever one is installed. */
-    static final AptPackages EITHER = new AptPackages(with(DISTRIBUTED, DOCKERS.toArray(String[]::new)), List.of());
+    static final AptPackages EITHER = new AptPackages(concat(DISTRIBUTION_NAMES, DOCKER_NAMES.toArray(String[]::new)), List.of());
 
     /** Matches the dpkg states of a fully or partially installed package. */
-    private static final String STATES = "'^(installed|unpacked|half-|triggers-)'";
+    private static final String INSTALLED_STATES = "'^(installed|unpacked|half-|triggers-)'";
 
-    private static List<String> with(List<String> names, String... more) {
-        return Stream.concat(names.stream(), Stream.of(more)).toList();
+    private static List<String> concat(List<String> first, String... more) {
+        return Stream.concat(first.stream(), Stream.of(more)).toList();
     }
 
     /**
@@ -44,9 +44,9 @@ record AptPackages(List<String> own, List<String> others) {
      * <p>On a host without systemd, a temporary policy-rc.d stops the package from starting the engine. The engine
      * would keep debconf's pipe open, and debconf would wait for it to exit.
      *
-     * @param words package names, optionally with versions, such as {@code docker.io=20.10.24}
+     * @param packageSpecs package names, optionally with versions, such as {@code docker.io=20.10.24}
      */
-    Command install(List<String> words) {
+    Command install(List<String> packageSpecs) {
         return AptScript.of(
                 """
                 held=$(apt-mark showhold)
@@ -67,27 +67,27 @@ record AptPackages(List<String> own, List<String> others) {
                 status=$?
                 if grep -qs '^# skep' $policy; then rm -f $policy; fi
                 [ -z "$away" ] || systemctl unmask docker.service docker.socket containerd.service > /dev/null 2>&1
-                """.formatted(String.join(" ", own), String.join(" ", others), Command.quoted(words), STATES)
-                        + marked("hold", String.join(" ", own) + " $held") + "exit $status\n");
+                """.formatted(String.join(" ", names), String.join(" ", replaced), Command.quoteAll(packageSpecs), INSTALLED_STATES)
+                        + markScript("hold", String.join(" ", names) + " $held") + "exit $status\n");
     }
 
     /** Returns a command that downloads packages into apt's cache without releasing holds. */
-    static Command download(List<String> words) {
+    static Command download(List<String> packageSpecs) {
         return AptScript.of("apt install --download-only --allow-downgrades --ignore-hold --allow-change-held-packages "
-                + Command.quoted(words) + "\n");
+                + Command.quoteAll(packageSpecs) + "\n");
     }
 
     /**
      * Returns a command that installs the RootlessKit package and its dependencies for ID mapping, networking and
      * resource limits.
      */
-    static Command rootless(String kit) {
-        return AptScript.of("apt install " + kit + " uidmap slirp4netns dbus-user-session\n");
+    static Command installRootlessExtras(String rootlessKitPackage) {
+        return AptScript.of("apt install " + rootlessKitPackage + " uidmap slirp4netns dbus-user-session\n");
     }
 
     /** Returns a command that releases the holds on these packages. */
-    Command release() {
-        return Command.changing("sh", "-c", marked("unhold", String.join(" ", own)));
+    Command releaseHold() {
+        return Command.mutating("sh", "-c", markScript("unhold", String.join(" ", names)));
     }
 
     /**
@@ -95,7 +95,7 @@ record AptPackages(List<String> own, List<String> others) {
      * already held are held during the upgrade.
      */
     Command upgradeOthers(HostFacts facts) {
-        return AptScript.of(PackageScript.settled(facts) + """
+        return AptScript.of(PackageScript.waitForCloudInit(facts) + """
                 apt update -o APT::Update::Error-Mode=any || exit 1
                 free=
                 for package in %s; do
@@ -106,7 +106,7 @@ record AptPackages(List<String> own, List<String> others) {
                 status=$?
                 [ -z "$free" ] || apt-mark unhold $free
                 exit $status
-                """.formatted(String.join(" ", own)));
+                """.formatted(String.join(" ", names)));
     }
 
     /**
@@ -122,22 +122,22 @@ record AptPackages(List<String> own, List<String> others) {
                 [ -z "$there" ] || apt remove $there || exit 1
                 rm -rf %s
                 """.formatted(
-                        own.stream().filter(name -> name.startsWith("docker")).collect(Collectors.joining(" ")),
-                        STATES,
+                        names.stream().filter(name -> name.startsWith("docker")).collect(Collectors.joining(" ")),
+                        INSTALLED_STATES,
                         String.join(" ", files)));
     }
 
     /** Returns a read-only command that succeeds if a package is fully or partially installed. */
-    static Command there(String name) {
-        return Command.reading(
-                "sh", "-c", "dpkg-query -W -f '${db:Status-Status}' " + name + " 2> /dev/null | grep -qE " + STATES);
+    static Command checkInstalled(String name) {
+        return Command.readOnly(
+                "sh", "-c", "dpkg-query -W -f '${db:Status-Status}' " + name + " 2> /dev/null | grep -qE " + INSTALLED_STATES);
     }
 
     /**
      * Returns a script fragment that runs {@code apt-mark} on the packages that are installed, because only those can
      * be held.
      */
-    private static String marked(String verb, String packages) {
+    private static String markScript(String verb, String packages) {
         return """
                 for package in %s; do
                   if dpkg-query -W -f '${db:Status-Status}' "$package" 2> /dev/null | grep -qx installed; then apt-mark %s "$package" > /dev/null; fi

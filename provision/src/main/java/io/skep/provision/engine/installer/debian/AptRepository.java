@@ -15,23 +15,23 @@ import io.skep.provision.facts.HostFacts;
 public record AptRepository(String url, String suite, String channel, String fingerprint) {
 
     /** The path of the apt sources file on a host. */
-    public static final String LIST = "/etc/apt/sources.list.d/skep-docker.sources";
+    public static final String SOURCES_FILE = "/etc/apt/sources.list.d/skep-docker.sources";
 
     static final String KEYRING = "/etc/apt/keyrings/skep-docker.gpg";
 
-    private static final String DOCKERS_KEY = "9DC858229FC7DD38854AE2D88D81803C0EBFCD88";
+    private static final String DOCKER_FINGERPRINT = "9DC858229FC7DD38854AE2D88D81803C0EBFCD88";
 
     /** Returns the repository for the host's distribution and release. */
     static AptRepository of(DockerRepository docker, HostFacts facts) {
         return new AptRepository(
-                docker.url(facts.system()), facts.codename(), docker.channel(), docker.key(DOCKERS_KEY));
+                docker.url(facts.system()), facts.codename(), docker.channel(), docker.signingKey(DOCKER_FINGERPRINT));
     }
 
     /**
      * Returns the contents of the sources file. It makes apt trust only the key with the pinned fingerprint, even if
      * the keyring contains others.
      */
-    String list() {
+    String sourcesEntry() {
         return """
                 # Written by skep; changes made here are lost.
                 Types: deb

@@ -10,7 +10,7 @@ import io.skep.provision.engine.installer.PackageScript;
  */
 final class AptScript {
 
-    private static final String HEAD = """
+    private static final String PREAMBLE = """
             export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=a
             end=$(($(date +%s) + 600))
             said=$(mktemp)
@@ -38,7 +38,7 @@ final class AptScript {
      * A script fragment that exits if the package indexes are less than a day old. apt downloads them through the
      * "partial" directory, so its modification time is the time of the last update.
      */
-    static final String YOUNG = """
+    static final String EXIT_IF_INDEXES_RECENT = """
             lists=/var/lib/apt/lists
             if ls $lists/*Packages* > /dev/null 2>&1 && [ -n "$(find $lists/partial -maxdepth 0 -newermt '1 day ago')" ]; then exit 0; fi
             """;
@@ -47,6 +47,6 @@ final class AptScript {
 
     /** Returns a command that runs a script in which {@code apt} is a function that calls apt-get with retries. */
     static Command of(String script) {
-        return PackageScript.of(HEAD + script);
+        return PackageScript.of(PREAMBLE + script);
     }
 }

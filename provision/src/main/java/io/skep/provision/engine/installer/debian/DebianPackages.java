@@ -18,16 +18,16 @@ import java.util.SortedMap;
  */
 public final class DebianPackages implements EngineInstaller {
 
-    private static final String ENGINE = "docker.io";
-    private static final String PROGRAM = "docker-cli";
-    private static final List<String> BENEATH = List.of("containerd", "runc");
+    private static final String ENGINE_PACKAGE = "docker.io";
+    private static final String CLI_PACKAGE = "docker-cli";
+    private static final List<String> RUNTIME_PACKAGES = List.of("containerd", "runc");
     private static final Set<String> SYSTEMS = Set.of("debian", "ubuntu");
 
     /**
      * Checks DNS only if the packages must come from a server: there is no proxy, removable medium, mirror list, file
      * source or cached package.
      */
-    private static final String LOST = """
+    private static final String DNS_CHECK_SCRIPT = """
             apt-config dump | grep -qiE '^Acquire::https?::(.*::)?Proxy' && exit 0
             [ -n "$http_proxy$https_proxy" ] && exit 0
             ls /var/cache/apt/archives/docker.io_*.deb > /dev/null 2>&1 && exit 0
@@ -51,13 +51,13 @@ public final class DebianPackages implements EngineInstaller {
             """;
 
     @Override
-    public boolean fits(HostFacts facts) {
-        return isDebian(facts) && (facts.systemd() || facts.scripted());
+    public boolean matches(HostFacts facts) {
+        return isDebian(facts) && (facts.usesSystemd() || facts.usesInitScripts());
     }
 
     /** Returns whether the host can install packages for Debian or Ubuntu. */
     static boolean isDebian(HostFacts facts) {
-        return SYSTEMS.contains(facts.system()) && facts.packages().equals("apt-get");
+        return SYSTEMS.contains(facts.system()) && facts.packageManager().equals("apt-get");
     }
 
     @Override
@@ -71,69 +71,69 @@ public final class DebianPackages implements EngineInstaller {
     }
 
     @Override
-    public Command lost() {
-        return Command.reading("sh", "-c", LOST).within(Duration.ofSeconds(40));
+    public Command checkDns() {
+        return Command.readOnly("sh", "-c", DNS_CHECK_SCRIPT).withTimeout(Duration.ofSeconds(40));
     }
 
     /** Skips the update if the package indexes are less than a day old, unless it is forced. */
     @Override
-    public Command prepare(HostFacts facts, boolean anew) {
-        return AptScript.of(PackageScript.settled(facts) + (anew ? "" : AptScript.YOUNG) + "apt update\n");
+    public Command prepare(HostFacts facts, boolean forceUpdate) {
+        return AptScript.of(PackageScript.waitForCloudInit(facts) + (forceUpdate ? "" : AptScript.EXIT_IF_INDEXES_RECENT) + "apt update\n");
     }
 
     @Override
-    public Command offer() {
-        return Command.reading("apt-cache", "madison", ENGINE, PROGRAM);
+    public Command listVersions() {
+        return Command.readOnly("apt-cache", "madison", ENGINE_PACKAGE, CLI_PACKAGE);
     }
 
     @Override
-    public List<String> versions(String printed) {
-        return AptMadison.versions(printed).getOrDefault(ENGINE, List.of());
+    public List<String> parseVersions(String listing) {
+        return AptMadison.parseVersions(listing).getOrDefault(ENGINE_PACKAGE, List.of());
     }
 
     @Override
-    public Command install(Optional<String> version, String printed) {
-        return AptPackages.DISTRIBUTION.install(packages(version, printed));
+    public Command install(Optional<String> version, String listing) {
+        return AptPackages.DISTRIBUTION.install(packageSpecs(version, listing));
     }
 
     @Override
-    public Optional<Command> download(Optional<String> version, String printed) {
-        return Optional.of(AptPackages.download(packages(version, printed)));
+    public Optional<Command> download(Optional<String> version, String listing) {
+        return Optional.of(AptPackages.download(packageSpecs(version, listing)));
     }
 
-    private static List<String> packages(Optional<String> version, String printed) {
-        SortedMap<String, List<String>> offered = AptMadison.versions(printed);
-        List<String> words = new ArrayList<>();
-        words.add(ENGINE + version.map(exact -> "=" + exact).orElse(""));
-        if (offered.containsKey(PROGRAM)) {
-            words.add(PROGRAM
-                    + version.filter(exact -> offered.get(PROGRAM).contains(exact))
+    private static List<String> packageSpecs(Optional<String> version, String listing) {
+        SortedMap<String, List<String>> available = AptMadison.parseVersions(listing);
+        List<String> specs = new ArrayList<>();
+        specs.add(ENGINE_PACKAGE + version.map(exact -> "=" + exact).orElse(""));
+        if (available.containsKey(CLI_PACKAGE)) {
+            specs.add(CLI_PACKAGE
+                    + version.filter(exact -> available.get(CLI_PACKAGE).contains(exact))
                             .map(exact -> "=" + exact)
                             .orElse(""));
         }
         // These are listed only for offline packages. Pin them, because two bundles may differ in nothing else.
-        for (String name : BENEATH) {
-            offered.getOrDefault(name, List.of()).stream()
+        for (String name : RUNTIME_PACKAGES) {
+            available.getOrDefault(name, List.of()).stream()
                     .findFirst()
-                    .ifPresent(newest -> words.add(name + "=" + newest));
+                    .ifPresent(newest -> specs.add(name + "=" + newest));
         }
-        words.addAll(List.of("iptables", "ca-certificates"));
-        return words;
+        specs.addAll(List.of("iptables", "ca-certificates"));
+        return specs;
     }
 
     @Override
-    public Optional<Command> rootless() {
-        return Optional.of(AptPackages.rootless("rootlesskit"));
+    public Optional<Command> installRootlessExtras() {
+        return Optional.of(AptPackages.installRootlessExtras("rootlesskit"));
     }
 
     @Override
-    public Command came() {
-        return AptPackages.there(ENGINE);
+    public Command checkOrigin() {
+        return AptPackages.checkInstalled(ENGINE_PACKAGE);
     }
 
     @Override
-    public Command release() {
-        return AptPackages.DISTRIBUTION.release();
+    public Command releaseHold() {
+        return AptPackages.DISTRIBUTION.releaseHold();
     }
 
     @Override
@@ -142,7 +142,7 @@ public final class DebianPackages implements EngineInstaller {
     }
 
     @Override
-    public Optional<Command> patch(HostFacts facts) {
+    public Optional<Command> upgradeSystem(HostFacts facts) {
         return Optional.of(AptPackages.EITHER.upgradeOthers(facts));
     }
 }

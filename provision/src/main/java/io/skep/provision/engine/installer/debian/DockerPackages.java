@@ -23,9 +23,9 @@ import java.util.SortedMap;
  */
 public record DockerPackages(DockerRepository docker, AptRepository repository) implements EngineInstaller {
 
-    private static final String ENGINE = "docker-ce";
-    private static final String PROGRAM = "docker-ce-cli";
-    private static final String CONTAINERD = "containerd.io";
+    private static final String ENGINE_PACKAGE = "docker-ce";
+    private static final String CLI_PACKAGE = "docker-ce-cli";
+    private static final String CONTAINERD_PACKAGE = "containerd.io";
 
     /** Creates the installer for a host. */
     public DockerPackages(DockerRepository docker, HostFacts facts) {
@@ -33,13 +33,13 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
     }
 
     @Override
-    public boolean fits(HostFacts facts) {
-        return DebianPackages.isDebian(facts) && facts.systemd();
+    public boolean matches(HostFacts facts) {
+        return DebianPackages.isDebian(facts) && facts.usesSystemd();
     }
 
     @Override
     public String source() {
-        return docker.shown();
+        return docker.description();
     }
 
     @Override
@@ -48,24 +48,24 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
     }
 
     @Override
-    public Command lost() {
-        return Command.reading("sh", "-c", RepositoryScript.lost(repository.url()))
-                .within(Duration.ofSeconds(40));
+    public Command checkDns() {
+        return Command.readOnly("sh", "-c", RepositoryScript.dnsCheck(repository.url()))
+                .withTimeout(Duration.ofSeconds(40));
     }
 
     @Override
-    public Command prepare(HostFacts facts, boolean anew) {
-        return AptScript.of(PackageScript.settled(facts) + RepositoryScript.of(repository, anew));
+    public Command prepare(HostFacts facts, boolean forceUpdate) {
+        return AptScript.of(PackageScript.waitForCloudInit(facts) + RepositoryScript.of(repository, forceUpdate));
     }
 
     @Override
-    public Command offer() {
-        return Command.reading("apt-cache", "madison", ENGINE, PROGRAM, CONTAINERD);
+    public Command listVersions() {
+        return Command.readOnly("apt-cache", "madison", ENGINE_PACKAGE, CLI_PACKAGE, CONTAINERD_PACKAGE);
     }
 
     @Override
-    public List<String> versions(String printed) {
-        return AptMadison.versions(printed).getOrDefault(ENGINE, List.of());
+    public List<String> parseVersions(String listing) {
+        return AptMadison.parseVersions(listing).getOrDefault(ENGINE_PACKAGE, List.of());
     }
 
     /**
@@ -73,53 +73,53 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
      * newest version.
      */
     @Override
-    public Command install(Optional<String> version, String printed) {
-        return installation(version, printed);
+    public Command install(Optional<String> version, String listing) {
+        return installCommand(version, listing);
     }
 
     /** Returns the install command for these packages, independent of the repository that they come from. */
-    static Command installation(Optional<String> version, String printed) {
-        return AptPackages.DOCKER.install(packages(version, printed));
+    static Command installCommand(Optional<String> version, String listing) {
+        return AptPackages.DOCKER.install(packageSpecs(version, listing));
     }
 
     @Override
-    public Optional<Command> download(Optional<String> version, String printed) {
-        return Optional.of(AptPackages.download(packages(version, printed)));
+    public Optional<Command> download(Optional<String> version, String listing) {
+        return Optional.of(AptPackages.download(packageSpecs(version, listing)));
     }
 
-    private static List<String> packages(Optional<String> version, String printed) {
-        SortedMap<String, List<String>> offered = AptMadison.versions(printed);
+    private static List<String> packageSpecs(Optional<String> version, String listing) {
+        SortedMap<String, List<String>> available = AptMadison.parseVersions(listing);
         Optional<String> engine = version.or(
-                () -> offered.getOrDefault(ENGINE, List.of()).stream().findFirst());
-        List<String> words = new ArrayList<>();
-        words.add(exact(ENGINE, engine));
-        words.add(exact(PROGRAM, engine.filter(offered.getOrDefault(PROGRAM, List.of())::contains)));
-        words.add(exact(
-                CONTAINERD, offered.getOrDefault(CONTAINERD, List.of()).stream().findFirst()));
-        return words;
+                () -> available.getOrDefault(ENGINE_PACKAGE, List.of()).stream().findFirst());
+        List<String> specs = new ArrayList<>();
+        specs.add(withVersion(ENGINE_PACKAGE, engine));
+        specs.add(withVersion(CLI_PACKAGE, engine.filter(available.getOrDefault(CLI_PACKAGE, List.of())::contains)));
+        specs.add(withVersion(
+                CONTAINERD_PACKAGE, available.getOrDefault(CONTAINERD_PACKAGE, List.of()).stream().findFirst()));
+        return specs;
     }
 
-    private static String exact(String name, Optional<String> version) {
+    private static String withVersion(String name, Optional<String> version) {
         return name + version.map(text -> "=" + text).orElse("");
     }
 
     @Override
-    public Optional<Command> rootless() {
-        return Optional.of(AptPackages.rootless("docker-ce-rootless-extras"));
+    public Optional<Command> installRootlessExtras() {
+        return Optional.of(AptPackages.installRootlessExtras("docker-ce-rootless-extras"));
     }
 
     @Override
-    public Command came() {
-        return AptPackages.there(ENGINE);
+    public Command checkOrigin() {
+        return AptPackages.checkInstalled(ENGINE_PACKAGE);
     }
 
     @Override
-    public Command release() {
-        return AptPackages.DOCKER.release();
+    public Command releaseHold() {
+        return AptPackages.DOCKER.releaseHold();
     }
 
     @Override
     public Optional<Command> uninstall() {
-        return Optional.of(AptPackages.DOCKER.uninstall(AptRepository.LIST, AptRepository.KEYRING));
+        return Optional.of(AptPackages.DOCKER.uninstall(AptRepository.SOURCES_FILE, AptRepository.KEYRING));
     }
 }

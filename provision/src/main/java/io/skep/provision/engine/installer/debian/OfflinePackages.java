@@ -23,17 +23,17 @@ import java.util.stream.Stream;
 public record OfflinePackages(InstallerFile packages) implements EngineInstaller {
 
     /** The directory on the host that contains all uploaded package sets. */
-    public static final String ALL = OfflineRepository.ALL;
+    public static final String PACKAGES_DIRECTORY = OfflineRepository.PACKAGES_DIRECTORY;
 
     /** The symlink to the directory that the installed engine came from. */
-    private static final String CURRENT = ALL + "/current";
+    private static final String CURRENT_LINK = PACKAGES_DIRECTORY + "/current";
 
-    private static final String VARIABLE = "APT_CONFIG";
-    private static final String DOCKERS = "docker-ce";
+    private static final String APT_CONFIG_VARIABLE = "APT_CONFIG";
+    private static final String DOCKER_CE = "docker-ce";
 
     @Override
-    public boolean fits(HostFacts facts) {
-        return new DebianPackages().fits(facts);
+    public boolean matches(HostFacts facts) {
+        return new DebianPackages().matches(facts);
     }
 
     @Override
@@ -42,53 +42,53 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
     }
 
     @Override
-    public Optional<UploadedFile> brings() {
-        return packages.brought(
-                packed(), Command.reading("test", "-e", repository().settings()));
+    public Optional<UploadedFile> requiredUpload() {
+        return packages.upload(
+                archivePath(), Command.readOnly("test", "-e", repository().aptConfigPath()));
     }
 
     @Override
-    public Command lost() {
-        return Command.reading("true");
+    public Command checkDns() {
+        return Command.readOnly("true");
     }
 
     @Override
-    public Command prepare(HostFacts facts, boolean anew) {
+    public Command prepare(HostFacts facts, boolean forceUpdate) {
         return AptScript.of(
-                InstallerFile.REFUSE + PackageScript.settled(facts) + repository().script(packages, packed()));
+                InstallerFile.REFUSE_FUNCTION + PackageScript.waitForCloudInit(facts) + repository().script(packages, archivePath()));
     }
 
     /** Returns false, because a file that is pinned by its checksum cannot change. */
     @Override
-    public boolean renewable() {
+    public boolean isRetryable() {
         return false;
     }
 
     /** Lists every package that was ever uploaded, with its directory. */
     @Override
-    public Command offer() {
-        return Command.reading(
+    public Command listVersions() {
+        return Command.readOnly(
                         "apt-cache",
                         "madison",
                         "docker.io",
                         "docker-cli",
                         "containerd",
                         "runc",
-                        DOCKERS,
+                        DOCKER_CE,
                         "docker-ce-cli",
                         "containerd.io")
-                .with(VARIABLE, repository().settings());
+                .withEnv(APT_CONFIG_VARIABLE, repository().aptConfigPath());
     }
 
     @Override
-    public List<String> versions(String printed) {
-        return former(in(folder(), printed));
+    public List<String> parseVersions(String listing) {
+        return rollbackVersions(filterByDirectory(packageDirectory(), listing));
     }
 
     @Override
-    public List<String> former(String printed) {
-        SortedMap<String, List<String>> all = AptMadison.versions(printed);
-        return Stream.of(DOCKERS, "docker.io")
+    public List<String> rollbackVersions(String listing) {
+        SortedMap<String, List<String>> all = AptMadison.parseVersions(listing);
+        return Stream.of(DOCKER_CE, "docker.io")
                 .flatMap(engine -> all.getOrDefault(engine, List.of()).stream())
                 .toList();
     }
@@ -99,68 +99,68 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
     }
 
     @Override
-    public Command install(Optional<String> version, String printed) {
-        Optional<String> exact = version.or(() -> versions(printed).stream().findFirst());
-        String folder = holding(exact.orElse(""), printed);
-        String offered = in(folder, printed);
-        Command installation = AptMadison.versions(offered).containsKey(DOCKERS)
-                ? DockerPackages.installation(exact, offered)
-                : new DebianPackages().install(exact, offered);
+    public Command install(Optional<String> version, String listing) {
+        Optional<String> exact = version.or(() -> parseVersions(listing).stream().findFirst());
+        String directory = directoryContaining(exact.orElse(""), listing);
+        String available = filterByDirectory(directory, listing);
+        Command installation = AptMadison.parseVersions(available).containsKey(DOCKER_CE)
+                ? DockerPackages.installCommand(exact, available)
+                : new DebianPackages().install(exact, available);
         return installation
-                .with(VARIABLE, repository().settings())
-                .and(Command.changing("ln", "-sfn", folder, CURRENT));
+                .withEnv(APT_CONFIG_VARIABLE, repository().aptConfigPath())
+                .and(Command.mutating("ln", "-sfn", directory, CURRENT_LINK));
     }
 
     /** Returns the directory that contains a version, preferring the current package set to earlier uploads. */
-    private String holding(String version, String printed) {
-        return versions(printed).contains(version)
-                ? folder()
-                : printed.lines()
-                        .filter(line -> former(line).contains(version) && line.contains(ALL + "/"))
-                        .map(line -> line.substring(line.indexOf(ALL + "/")).split(" ", 2)[0])
+    private String directoryContaining(String version, String listing) {
+        return parseVersions(listing).contains(version)
+                ? packageDirectory()
+                : listing.lines()
+                        .filter(line -> rollbackVersions(line).contains(version) && line.contains(PACKAGES_DIRECTORY + "/"))
+                        .map(line -> line.substring(line.indexOf(PACKAGES_DIRECTORY + "/")).split(" ", 2)[0])
                         .findFirst()
-                        .orElse(folder());
+                        .orElse(packageDirectory());
     }
 
-    private static String in(String folder, String printed) {
-        return printed.lines().filter(line -> line.contains(folder + " ")).reduce("", (all, line) -> all + line + "\n");
-    }
-
-    @Override
-    public Command came() {
-        return Command.reading("test", "-L", CURRENT);
+    private static String filterByDirectory(String directory, String listing) {
+        return listing.lines().filter(line -> line.contains(directory + " ")).reduce("", (all, line) -> all + line + "\n");
     }
 
     @Override
-    public Command current() {
+    public Command checkOrigin() {
+        return Command.readOnly("test", "-L", CURRENT_LINK);
+    }
+
+    @Override
+    public Command checkUpToDate() {
         // The symlink remains if someone else replaces the engine, so also check that the installed version is in the
         // directory.
-        return Command.reading("sh", "-c", """
+        return Command.readOnly("sh", "-c", """
             [ "$(readlink %1$s)" = %2$s ] || exit 1
             dpkg-query -W -f 'Version: ${Version} ${db:Status-Status}\\n' docker.io docker-ce 2> /dev/null |
               sed -n 's/ installed$//p' | grep -qxFf - %2$s/Packages
-            """.formatted(CURRENT, folder()));
+            """.formatted(CURRENT_LINK, packageDirectory()));
     }
 
     @Override
-    public Command release() {
-        return AptPackages.DISTRIBUTION.release().then(AptPackages.DOCKER.release());
+    public Command releaseHold() {
+        return AptPackages.DISTRIBUTION.releaseHold().then(AptPackages.DOCKER.releaseHold());
     }
 
     private OfflineRepository repository() {
-        return new OfflineRepository(folder());
+        return new OfflineRepository(packageDirectory());
     }
 
-    private String folder() {
-        return ALL + "/" + packages.sha256().substring(0, 16);
+    private String packageDirectory() {
+        return PACKAGES_DIRECTORY + "/" + packages.sha256().substring(0, 16);
     }
 
-    private String packed() {
+    private String archivePath() {
         return "/var/lib/skep/archives/packages-" + packages.sha256().substring(0, 16) + ".tar";
     }
 
     @Override
     public Optional<Command> uninstall() {
-        return Optional.of(AptPackages.EITHER.uninstall(ALL));
+        return Optional.of(AptPackages.EITHER.uninstall(PACKAGES_DIRECTORY));
     }
 }

@@ -7,16 +7,16 @@ import io.skep.provision.engine.installer.InstallerFile;
  * uses it instead of all other sources; see "Directories" in apt.conf(5), and sources.list(5). Earlier uploads stay
  * available for rollbacks.
  *
- * @param folder the directory that contains the packages
+ * @param directory the directory that contains the packages
  */
-record OfflineRepository(String folder) {
+record OfflineRepository(String directory) {
 
     /** The parent of all package directories, each of which is named with 16 hex digits. */
-    static final String ALL = "/var/lib/skep/packages";
+    static final String PACKAGES_DIRECTORY = "/var/lib/skep/packages";
 
     /** Returns the path of the file that, when set as {@code APT_CONFIG}, restricts apt to this repository. */
-    String settings() {
-        return folder + "/apt.conf";
+    String aptConfigPath() {
+        return directory + "/apt.conf";
     }
 
     /**
@@ -25,7 +25,7 @@ record OfflineRepository(String folder) {
      * The release date is fixed in the past, because apt rejects indexes from the future and the clocks of offline
      * hosts are sometimes set back.
      */
-    String script(InstallerFile packages, String there) {
+    String script(InstallerFile packages, String archivePath) {
         return """
             umask 022
             all=%1$s
@@ -61,6 +61,6 @@ record OfflineRepository(String folder) {
             for each in "$all"/????????????????; do echo "deb [trusted=yes] file:$each ./"; done > "$all/sources.list"
             export APT_CONFIG="$folder/apt.conf"
             apt update
-            """.formatted(ALL, folder, packages.arriving(there));
+            """.formatted(PACKAGES_DIRECTORY, directory, packages.fetchAndVerifyScript(archivePath));
     }
 }

@@ -31,7 +31,7 @@ final class RepositoryScript {
             }
             """;
 
-    private static final String TELL_APT = """
+    private static final String ADD_REPOSITORY = """
             fresh=$(mktemp -d)
             trap 'rm -rf "$said" "$said.status" "$fresh"' EXIT
             case $url in
@@ -70,12 +70,12 @@ final class RepositoryScript {
      * Exits early if the repository is already configured and the package indexes, including the distribution's, are
      * less than a day old.
      */
-    private static final String KNOWN = """
+    private static final String EXIT_IF_CONFIGURED = """
             if [ "$(cat "$list" 2> /dev/null)" = "$wanted" ] && apt-cache madison docker-ce | grep -q .; then
             %sfi
-            """.formatted(AptScript.YOUNG);
+            """.formatted(AptScript.EXIT_IF_INDEXES_RECENT);
 
-    private static final String LOST = """
+    private static final String DNS_CHECK_SCRIPT = """
             apt-config dump | grep -qiE '^Acquire::https?::(.*::)?Proxy' && exit 0
             [ -n "$http_proxy$https_proxy" ] && exit 0
             timeout 5 getent ahosts SERVER > /dev/null || echo SERVER
@@ -86,26 +86,26 @@ final class RepositoryScript {
     /**
      * Returns a script that downloads the key and the package indexes and adds the repository to apt.
      *
-     * @param anew whether to update indexes that are still recent
+     * @param forceUpdate whether to update indexes that are still recent
      */
-    static String of(AptRepository repository, boolean anew) {
-        String first = anew ? "apt update\n" : KNOWN + "(\n" + AptScript.YOUNG + "apt update\n)\n";
+    static String of(AptRepository repository, boolean forceUpdate) {
+        String updateScript = forceUpdate ? "apt update\n" : EXIT_IF_CONFIGURED + "(\n" + AptScript.EXIT_IF_INDEXES_RECENT + "apt update\n)\n";
         return "umask 022"
-                + "\nurl=" + quoted(repository.url())
+                + "\nurl=" + quote(repository.url())
                 + "\npinned=" + repository.fingerprint()
-                + "\nwanted=" + quoted(repository.list())
+                + "\nwanted=" + quote(repository.sourcesEntry())
                 + "\nkey=" + AptRepository.KEYRING
-                + "\nlist=" + AptRepository.LIST
-                + "\n" + FUNCTIONS + first + "\n" + TELL_APT;
+                + "\nlist=" + AptRepository.SOURCES_FILE
+                + "\n" + FUNCTIONS + updateScript + "\n" + ADD_REPOSITORY;
     }
 
     /** Returns a script that prints the URL's host name if it cannot be resolved and no proxy is configured. */
-    static String lost(String url) {
+    static String dnsCheck(String url) {
         String server = url.replaceFirst("^[a-z]+:/+", "").replaceFirst("[:/].*", "");
-        return url.startsWith("file:") ? "exit 0\n" : LOST.replace("SERVER", quoted(server));
+        return url.startsWith("file:") ? "exit 0\n" : DNS_CHECK_SCRIPT.replace("SERVER", quote(server));
     }
 
-    private static String quoted(String word) {
-        return Command.quoted(List.of(word));
+    private static String quote(String argument) {
+        return Command.quoteAll(List.of(argument));
     }
 }

@@ -13,8 +13,8 @@ import java.util.Optional;
 public final class FlatcarSystem implements EngineInstaller {
 
     @Override
-    public boolean fits(HostFacts facts) {
-        return facts.system().equals("flatcar") && facts.systemd();
+    public boolean matches(HostFacts facts) {
+        return facts.system().equals("flatcar") && facts.usesSystemd();
     }
 
     @Override
@@ -23,38 +23,38 @@ public final class FlatcarSystem implements EngineInstaller {
     }
 
     @Override
-    public Command lost() {
-        return Command.reading("true");
+    public Command checkDns() {
+        return Command.readOnly("true");
     }
 
     @Override
-    public Command prepare(HostFacts facts, boolean anew) {
-        return Command.changing("true");
+    public Command prepare(HostFacts facts, boolean forceUpdate) {
+        return Command.mutating("true");
     }
 
     @Override
-    public Command offer() {
-        return Command.reading("true");
+    public Command listVersions() {
+        return Command.readOnly("true");
     }
 
     @Override
-    public List<String> versions(String printed) {
+    public List<String> parseVersions(String listing) {
         return List.of();
     }
 
     /** Returns a command that always fails. It is never run, because there is no version to select. */
     @Override
-    public Command install(Optional<String> version, String printed) {
-        return Command.changing("false");
+    public Command install(Optional<String> version, String listing) {
+        return Command.mutating("false");
     }
 
     @Override
-    public Command came() {
-        return Command.reading("false");
+    public Command checkOrigin() {
+        return Command.readOnly("false");
     }
 
     @Override
-    public Command release() {
-        return Command.changing("true");
+    public Command releaseHold() {
+        return Command.mutating("true");
     }
 }

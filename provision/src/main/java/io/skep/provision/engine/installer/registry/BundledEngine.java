@@ -24,89 +24,89 @@ import java.util.Optional;
  */
 public final class BundledEngine {
 
-    public static final String WORD = EngineSource.BUNDLE.word();
+    public static final String BUNDLE_KEY = EngineSource.BUNDLE.keyword();
 
     private BundledEngine() {}
 
     /** Returns the engine file to install if the bundle contains an engine part of the given kind. */
-    static Optional<InstallerFile> part(Entries spec, BundlePart.Kind kind) {
-        Entries bundle = Values.entriesOf(spec, WORD);
-        return Values.textOf(bundle, kind.word())
+    static Optional<InstallerFile> enginePart(Entries spec, BundlePart.Kind kind) {
+        Entries bundle = Values.entriesOf(spec, BUNDLE_KEY);
+        return Values.textOf(bundle, kind.key())
                 .map(name -> new InstallerFile(
-                        LocalFile.named(file(spec).orElse(""), name),
+                        LocalFile.partReference(bundlePath(spec).orElse(""), name),
                         false,
                         Values.textOf(bundle, EngineSource.SHA256).orElse("")));
     }
 
     /** Returns the refresh target with its desired spec expanded from the bundle. */
-    public static RefreshTarget exactly(Path folder, RefreshTarget target) {
+    public static RefreshTarget expand(Path directory, RefreshTarget target) {
         return new RefreshTarget(
                 target.address(),
-                target.wanted().map(spec -> exactly(folder, spec, target.recorded())),
-                target.recorded(),
+                target.desired().map(spec -> expand(directory, spec, target.stored())),
+                target.stored(),
                 target.outputs());
     }
 
     /**
      * Returns the spec expanded from its bundle. If the bundle cannot be read, uses the contents stored in the state.
      */
-    public static Entries exactly(Path folder, Entries spec, Optional<Entries> recorded) {
-        Optional<String> file = file(spec);
-        if (file.isEmpty() || known(spec)) {
+    public static Entries expand(Path directory, Entries spec, Optional<Entries> stored) {
+        Optional<String> file = bundlePath(spec);
+        if (file.isEmpty() || isExpanded(spec)) {
             return spec;
         }
-        try (Bundle bundle = Bundle.open(folder.resolve(file.get()))) {
-            return with(spec, file.get(), bundle.contents());
-        } catch (IOException unreadable) {
+        try (Bundle bundle = Bundle.open(directory.resolve(file.get()))) {
+            return withContents(spec, file.get(), bundle.manifest());
+        } catch (IOException e) {
             // BundleCheck reports the problem if the bundle is actually needed.
-            return recorded.filter(before -> file(before).equals(file) && installs(before) == installs(spec))
-                    .map(before -> preloading(spec.with(WORD, before.get(WORD)), images(before, file.get())))
+            return stored.filter(prior -> bundlePath(prior).equals(file) && installsEngine(prior) == installsEngine(spec))
+                    .map(prior -> withPreloadedImages(spec.with(BUNDLE_KEY, prior.get(BUNDLE_KEY)), bundledImages(prior, file.get())))
                     .orElse(spec);
         }
     }
 
-    private static Entries with(Entries spec, String file, BundleManifest contents) {
-        List<String> images = contents.images().stream()
-                .map(part -> LocalFile.named(file, part.name()))
+    private static Entries withContents(Entries spec, String file, BundleManifest manifest) {
+        List<String> images = manifest.images().stream()
+                .map(part -> LocalFile.partReference(file, part.name()))
                 .toList();
-        Entries bundle = Values.entriesOf(spec, WORD);
-        if (installs(spec) && contents.engine().isPresent()) {
-            BundlePart engine = contents.engine().get();
-            bundle = bundle.with(engine.kind().word(), Values.text(engine.name()))
+        Entries bundle = Values.entriesOf(spec, BUNDLE_KEY);
+        if (installsEngine(spec) && manifest.engine().isPresent()) {
+            BundlePart engine = manifest.engine().get();
+            bundle = bundle.with(engine.kind().key(), Values.text(engine.name()))
                     .with(EngineSource.SHA256, Values.text(engine.sha256()));
         }
-        return preloading(spec.with(WORD, bundle), images);
+        return withPreloadedImages(spec.with(BUNDLE_KEY, bundle), images);
     }
 
     /**
      * Appends images to the preload list. Existing entries are kept as they are, including sensitive and unknown
      * values.
      */
-    private static Entries preloading(Entries spec, List<String> images) {
-        List<Value> all = new ArrayList<>(Values.itemsOf(spec, EngineSpec.PRELOAD));
-        images.forEach(image -> all.add(Values.text(image)));
-        return all.isEmpty() ? spec : spec.with(EngineSpec.PRELOAD, new Value.Items(all));
+    private static Entries withPreloadedImages(Entries spec, List<String> images) {
+        List<Value> preload = new ArrayList<>(Values.itemsOf(spec, EngineSpec.PRELOAD));
+        images.forEach(image -> preload.add(Values.text(image)));
+        return preload.isEmpty() ? spec : spec.with(EngineSpec.PRELOAD, new Value.Items(preload));
     }
 
     /** Returns the path of the bundle that a spec references. */
-    public static Optional<String> file(Entries spec) {
-        return Values.textOf(Values.entriesOf(spec, WORD), EngineSource.FILE);
+    public static Optional<String> bundlePath(Entries spec) {
+        return Values.textOf(Values.entriesOf(spec, BUNDLE_KEY), EngineSource.FILE);
     }
 
     /** Returns whether the engine itself, and not only images, comes from the bundle. */
-    public static boolean installs(Entries spec) {
+    public static boolean installsEngine(Entries spec) {
         return EngineSource.of(spec).filter(EngineSource.BUNDLE::equals).isPresent();
     }
 
     /** Returns whether a spec has already been expanded from its bundle. */
-    public static boolean known(Entries spec) {
-        return Values.textOf(Values.entriesOf(spec, WORD), EngineSource.SHA256).isPresent()
-                || !images(spec, file(spec).orElse("")).isEmpty();
+    public static boolean isExpanded(Entries spec) {
+        return Values.textOf(Values.entriesOf(spec, BUNDLE_KEY), EngineSource.SHA256).isPresent()
+                || !bundledImages(spec, bundlePath(spec).orElse("")).isEmpty();
     }
 
-    private static List<String> images(Entries spec, String file) {
+    private static List<String> bundledImages(Entries spec, String file) {
         return Values.textsOf(spec, EngineSpec.PRELOAD).stream()
-                .filter(each -> each.startsWith(LocalFile.named(file, "")))
+                .filter(reference -> reference.startsWith(LocalFile.partReference(file, "")))
                 .toList();
     }
 }

@@ -34,21 +34,21 @@ public final class EngineSources {
      * distribution's packages.
      */
     public static Optional<EngineInstaller> find(HostFacts facts, Entries spec) {
-        return find(facts, spec, asked(spec));
+        return find(facts, spec, configuredSource(spec));
     }
 
     private static Optional<EngineInstaller> find(HostFacts facts, Entries spec, EngineSource source) {
         return switch (source) {
             case DISTRIBUTION -> Installers.find(facts);
-            case DOCKER -> dockers(facts, DockerRepository.of(spec));
+            case DOCKER -> dockerInstaller(facts, DockerRepository.of(spec));
             case ARCHIVE ->
-                file(spec, source).<EngineInstaller>map(BinaryArchive::new).filter(installer -> installer.fits(facts));
-            case BUNDLE -> bundled(spec).filter(installer -> installer.fits(facts));
+                installerFile(spec, source).<EngineInstaller>map(BinaryArchive::new).filter(installer -> installer.matches(facts));
+            case BUNDLE -> bundleInstaller(spec).filter(installer -> installer.matches(facts));
             case SCRIPT ->
-                file(spec, source)
+                installerFile(spec, source)
                         .<EngineInstaller>map(script -> new InstallScript(
                                 script, Values.textOf(spec, EngineSpec.VERSION).orElse("")))
-                        .filter(installer -> installer.fits(facts));
+                        .filter(installer -> installer.matches(facts));
             case NONE -> Optional.empty();
         };
     }
@@ -58,21 +58,21 @@ public final class EngineSources {
      *
      * @throws UserError if no installer supports the host
      */
-    public static EngineInstaller fitting(String host, HostFacts facts, Entries spec) {
+    public static EngineInstaller require(String host, HostFacts facts, Entries spec) {
         return find(facts, spec)
-                .orElseThrow(() -> new UserError(host + ": " + unfit(facts, spec) + ". Install Docker Engine on the host manually, and skep will configure it"));
+                .orElseThrow(() -> new UserError(host + ": " + unsupportedReason(facts, spec) + ". Install Docker Engine on the host manually, and skep will configure it"));
     }
 
     /** Returns a message that explains why no installer supports the host. */
-    public static String unfit(HostFacts facts, Entries spec) {
-        return switch (asked(spec)) {
-            case DISTRIBUTION -> Installers.unfit(facts);
+    public static String unsupportedReason(HostFacts facts, Entries spec) {
+        return switch (configuredSource(spec)) {
+            case DISTRIBUTION -> Installers.unsupportedReason(facts);
             case DOCKER ->
-                "Docker's own packages require Debian, Ubuntu, Fedora, or RHEL or a derivative, with systemd; this host runs " + facts.shown() + (facts.init().isEmpty() ? "" : " with " + facts.init());
+                "Docker's own packages require Debian, Ubuntu, Fedora, or RHEL or a derivative, with systemd; this host runs " + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
             case ARCHIVE, SCRIPT ->
-                "installing Docker Engine from an archive or a script requires Linux with systemd; this host runs " + facts.shown() + (facts.init().isEmpty() ? "" : " with " + facts.init());
+                "installing Docker Engine from an archive or a script requires Linux with systemd; this host runs " + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
             case BUNDLE ->
-                "the engine in the bundle is for " + (BundledEngine.part(spec, BundlePart.Kind.PACKAGES).isPresent() ? "Debian and Ubuntu" : "Linux with systemd") + "; this host runs " + facts.shown() + (facts.init().isEmpty() ? "" : " with " + facts.init());
+                "the engine in the bundle is for " + (BundledEngine.enginePart(spec, BundlePart.Kind.PACKAGES).isPresent() ? "Debian and Ubuntu" : "Linux with systemd") + "; this host runs " + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
             case NONE ->
                 "source = \"none\" prevents skep from installing Docker Engine" + Values.textOf(spec, EngineSpec.VERSION).map(version -> " " + version).orElse("");
         };
@@ -82,11 +82,11 @@ public final class EngineSources {
      * Returns the first source that recognizes the installed engine, trying the spec's source first. Returns empty if
      * the engine was installed some other way.
      */
-    public static Optional<EngineSource> origin(ReadOnlyConnection host, HostFacts facts, Entries spec)
+    public static Optional<EngineSource> detectOrigin(ReadOnlyConnection host, HostFacts facts, Entries spec)
             throws RemoteException, InterruptedException {
-        for (EngineSource source : inOrder(spec)) {
+        for (EngineSource source : sourcesByPriority(spec)) {
             Optional<EngineInstaller> installer = find(facts, spec, source);
-            if (installer.isPresent() && host.look(installer.get().came()).ok()) {
+            if (installer.isPresent() && host.look(installer.get().checkOrigin()).isSuccess()) {
                 return Optional.of(source);
             }
         }
@@ -94,45 +94,45 @@ public final class EngineSources {
     }
 
     /** Returns every installer that supports the host, starting with the one for the spec's source. */
-    public static List<EngineInstaller> all(HostFacts facts, Entries spec) {
-        return inOrder(spec).stream()
+    public static List<EngineInstaller> candidates(HostFacts facts, Entries spec) {
+        return sourcesByPriority(spec).stream()
                 .flatMap(source -> find(facts, spec, source).stream())
                 .toList();
     }
 
-    private static Set<EngineSource> inOrder(Entries spec) {
-        Set<EngineSource> order = new LinkedHashSet<>(List.of(asked(spec)));
+    private static Set<EngineSource> sourcesByPriority(Entries spec) {
+        Set<EngineSource> order = new LinkedHashSet<>(List.of(configuredSource(spec)));
         order.addAll(Arrays.asList(EngineSource.values()));
         return order;
     }
 
-    private static EngineSource asked(Entries spec) {
+    private static EngineSource configuredSource(Entries spec) {
         return EngineSource.of(spec).orElse(EngineSource.DISTRIBUTION);
     }
 
-    private static Optional<EngineInstaller> dockers(HostFacts facts, DockerRepository docker) {
-        return Stream.concat(Stream.of(new DockerPackages(docker, facts)), RpmPackages.dockers(docker).stream())
-                .filter(installer -> installer.fits(facts))
+    private static Optional<EngineInstaller> dockerInstaller(HostFacts facts, DockerRepository docker) {
+        return Stream.concat(Stream.of(new DockerPackages(docker, facts)), RpmPackages.dockerInstallers(docker).stream())
+                .filter(installer -> installer.matches(facts))
                 .findFirst();
     }
 
-    private static Optional<EngineInstaller> bundled(Entries spec) {
-        return BundledEngine.part(spec, BundlePart.Kind.ARCHIVE)
+    private static Optional<EngineInstaller> bundleInstaller(Entries spec) {
+        return BundledEngine.enginePart(spec, BundlePart.Kind.ARCHIVE)
                 .<EngineInstaller>map(BinaryArchive::new)
-                .or(() -> BundledEngine.part(spec, BundlePart.Kind.PACKAGES).map(OfflinePackages::new));
+                .or(() -> BundledEngine.enginePart(spec, BundlePart.Kind.PACKAGES).map(OfflinePackages::new));
     }
 
     /**
      * Returns the file configured for a source. If there is none, an installed engine cannot be compared with that
      * source.
      */
-    private static Optional<InstallerFile> file(Entries spec, EngineSource source) {
-        Entries written = Values.entriesOf(spec, source.word());
-        Optional<String> url = Values.textOf(written, EngineSource.URL);
-        return url.or(() -> Values.textOf(written, EngineSource.FILE))
+    private static Optional<InstallerFile> installerFile(Entries spec, EngineSource source) {
+        Entries configured = Values.entriesOf(spec, source.keyword());
+        Optional<String> url = Values.textOf(configured, EngineSource.URL);
+        return url.or(() -> Values.textOf(configured, EngineSource.FILE))
                 .map(location -> new InstallerFile(
                         location,
                         url.isPresent(),
-                        Values.textOf(written, EngineSource.SHA256).orElse("")));
+                        Values.textOf(configured, EngineSource.SHA256).orElse("")));
     }
 }

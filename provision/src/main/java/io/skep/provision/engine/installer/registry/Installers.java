@@ -29,11 +29,11 @@ public final class Installers {
 
     /** Returns the first installer that supports the host. */
     public static Optional<EngineInstaller> find(HostFacts facts) {
-        return ALL.stream().filter(installer -> installer.fits(facts)).findFirst();
+        return ALL.stream().filter(installer -> installer.matches(facts)).findFirst();
     }
 
     /** Returns a message that explains why no installer supports the host. */
-    public static String unfit(HostFacts facts) {
-        return "skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora, Amazon Linux, " + "SUSE, Alpine and Arch; this host runs " + facts.shown() + " with " + (facts.init().isEmpty() ? "an unknown init system" : facts.init()) + " and " + (facts.packages().isEmpty() ? "no known package manager" : facts.packages());
+    public static String unsupportedReason(HostFacts facts) {
+        return "skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora, Amazon Linux, " + "SUSE, Alpine and Arch; this host runs " + facts.displayName() + " with " + (facts.init().isEmpty() ? "an unknown init system" : facts.init()) + " and " + (facts.packageManager().isEmpty() ? "no known package manager" : facts.packageManager());
     }
 }

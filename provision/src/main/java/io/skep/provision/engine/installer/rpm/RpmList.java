@@ -19,17 +19,17 @@ final class RpmList {
     private RpmList() {}
 
     /** Returns the versions of each package without epochs, newest first. */
-    static SortedMap<String, List<String>> versions(String printed) {
-        TreeMap<String, TreeSet<String>> found = new TreeMap<>();
-        printed.lines().forEach(line -> {
+    static SortedMap<String, List<String>> parseVersions(String output) {
+        TreeMap<String, TreeSet<String>> sorted = new TreeMap<>();
+        output.lines().forEach(line -> {
             Matcher matcher = LINE.matcher(line);
             if (matcher.matches()) {
-                found.computeIfAbsent(matcher.group(1), _ -> new TreeSet<>(PackageVersion.NEWEST_FIRST))
+                sorted.computeIfAbsent(matcher.group(1), _ -> new TreeSet<>(PackageVersion.NEWEST_FIRST))
                         .add(matcher.group(2));
             }
         });
         TreeMap<String, List<String>> versions = new TreeMap<>();
-        found.forEach((name, each) -> versions.put(name, List.copyOf(each)));
+        sorted.forEach((name, packageVersions) -> versions.put(name, List.copyOf(packageVersions)));
         return versions;
     }
 }

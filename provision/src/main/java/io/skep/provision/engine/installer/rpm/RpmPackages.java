@@ -18,16 +18,16 @@ import java.util.stream.Stream;
  *
  * @param source a description of the package source for messages
  * @param systems the supported os-release(5) IDs
- * @param engine the name of the engine package
- * @param program the name of the CLI package, used if the system packages the CLI separately
+ * @param enginePackage the name of the engine package
+ * @param cliPackage the name of the CLI package, used if the system packages the CLI separately
  * @param repository the repository to add first; empty if the system's own repositories have the engine
  */
 public record RpmPackages(
-        String source, Set<String> systems, String engine, String program, Optional<RpmRepository> repository)
+        String source, Set<String> systems, String enginePackage, String cliPackage, Optional<RpmRepository> repository)
         implements EngineInstaller {
 
-    private static final String TOOL = "tool=$(command -v dnf || command -v yum) || exit 1\n";
-    private static final Set<String> TOOLS = Set.of("dnf", "yum");
+    private static final String FIND_PACKAGE_MANAGER = "tool=$(command -v dnf || command -v yum) || exit 1\n";
+    private static final Set<String> PACKAGE_MANAGERS = Set.of("dnf", "yum");
 
     /**
      * Returns the default installers for all RPM-based systems. Systems without their own engine package use Docker's
@@ -48,40 +48,40 @@ public record RpmPackages(
                                         "docker",
                                         "docker-cli",
                                         Optional.empty())),
-                        dockers(DockerRepository.USUAL).stream())
+                        dockerInstallers(DockerRepository.DEFAULT).stream())
                 .toList();
     }
 
     /** Returns an installer for Docker's packages for each system that Docker builds them for. */
-    public static List<EngineInstaller> dockers(DockerRepository docker) {
+    public static List<EngineInstaller> dockerInstallers(DockerRepository docker) {
         return List.of(
-                docker(docker, "rhel", Set.of("rhel")),
-                docker(docker, "centos", Set.of("centos", "rocky", "almalinux", "ol")),
-                docker(docker, "fedora", Set.of("fedora")));
+                dockerInstaller(docker, "rhel", Set.of("rhel")),
+                dockerInstaller(docker, "centos", Set.of("centos", "rocky", "almalinux", "ol")),
+                dockerInstaller(docker, "fedora", Set.of("fedora")));
     }
 
-    private static EngineInstaller docker(DockerRepository docker, String folder, Set<String> systems) {
+    private static EngineInstaller dockerInstaller(DockerRepository docker, String directory, Set<String> systems) {
         return new RpmPackages(
-                docker.shown(), systems, "docker-ce", "docker-ce-cli", Optional.of(RpmRepository.of(docker, folder)));
+                docker.description(), systems, "docker-ce", "docker-ce-cli", Optional.of(RpmRepository.of(docker, directory)));
     }
 
     @Override
-    public boolean fits(HostFacts facts) {
-        return systems.contains(facts.system()) && facts.systemd() && TOOLS.contains(facts.packages());
+    public boolean matches(HostFacts facts) {
+        return systems.contains(facts.system()) && facts.usesSystemd() && PACKAGE_MANAGERS.contains(facts.packageManager());
     }
 
     @Override
-    public Command lost() {
-        return PackageScript.lost("/etc/dnf/dnf.conf /etc/yum.conf /etc/yum.repos.d/*.repo");
+    public Command checkDns() {
+        return PackageScript.checkDns("/etc/dnf/dnf.conf /etc/yum.conf /etc/yum.repos.d/*.repo");
     }
 
     /** Keeps package indexes that the package manager considers current, unless an update is forced. */
     @Override
-    public Command prepare(HostFacts facts, boolean anew) {
-        return PackageScript.of(PackageScript.settled(facts)
-                + TOOL
+    public Command prepare(HostFacts facts, boolean forceUpdate) {
+        return PackageScript.of(PackageScript.waitForCloudInit(facts)
+                + FIND_PACKAGE_MANAGER
                 + repository.map(docker -> docker.script(facts)).orElse("")
-                + (anew ? "\"$tool\" -q clean expire-cache\n" : "")
+                + (forceUpdate ? "\"$tool\" -q clean expire-cache\n" : "")
                 + "\"$tool\" -y makecache\n");
     }
 
@@ -90,30 +90,30 @@ public record RpmPackages(
      * missing, so its exit status is ignored.
      */
     @Override
-    public Command offer() {
-        return Command.reading(
-                "sh", "-c", TOOL + "\"$tool\" -q -C list --showduplicates " + engine + " " + program + "\nexit 0\n");
+    public Command listVersions() {
+        return Command.readOnly(
+                "sh", "-c", FIND_PACKAGE_MANAGER + "\"$tool\" -q -C list --showduplicates " + enginePackage + " " + cliPackage + "\nexit 0\n");
     }
 
     @Override
-    public List<String> versions(String printed) {
-        return RpmList.versions(printed).getOrDefault(engine, List.of());
+    public List<String> parseVersions(String listing) {
+        return RpmList.parseVersions(listing).getOrDefault(enginePackage, List.of());
     }
 
     /** Falls back to {@code downgrade}, because {@code yum install} ignores an older version and still succeeds. */
     @Override
-    public Command install(Optional<String> version, String printed) {
-        SortedMap<String, List<String>> offered = RpmList.versions(printed);
-        List<String> words = new ArrayList<>();
-        words.add(engine + version.map(exact -> "-" + exact).orElse(""));
-        if (offered.containsKey(program)) {
-            words.add(program
-                    + version.filter(exact -> offered.get(program).contains(exact))
+    public Command install(Optional<String> version, String listing) {
+        SortedMap<String, List<String>> available = RpmList.parseVersions(listing);
+        List<String> specs = new ArrayList<>();
+        specs.add(enginePackage + version.map(exact -> "-" + exact).orElse(""));
+        if (available.containsKey(cliPackage)) {
+            specs.add(cliPackage
+                    + version.filter(exact -> available.get(cliPackage).contains(exact))
                             .map(exact -> "-" + exact)
                             .orElse(""));
         }
-        String wanted = Command.quoted(words);
-        return PackageScript.of(TOOL + """
+        String quotedSpecs = Command.quoteAll(specs);
+        return PackageScript.of(FIND_PACKAGE_MANAGER + """
             "$tool" -q -y versionlock delete %1$s > /dev/null 2>&1
             "$tool" -y install %2$s && { rpm -q %2$s > /dev/null || "$tool" -y downgrade %2$s; }
             status=$?
@@ -124,33 +124,33 @@ public record RpmPackages(
               *) "$tool" -y install yum-plugin-versionlock ;;
             esac || exit 1
             "$tool" -q -y versionlock add $there && exit "$status"
-            """.formatted(kept(), wanted));
+            """.formatted(lockedPackages(), quotedSpecs));
     }
 
     @Override
-    public Command came() {
-        return Command.reading("rpm", "-q", engine);
+    public Command checkOrigin() {
+        return Command.readOnly("rpm", "-q", enginePackage);
     }
 
     @Override
-    public Command release() {
-        return Command.changing(
-                "sh", "-c", TOOL + "\"$tool\" -q -y versionlock delete " + kept() + " > /dev/null 2>&1\nexit 0\n");
+    public Command releaseHold() {
+        return Command.mutating(
+                "sh", "-c", FIND_PACKAGE_MANAGER + "\"$tool\" -q -y versionlock delete " + lockedPackages() + " > /dev/null 2>&1\nexit 0\n");
     }
 
-    private String kept() {
-        return String.join(" ", engine, program, "containerd.io", "containerd", "runc");
+    private String lockedPackages() {
+        return String.join(" ", enginePackage, cliPackage, "containerd.io", "containerd", "runc");
     }
 
     @Override
     public Optional<Command> uninstall() {
         return Optional.of(PackageScript.of(
-                TOOL + "\"$tool\" -y remove " + engine + " " + program + " || exit 1\n" + RpmRepository.REMOVAL));
+                FIND_PACKAGE_MANAGER + "\"$tool\" -y remove " + enginePackage + " " + cliPackage + " || exit 1\n" + RpmRepository.REMOVE_SCRIPT));
     }
 
     @Override
-    public Optional<Command> patch(HostFacts facts) {
+    public Optional<Command> upgradeSystem(HostFacts facts) {
         return Optional.of(PackageScript.of(
-                PackageScript.settled(facts) + TOOL + "\"$tool\" -q clean expire-cache && \"$tool\" -y upgrade\n"));
+                PackageScript.waitForCloudInit(facts) + FIND_PACKAGE_MANAGER + "\"$tool\" -q clean expire-cache && \"$tool\" -y upgrade\n"));
     }
 }

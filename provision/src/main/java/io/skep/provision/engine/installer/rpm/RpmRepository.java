@@ -16,19 +16,19 @@ import java.util.List;
  */
 record RpmRepository(String url, String channel, String fingerprint) {
 
-    private static final String DOCKERS_KEY = "060A61C51B558A7F742B77AAC52FEB6B621E9F35";
-    private static final String KEYS = "/etc/pki/rpm-gpg";
-    private static final String FILE = "/etc/yum.repos.d/skep-docker.repo";
+    private static final String DOCKER_FINGERPRINT = "060A61C51B558A7F742B77AAC52FEB6B621E9F35";
+    private static final String KEY_DIRECTORY = "/etc/pki/rpm-gpg";
+    private static final String REPO_FILE = "/etc/yum.repos.d/skep-docker.repo";
 
     /** The script line that removes the repository and its keys from a host. */
-    static final String REMOVAL = "rm -f " + FILE + " " + KEYS + "/RPM-GPG-KEY-skep-docker-*\n";
+    static final String REMOVE_SCRIPT = "rm -f " + REPO_FILE + " " + KEY_DIRECTORY + "/RPM-GPG-KEY-skep-docker-*\n";
 
     /**
      * Returns the repository for a system, given its directory on Docker's server: {@code centos}, {@code rhel} or
      * {@code fedora}.
      */
-    static RpmRepository of(DockerRepository docker, String folder) {
-        return new RpmRepository(docker.url(folder), docker.channel(), docker.key(DOCKERS_KEY));
+    static RpmRepository of(DockerRepository docker, String directory) {
+        return new RpmRepository(docker.url(directory), docker.channel(), docker.signingKey(DOCKER_FINGERPRINT));
     }
 
     /**
@@ -36,7 +36,7 @@ record RpmRepository(String url, String channel, String fingerprint) {
      */
     String script(HostFacts facts) {
         String release = facts.version().split("\\.", 2)[0];
-        String key = KEYS + "/RPM-GPG-KEY-skep-docker-" + fingerprint.substring(fingerprint.length() - 8);
+        String key = KEY_DIRECTORY + "/RPM-GPG-KEY-skep-docker-" + fingerprint.substring(fingerprint.length() - 8);
         return """
             key=%1$s
             url=%2$s
@@ -55,7 +55,7 @@ record RpmRepository(String url, String channel, String fingerprint) {
               chmod 644 "$work/key"
               mv "$work/key" "$key"
             fi
-            """.formatted(key, Command.quoted(List.of(url)), fingerprint)
+            """.formatted(key, Command.quoteAll(List.of(url)), fingerprint)
                 + """
             cat > %s <<'END'
             [skep-docker]
@@ -65,6 +65,6 @@ record RpmRepository(String url, String channel, String fingerprint) {
             gpgcheck=1
             gpgkey=file://%s
             END
-            """.formatted(FILE, url, release, channel, key);
+            """.formatted(REPO_FILE, url, release, channel, key);
     }
 }

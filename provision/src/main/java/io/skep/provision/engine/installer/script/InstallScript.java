@@ -20,14 +20,14 @@ import java.util.Optional;
 public record InstallScript(InstallerFile script, String version) implements EngineInstaller {
 
     /** The marker file that is created when a script starts, and contains "done" once the script has succeeded. */
-    public static final String DONE = "/var/lib/skep/engine-script";
+    public static final String STATUS_FILE = "/var/lib/skep/engine-script";
 
     /** The path prefix of install scripts on a host. */
-    public static final String FILES = "/var/lib/skep/archives/install-";
+    public static final String SCRIPT_PATH_PREFIX = "/var/lib/skep/archives/install-";
 
     @Override
-    public boolean fits(HostFacts facts) {
-        return facts.systemd();
+    public boolean matches(HostFacts facts) {
+        return facts.usesSystemd();
     }
 
     @Override
@@ -36,69 +36,69 @@ public record InstallScript(InstallerFile script, String version) implements Eng
     }
 
     @Override
-    public Optional<UploadedFile> brings() {
-        return script.brought(there(), Command.reading("test", "-e", there()));
+    public Optional<UploadedFile> requiredUpload() {
+        return script.upload(remotePath(), Command.readOnly("test", "-e", remotePath()));
     }
 
     @Override
-    public Command lost() {
-        return Command.reading("true");
+    public Command checkDns() {
+        return Command.readOnly("true");
     }
 
     @Override
-    public Command prepare(HostFacts facts, boolean anew) {
-        return PackageScript.of(InstallerFile.REFUSE + PackageScript.settled(facts) + script.arriving(there()));
+    public Command prepare(HostFacts facts, boolean forceUpdate) {
+        return PackageScript.of(InstallerFile.REFUSE_FUNCTION + PackageScript.waitForCloudInit(facts) + script.fetchAndVerifyScript(remotePath()));
     }
 
     @Override
-    public boolean renewable() {
+    public boolean isRetryable() {
         return false;
     }
 
     /** Reports the requested version as available, because a script cannot be queried for its versions. */
     @Override
-    public Command offer() {
-        return Command.reading("echo", version.isEmpty() ? "any" : version);
+    public Command listVersions() {
+        return Command.readOnly("echo", version.isEmpty() ? "any" : version);
     }
 
     @Override
-    public List<String> versions(String printed) {
-        return printed.lines().toList();
+    public List<String> parseVersions(String listing) {
+        return listing.lines().toList();
     }
 
     @Override
-    public boolean fits(String wanted, String offered) {
-        return wanted.equals(offered);
+    public boolean matches(String requested, String available) {
+        return requested.equals(available);
     }
 
     @Override
-    public Command install(Optional<String> exact, String printed) {
+    public Command install(Optional<String> exact, String listing) {
         return PackageScript.of("""
                 export DEBIAN_FRONTEND=noninteractive VERSION=%1$s
                 echo begun > %3$s
                 sh %2$s || exit 1
                 echo done > %3$s
-                """.formatted(Command.quoted(List.of(exact.orElse(""))), there(), DONE));
+                """.formatted(Command.quoteAll(List.of(exact.orElse(""))), remotePath(), STATUS_FILE));
     }
 
     @Override
-    public Command came() {
-        return Command.reading("test", "-e", DONE);
+    public Command checkOrigin() {
+        return Command.readOnly("test", "-e", STATUS_FILE);
     }
 
     /** Succeeds only if the script finished, so that an interrupted script runs again. */
     @Override
-    public Command current() {
-        return Command.reading("grep", "-qx", "done", DONE);
+    public Command checkUpToDate() {
+        return Command.readOnly("grep", "-qx", "done", STATUS_FILE);
     }
 
     /** Returns a no-op, because the script is responsible for any version hold. */
     @Override
-    public Command release() {
-        return Command.changing("true");
+    public Command releaseHold() {
+        return Command.mutating("true");
     }
 
-    private String there() {
-        return FILES + script.sha256().substring(0, 16) + ".sh";
+    private String remotePath() {
+        return SCRIPT_PATH_PREFIX + script.sha256().substring(0, 16) + ".sh";
     }
 }

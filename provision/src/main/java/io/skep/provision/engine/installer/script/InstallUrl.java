@@ -19,7 +19,7 @@ public record InstallUrl(String url) {
      */
     public Command install(HostFacts facts) {
         return PackageScript.of(
-                InstallerFile.REFUSE + PackageScript.settled(facts) + """
+                InstallerFile.REFUSE_FUNCTION + PackageScript.waitForCloudInit(facts) + """
                 packed=/var/lib/skep/install-url.sh
                 mkdir -p /var/lib/skep
                 exec 9> "$packed.lock"
@@ -27,6 +27,6 @@ public record InstallUrl(String url) {
                 if [ ! -e "$packed" ] && command -v docker > /dev/null; then exit 0; fi
                 %s
                 DEBIAN_FRONTEND=noninteractive sh "$packed" 9>&- && rm "$packed"
-                """.formatted(InstallerFile.fetching(url)));
+                """.formatted(InstallerFile.downloadScript(url)));
     }
 }

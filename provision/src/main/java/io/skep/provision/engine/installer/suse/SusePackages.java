@@ -20,7 +20,7 @@ public final class SusePackages implements EngineInstaller {
 
     private static final Set<String> SYSTEMS =
             Set.of("opensuse-leap", "opensuse-tumbleweed", "sles", "sled", "sles_sap");
-    private static final String KEPT = "docker containerd runc";
+    private static final String LOCKED_PACKAGES = "docker containerd runc";
 
     /**
      * Matches a row of {@code zypper search -s}. The columns are status, name, type, version, architecture and
@@ -33,7 +33,7 @@ public final class SusePackages implements EngineInstaller {
      * Defines a zypper wrapper that treats informational exit codes above 100 (restart recommended, repository skipped)
      * as success.
      */
-    private static final String ZYPPER = """
+    private static final String ZYPPER_FUNCTION = """
             export ZYPP_LOCK_TIMEOUT=600
             zypp() {
               zypper --non-interactive "$@"
@@ -43,10 +43,10 @@ public final class SusePackages implements EngineInstaller {
             """;
 
     @Override
-    public boolean fits(HostFacts facts) {
+    public boolean matches(HostFacts facts) {
         return SYSTEMS.contains(facts.system())
-                && facts.systemd()
-                && facts.packages().equals("zypper");
+                && facts.usesSystemd()
+                && facts.packageManager().equals("zypper");
     }
 
     @Override
@@ -55,60 +55,60 @@ public final class SusePackages implements EngineInstaller {
     }
 
     @Override
-    public Command lost() {
-        return PackageScript.lost("/etc/sysconfig/proxy /etc/zypp/repos.d/*.repo");
+    public Command checkDns() {
+        return PackageScript.checkDns("/etc/sysconfig/proxy /etc/zypp/repos.d/*.repo");
     }
 
     /** Keeps package indexes that zypper considers current, unless an update is forced. */
     @Override
-    public Command prepare(HostFacts facts, boolean anew) {
+    public Command prepare(HostFacts facts, boolean forceUpdate) {
         return PackageScript.of(
-                PackageScript.settled(facts) + ZYPPER + "zypp refresh" + (anew ? " --force" : "") + "\n");
+                PackageScript.waitForCloudInit(facts) + ZYPPER_FUNCTION + "zypp refresh" + (forceUpdate ? " --force" : "") + "\n");
     }
 
     @Override
-    public Command offer() {
-        return Command.reading(
+    public Command listVersions() {
+        return Command.readOnly(
                 "zypper", "--non-interactive", "--quiet", "--no-refresh", "search", "-s", "--match-exact", "docker");
     }
 
     /** Returns versions in the engine's notation: package {@code 28.5.1_ce-2.1} contains engine {@code 28.5.1-ce}. */
     @Override
-    public List<String> versions(String printed) {
-        return offered(printed).stream().map(SusePackages::plain).toList();
+    public List<String> parseVersions(String listing) {
+        return packageVersions(listing).stream().map(SusePackages::toEngineVersion).toList();
     }
 
     @Override
-    public boolean fits(String wanted, String version) {
-        return EngineVersion.packaged(plain(wanted), version);
+    public boolean matches(String requested, String version) {
+        return EngineVersion.matchesPackage(toEngineVersion(requested), version);
     }
 
     @Override
-    public Command install(Optional<String> version, String printed) {
-        String exact = version.flatMap(plain -> offered(printed).stream()
-                        .filter(each -> plain(each).equals(plain))
+    public Command install(Optional<String> version, String listing) {
+        String versionSuffix = version.flatMap(engineVersion -> packageVersions(listing).stream()
+                        .filter(packageVersion -> toEngineVersion(packageVersion).equals(engineVersion))
                         .findFirst())
-                .map(each -> "=" + each)
+                .map(packageVersion -> "=" + packageVersion)
                 .orElse("");
-        return PackageScript.of(ZYPPER + "zypp --quiet removelock " + KEPT + " > /dev/null\n"
-                + "zypp install --no-recommends --oldpackage docker" + exact + "\n"
+        return PackageScript.of(ZYPPER_FUNCTION + "zypp --quiet removelock " + LOCKED_PACKAGES + " > /dev/null\n"
+                + "zypp install --no-recommends --oldpackage docker" + versionSuffix + "\n"
                 + "installed=$?\n"
-                + "! rpm -q docker > /dev/null || zypp --quiet addlock " + KEPT + " || exit 1\n"
+                + "! rpm -q docker > /dev/null || zypp --quiet addlock " + LOCKED_PACKAGES + " || exit 1\n"
                 + "exit \"$installed\"\n");
     }
 
     @Override
-    public Command came() {
-        return Command.reading("rpm", "-q", "docker");
+    public Command checkOrigin() {
+        return Command.readOnly("rpm", "-q", "docker");
     }
 
     @Override
-    public Command release() {
-        return Command.changing("sh", "-c", ZYPPER + "zypp --quiet removelock " + KEPT + "\n");
+    public Command releaseHold() {
+        return Command.mutating("sh", "-c", ZYPPER_FUNCTION + "zypp --quiet removelock " + LOCKED_PACKAGES + "\n");
     }
 
-    private static List<String> offered(String printed) {
-        return LINE.matcher(printed)
+    private static List<String> packageVersions(String listing) {
+        return LINE.matcher(listing)
                 .results()
                 .map((MatchResult line) -> line.group(1))
                 .distinct()
@@ -116,18 +116,18 @@ public final class SusePackages implements EngineInstaller {
                 .toList();
     }
 
-    private static String plain(String version) {
+    private static String toEngineVersion(String version) {
         return version.replace('_', '-');
     }
 
     @Override
     public Optional<Command> uninstall() {
         return Optional.of(
-                PackageScript.of(ZYPPER + "! rpm -q docker > /dev/null || zypp remove --clean-deps docker\n"));
+                PackageScript.of(ZYPPER_FUNCTION + "! rpm -q docker > /dev/null || zypp remove --clean-deps docker\n"));
     }
 
     @Override
-    public Optional<Command> patch(HostFacts facts) {
-        return Optional.of(PackageScript.of(PackageScript.settled(facts) + ZYPPER + "zypp refresh && zypp update\n"));
+    public Optional<Command> upgradeSystem(HostFacts facts) {
+        return Optional.of(PackageScript.of(PackageScript.waitForCloudInit(facts) + ZYPPER_FUNCTION + "zypp refresh && zypp update\n"));
     }
 }

@@ -22,10 +22,10 @@ class AlpinePackagesTest {
 
     @Test
     void parses_versions_from_apk_policy() {
-        assertThat(packages.versions(POLICY)).containsExactly("28.3.3-r4", "28.3.3-r1");
-        assertThat(packages.versions("")).isEmpty();
-        assertThat(packages.fits("28.3", "28.3.3-r4")).isTrue();
-        assertThat(packages.fits("28.3.30", "28.3.3-r4")).isFalse();
+        assertThat(packages.parseVersions(POLICY)).containsExactly("28.3.3-r4", "28.3.3-r1");
+        assertThat(packages.parseVersions("")).isEmpty();
+        assertThat(packages.matches("28.3", "28.3.3-r4")).isTrue();
+        assertThat(packages.matches("28.3.30", "28.3.3-r4")).isFalse();
     }
 
     @Test
@@ -34,7 +34,7 @@ class AlpinePackagesTest {
                 .isEqualTo(
                         "sh -c 'apk --wait 600 add docker=28.3.3-r1 docker-engine=28.3.3-r1 docker-cli=28.3.3-r1\n'");
         assertThat(packages.install(Optional.empty(), POLICY).line()).contains("add docker=28.3.3-r4 ");
-        assertThat(packages.release().line())
+        assertThat(packages.releaseHold().line())
                 .isEqualTo("sed -i -E 's/^(docker|docker-engine|docker-cli)=.*/\\1/' /etc/apk/world");
     }
 
@@ -45,8 +45,8 @@ class AlpinePackagesTest {
 
         assertThat(packages.prepare(alpine, false).line())
                 .contains("cloud-init status --wait", "apk --wait 600 update");
-        assertThat(packages.offer().line()).isEqualTo("apk policy docker");
-        assertThat(packages.offer().changes()).isFalse();
-        assertThat(packages.came().line()).isEqualTo("apk info -e docker");
+        assertThat(packages.listVersions().line()).isEqualTo("apk policy docker");
+        assertThat(packages.listVersions().mutates()).isFalse();
+        assertThat(packages.checkOrigin().line()).isEqualTo("apk info -e docker");
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the installer against output from pacman 7.1. */
 class ArchPackagesTest {
 
-    private static final String INFORMATION = """
+    private static final String PACKAGE_INFO = """
             Repository      : extra
             Name            : docker
             Version         : 1:29.1.2-1
@@ -21,20 +21,20 @@ class ArchPackagesTest {
 
     @Test
     void parses_the_single_available_version() {
-        assertThat(packages.versions(INFORMATION)).containsExactly("29.1.2-1");
-        assertThat(packages.versions("error: package 'docker' was not found\n")).isEmpty();
-        assertThat(packages.fits("29.1", "29.1.2-1")).isTrue();
-        assertThat(packages.fits("28", "29.1.2-1")).isFalse();
+        assertThat(packages.parseVersions(PACKAGE_INFO)).containsExactly("29.1.2-1");
+        assertThat(packages.parseVersions("error: package 'docker' was not found\n")).isEmpty();
+        assertThat(packages.matches("29.1", "29.1.2-1")).isTrue();
+        assertThat(packages.matches("28", "29.1.2-1")).isFalse();
     }
 
     @Test
     void install_warns_that_the_version_is_not_held() {
-        assertThat(packages.install(Optional.of("29.1.2-1"), INFORMATION).line())
+        assertThat(packages.install(Optional.of("29.1.2-1"), PACKAGE_INFO).line())
                 .contains(
                         "grep -q '\\''unable to lock database'\\''",
                         "pac -S --needed docker || exit 1\n",
                         "echo '\\''note: Arch holds no versions");
-        assertThat(packages.release().line()).isEqualTo("true");
+        assertThat(packages.releaseHold().line()).isEqualTo("true");
     }
 
     @Test
@@ -44,6 +44,6 @@ class ArchPackagesTest {
         assertThat(packages.prepare(arch, false).line())
                 .contains("ls /var/lib/pacman/sync/*.db > /dev/null 2>&1 && exit 0\n", "pac -Sy\n");
         assertThat(packages.prepare(arch, true).line()).doesNotContain("exit 0").endsWith("pac -Sy\n'");
-        assertThat(packages.offer().line()).isEqualTo("pacman -Si docker");
+        assertThat(packages.listVersions().line()).isEqualTo("pacman -Si docker");
     }
 }

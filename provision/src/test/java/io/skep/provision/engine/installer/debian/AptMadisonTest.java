@@ -10,7 +10,7 @@ class AptMadisonTest {
 
     @Test
     void lists_distinct_versions_by_package_and_ignores_source_packages() {
-        String printed = """
+        String output = """
                  docker.io | 26.1.5+dfsg1-9+b11 | http://deb.debian.org/debian trixie/main amd64 Packages
                  docker.io | 20.10.24+dfsg1-1+deb12u1 | http://deb.debian.org/debian-security bookworm-security/main amd64 Packages
                  docker.io | 20.10.24+dfsg1-1+deb12u1 | http://deb.debian.org/debian bookworm/main amd64 Packages
@@ -18,7 +18,7 @@ class AptMadisonTest {
                  docker.io | 26.1.5+dfsg1-9 | http://deb.debian.org/debian trixie/main Sources
                 """;
 
-        assertThat(AptMadison.versions(printed))
+        assertThat(AptMadison.parseVersions(output))
                 .isEqualTo(Map.of(
                         "docker.io",
                         List.of("26.1.5+dfsg1-9+b11", "20.10.24+dfsg1-1+deb12u1"),
@@ -28,7 +28,7 @@ class AptMadisonTest {
 
     @Test
     void returns_no_versions_if_no_package_is_listed() {
-        assertThat(AptMadison.versions("")).isEmpty();
-        assertThat(AptMadison.versions("N: Unable to locate package docker.io\n")).isEmpty();
+        assertThat(AptMadison.parseVersions("")).isEmpty();
+        assertThat(AptMadison.parseVersions("N: Unable to locate package docker.io\n")).isEmpty();
     }
 }

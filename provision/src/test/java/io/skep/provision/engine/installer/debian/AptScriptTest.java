@@ -3,7 +3,7 @@ package io.skep.provision.engine.installer.debian;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.provision.engine.LocalShell;
-import io.skep.provision.engine.LocalShell.Ended;
+import io.skep.provision.engine.LocalShell.Result;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,20 +14,20 @@ import org.junit.jupiter.api.io.TempDir;
 class AptScriptTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private LocalShell shell = new LocalShell(Path.of(""));
 
     @BeforeEach
     void stubSleepAndDpkg() throws IOException {
-        shell = new LocalShell(folder);
-        shell.program("sleep", "exit 0");
-        shell.program("dpkg", "echo \"dpkg $*\" >> " + folder + "/ran; touch " + folder + "/configured");
+        shell = new LocalShell(directory);
+        shell.stub("sleep", "exit 0");
+        shell.stub("dpkg", "echo \"dpkg $*\" >> " + directory + "/ran; touch " + directory + "/configured");
     }
 
     @Test
     void waits_for_each_apt_lock() throws Exception {
-        shell.program("apt-get", """
+        shell.stub("apt-get", """
                 echo try >> ran
                 case $(wc -l < ran) in
                   1) echo 'E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)'; exit 100;;
@@ -37,35 +37,35 @@ class AptScriptTest {
                 echo installed
                 """);
 
-        Ended ended = run("apt install docker.io\n");
+        Result result = run("apt install docker.io\n");
 
-        assertThat(ended.exit()).isZero();
-        assertThat(ended.printed()).containsOnlyOnce("installed");
-        assertThat(ended.printed().lines().filter("waiting for another program that uses apt"::equals))
+        assertThat(result.exit()).isZero();
+        assertThat(result.output()).containsOnlyOnce("installed");
+        assertThat(result.output().lines().filter("waiting for another program that uses apt"::equals))
                 .hasSize(3);
     }
 
     @Test
     void completes_an_interrupted_dpkg_run_first() throws Exception {
-        shell.program(
+        shell.stub(
                 "apt-get", "[ -e configured ] && exit 0; echo 'E: dpkg was interrupted, you must run dpkg'; exit 100");
 
         assertThat(run("apt install docker.io\n").exit()).isZero();
-        assertThat(folder.resolve("ran")).content().isEqualTo("dpkg --force-confdef --force-confold --configure -a\n");
+        assertThat(directory.resolve("ran")).content().isEqualTo("dpkg --force-confdef --force-confold --configure -a\n");
     }
 
     @Test
     void exits_immediately_with_the_apt_output_on_any_other_failure() throws Exception {
-        shell.program("apt-get", "echo try >> ran; echo 'E: Unable to locate package docker.io'; exit 100");
+        shell.stub("apt-get", "echo try >> ran; echo 'E: Unable to locate package docker.io'; exit 100");
 
-        Ended ended = run("apt update || exit 1\necho not reached\n");
+        Result result = run("apt update || exit 1\necho not reached\n");
 
-        assertThat(ended.exit()).isEqualTo(1);
-        assertThat(ended.printed()).isEqualTo("E: Unable to locate package docker.io\n");
-        assertThat(folder.resolve("ran")).content().isEqualTo("try\n");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.output()).isEqualTo("E: Unable to locate package docker.io\n");
+        assertThat(directory.resolve("ran")).content().isEqualTo("try\n");
     }
 
-    private Ended run(String script) throws IOException, InterruptedException {
+    private Result run(String script) throws IOException, InterruptedException {
         return shell.run(AptScript.of(script));
     }
 }

@@ -30,8 +30,8 @@ class DebianPackagesTest {
         "raspbian, systemd, apt-get, false",
         "debian, systemd, '', false",
     })
-    void supports_debian_and_ubuntu_with_a_known_init_system(String system, String init, String tool, boolean fits) {
-        assertThat(packages.fits(facts(system, init, tool, false))).isEqualTo(fits);
+    void supports_debian_and_ubuntu_with_a_known_init_system(String system, String init, String tool, boolean expected) {
+        assertThat(packages.matches(facts(system, init, tool, false))).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -46,8 +46,8 @@ class DebianPackagesTest {
         "28.5, 5:28.5.2-1, true",
         "5:28.5.2-1, 5:28.5.2-1, true",
     })
-    void matches_a_version_by_prefix(String wanted, String version, boolean fits) {
-        assertThat(packages.fits(wanted, version)).isEqualTo(fits);
+    void matches_a_version_by_prefix(String requested, String version, boolean expected) {
+        assertThat(packages.matches(requested, version)).isEqualTo(expected);
     }
 
     @Test
@@ -95,12 +95,12 @@ class DebianPackagesTest {
 
     @Test
     void queries_are_read_only() {
-        assertThat(packages.offer().line()).isEqualTo("apt-cache madison docker.io docker-cli");
-        assertThat(packages.offer().changes()).isFalse();
-        assertThat(packages.came().changes()).isFalse();
-        assertThat(packages.release().line()).contains("apt-mark unhold");
-        assertThat(packages.release().changes()).isTrue();
-        assertThat(packages.versions(TRIXIE)).containsExactly("26.1.5+dfsg1-9+b11");
+        assertThat(packages.listVersions().line()).isEqualTo("apt-cache madison docker.io docker-cli");
+        assertThat(packages.listVersions().mutates()).isFalse();
+        assertThat(packages.checkOrigin().mutates()).isFalse();
+        assertThat(packages.releaseHold().line()).contains("apt-mark unhold");
+        assertThat(packages.releaseHold().mutates()).isTrue();
+        assertThat(packages.parseVersions(TRIXIE)).containsExactly("26.1.5+dfsg1-9+b11");
     }
 
     private static HostFacts facts(String system, String init, String tool, boolean cloudInit) {

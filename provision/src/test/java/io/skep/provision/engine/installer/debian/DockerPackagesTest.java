@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DockerPackagesTest {
 
-    private static final String OFFER = """
+    private static final String LISTING = """
              docker-ce | 5:28.5.2-1~debian.12~bookworm | https://download.docker.com/linux/debian bookworm/stable amd64 Packages
              docker-ce | 5:28.5.1-1~debian.12~bookworm | https://download.docker.com/linux/debian bookworm/stable amd64 Packages
             docker-ce-cli | 5:28.5.2-1~debian.12~bookworm | https://download.docker.com/linux/debian bookworm/stable amd64 Packages
@@ -22,11 +22,11 @@ class DockerPackagesTest {
             """;
 
     private final HostFacts bookworm = facts("debian", "bookworm");
-    private final DockerPackages packages = new DockerPackages(DockerRepository.USUAL, bookworm);
+    private final DockerPackages packages = new DockerPackages(DockerRepository.DEFAULT, bookworm);
 
     @Test
     void installs_and_holds_exact_versions_and_removes_the_distribution_packages() {
-        assertThat(packages.install(Optional.of("5:28.5.1-1~debian.12~bookworm"), OFFER)
+        assertThat(packages.install(Optional.of("5:28.5.1-1~debian.12~bookworm"), LISTING)
                         .line())
                 .contains(
                         "apt-mark unhold docker-ce docker-ce-cli containerd.io",
@@ -40,14 +40,14 @@ class DockerPackagesTest {
 
     @Test
     void installs_the_newest_version_by_default() {
-        assertThat(packages.install(Optional.empty(), OFFER).line())
+        assertThat(packages.install(Optional.empty(), LISTING).line())
                 .contains("docker-ce=5:28.5.2-1~debian.12~bookworm", "docker-ce-cli=5:28.5.2-1~debian.12~bookworm");
     }
 
     @Test
     void adds_the_docker_repository_with_a_pinned_signing_key() {
         assertThat(AptRepository.of(new DockerRepository("test", "", ""), facts("ubuntu", "noble"))
-                        .list())
+                        .sourcesEntry())
                 .isEqualTo("""
                         # Written by skep; changes made here are lost.
                         Types: deb
@@ -73,12 +73,12 @@ class DockerPackagesTest {
                         "433e 28dd bf97 fcce b3c9  eb67 841e 9ce3 abc8 7e0a"),
                 bookworm);
 
-        assertThat(mirror.repository().list())
+        assertThat(mirror.repository().sourcesEntry())
                 .contains(
                         "URIs: https://mirror.example.org/docker\n",
                         "skep-docker.gpg 433E28DDBF97FCCEB3C9EB67841E9CE3ABC87E0A\n");
         assertThat(mirror.source()).isEqualTo("the packages at https://mirror.example.org/docker");
-        assertThat(mirror.lost().line()).contains("getent ahosts mirror.example.org ");
+        assertThat(mirror.checkDns().line()).contains("getent ahosts mirror.example.org ");
     }
 
     @ParameterizedTest
@@ -95,19 +95,19 @@ class DockerPackagesTest {
         "~> 28.5.1, 5:28.6.0-1~debian.12~bookworm, false",
         "~>28.5.10, 5:28.5.9-1~debian.12~bookworm, false",
     })
-    void matches_a_version_by_prefix_or_range(String wanted, String version, boolean fits) {
-        assertThat(packages.fits(wanted, version)).isEqualTo(fits);
+    void matches_a_version_by_prefix_or_range(String requested, String version, boolean expected) {
+        assertThat(packages.matches(requested, version)).isEqualTo(expected);
     }
 
     @Test
     void queries_are_read_only() {
-        assertThat(packages.offer().line()).isEqualTo("apt-cache madison docker-ce docker-ce-cli containerd.io");
-        assertThat(packages.offer().changes()).isFalse();
-        assertThat(packages.came().changes()).isFalse();
-        assertThat(packages.lost().changes()).isFalse();
+        assertThat(packages.listVersions().line()).isEqualTo("apt-cache madison docker-ce docker-ce-cli containerd.io");
+        assertThat(packages.listVersions().mutates()).isFalse();
+        assertThat(packages.checkOrigin().mutates()).isFalse();
+        assertThat(packages.checkDns().mutates()).isFalse();
         assertThat(packages.replaces()).containsExactly(EngineSource.DISTRIBUTION);
-        assertThat(packages.fits(facts("fedora", "43"))).isFalse();
-        assertThat(packages.fits(HostFacts.parse("system=debian\ninit=sysvinit\npackages=apt-get\n")))
+        assertThat(packages.matches(facts("fedora", "43"))).isFalse();
+        assertThat(packages.matches(HostFacts.parse("system=debian\ninit=sysvinit\npackages=apt-get\n")))
                 .isFalse();
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.remote.Command;
 import io.skep.provision.bundle.FileDigest;
 import io.skep.provision.engine.LocalShell;
-import io.skep.provision.engine.LocalShell.Ended;
+import io.skep.provision.engine.LocalShell.Result;
 import io.skep.provision.engine.installer.InstallerFile;
 import io.skep.provision.facts.HostFacts;
 import java.nio.file.Files;
@@ -16,117 +16,117 @@ import org.junit.jupiter.api.io.TempDir;
 
 class OfflinePackagesTest {
 
-    private static final String SUM = "0123456789abcdef".repeat(4);
-    private static final String FOLDER = "/var/lib/skep/packages/0123456789abcdef";
-    private static final String BEFORE = "/var/lib/skep/packages/fedcba9876543210";
-    private static final String OFFER = """
+    private static final String SHA256 = "0123456789abcdef".repeat(4);
+    private static final String DIRECTORY = "/var/lib/skep/packages/0123456789abcdef";
+    private static final String PREVIOUS_DIRECTORY = "/var/lib/skep/packages/fedcba9876543210";
+    private static final String LISTING = """
              docker.io | 26.1.5+dfsg1-9 | file:%1$s ./ Packages
             docker-cli | 26.1.5+dfsg1-9 | file:%1$s ./ Packages
              docker.io | 20.10.24+dfsg1-1 | file:%2$s ./ Packages
-            """.formatted(FOLDER, BEFORE);
+            """.formatted(DIRECTORY, PREVIOUS_DIRECTORY);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final OfflinePackages packages =
-            new OfflinePackages(new InstallerFile("site.skepbundle!/docker.io 26.1.5", false, SUM));
+            new OfflinePackages(new InstallerFile("site.skepbundle!/docker.io 26.1.5", false, SHA256));
 
     @Test
     void supports_debian_and_ubuntu() {
-        assertThat(packages.fits(facts("debian", "apt-get"))).isTrue();
-        assertThat(packages.fits(facts("rocky", "dnf"))).isFalse();
+        assertThat(packages.matches(facts("debian", "apt-get"))).isTrue();
+        assertThat(packages.matches(facts("rocky", "dnf"))).isFalse();
     }
 
     @Test
     void uploads_the_packages_once_and_verifies_them_before_extracting() {
-        assertThat(packages.brings()).hasValueSatisfying(file -> {
-            assertThat(file.there()).isEqualTo("/var/lib/skep/archives/packages-0123456789abcdef.tar");
-            assertThat(file.known().line()).isEqualTo("test -e " + FOLDER + "/apt.conf");
+        assertThat(packages.requiredUpload()).hasValueSatisfying(file -> {
+            assertThat(file.remotePath()).isEqualTo("/var/lib/skep/archives/packages-0123456789abcdef.tar");
+            assertThat(file.skipCheck().line()).isEqualTo("test -e " + DIRECTORY + "/apt.conf");
         });
         assertThat(packages.prepare(facts("debian", "apt-get"), false).line())
                 .contains(
-                        "folder=" + FOLDER,
-                        "if [ \"$found\" != " + SUM + " ]; then",
+                        "folder=" + DIRECTORY,
+                        "if [ \"$found\" != " + SHA256 + " ]; then",
                         "fields=$(dpkg-deb -f \"$package\")",
                         "export APT_CONFIG=\"$folder/apt.conf\"\napt update");
     }
 
     @Test
     void queries_only_the_uploaded_packages() {
-        assertThat(packages.offer().line())
+        assertThat(packages.listVersions().line())
                 .isEqualTo(
-                        "APT_CONFIG=" + FOLDER
+                        "APT_CONFIG=" + DIRECTORY
                                 + "/apt.conf apt-cache madison docker.io docker-cli containerd runc docker-ce docker-ce-cli containerd.io");
-        assertThat(packages.offer().changes()).isFalse();
-        assertThat(packages.versions(OFFER)).containsExactly("26.1.5+dfsg1-9");
-        assertThat(packages.former(OFFER)).containsExactly("26.1.5+dfsg1-9", "20.10.24+dfsg1-1");
+        assertThat(packages.listVersions().mutates()).isFalse();
+        assertThat(packages.parseVersions(LISTING)).containsExactly("26.1.5+dfsg1-9");
+        assertThat(packages.rollbackVersions(LISTING)).containsExactly("26.1.5+dfsg1-9", "20.10.24+dfsg1-1");
     }
 
     @Test
     void installs_from_the_uploaded_packages_and_links_their_directory() {
-        assertThat(packages.install(Optional.empty(), OFFER).line())
-                .startsWith("APT_CONFIG=" + FOLDER + "/apt.conf sh -c ")
+        assertThat(packages.install(Optional.empty(), LISTING).line())
+                .startsWith("APT_CONFIG=" + DIRECTORY + "/apt.conf sh -c ")
                 .contains("docker.io=26.1.5+dfsg1-9 docker-cli=26.1.5+dfsg1-9 iptables ca-certificates")
-                .endsWith(" && ln -sfn " + FOLDER + " /var/lib/skep/packages/current");
-        assertThat(packages.install(Optional.of("20.10.24+dfsg1-1"), OFFER).line())
+                .endsWith(" && ln -sfn " + DIRECTORY + " /var/lib/skep/packages/current");
+        assertThat(packages.install(Optional.of("20.10.24+dfsg1-1"), LISTING).line())
                 .contains("docker.io=20.10.24+dfsg1-1 iptables")
-                .endsWith(" && ln -sfn " + BEFORE + " /var/lib/skep/packages/current");
+                .endsWith(" && ln -sfn " + PREVIOUS_DIRECTORY + " /var/lib/skep/packages/current");
     }
 
     @Test
     void pins_containerd_and_runc_to_the_uploaded_versions() {
-        String offer = OFFER + """
+        String listing = LISTING + """
                 containerd | 1.7.24-1 | file:%1$s ./ Packages
                       runc | 1.1.15-1 | file:%1$s ./ Packages
                 containerd | 1.6.20-1 | file:%2$s ./ Packages
-                """.formatted(FOLDER, BEFORE);
+                """.formatted(DIRECTORY, PREVIOUS_DIRECTORY);
 
-        assertThat(packages.install(Optional.empty(), offer).line())
+        assertThat(packages.install(Optional.empty(), listing).line())
                 .contains(" containerd=1.7.24-1 runc=1.1.15-1 iptables ca-certificates");
-        assertThat(packages.install(Optional.of("20.10.24+dfsg1-1"), offer).line())
+        assertThat(packages.install(Optional.of("20.10.24+dfsg1-1"), listing).line())
                 .contains(" containerd=1.6.20-1 iptables ca-certificates");
     }
 
     @Test
     void detects_an_engine_that_was_replaced_from_another_source() throws Exception {
-        LocalShell shell = new LocalShell(folder);
-        Path mine = Files.createDirectories(folder.resolve("packages/0123456789abcdef"));
-        Files.writeString(mine.resolve("Packages"), "Package: docker.io\nVersion: 26.1.5+dfsg1-9\n");
-        Files.createSymbolicLink(folder.resolve("packages/current"), mine);
+        LocalShell shell = new LocalShell(directory);
+        Path packageDirectory = Files.createDirectories(directory.resolve("packages/0123456789abcdef"));
+        Files.writeString(packageDirectory.resolve("Packages"), "Package: docker.io\nVersion: 26.1.5+dfsg1-9\n");
+        Files.createSymbolicLink(directory.resolve("packages/current"), packageDirectory);
 
-        shell.program("dpkg-query", "echo 'Version: 26.1.5+dfsg1-9 installed'");
-        assertThat(shell.run(here(packages.current())).exit()).isZero();
+        shell.stub("dpkg-query", "echo 'Version: 26.1.5+dfsg1-9 installed'");
+        assertThat(shell.run(inTempDirectory(packages.checkUpToDate())).exit()).isZero();
 
-        shell.program("dpkg-query", "echo 'Version: 5:28.5.2-1 installed'");
-        assertThat(shell.run(here(packages.current())).exit()).isNotZero();
+        shell.stub("dpkg-query", "echo 'Version: 5:28.5.2-1 installed'");
+        assertThat(shell.run(inTempDirectory(packages.checkUpToDate())).exit()).isNotZero();
 
-        shell.program("dpkg-query", "exit 1");
-        assertThat(shell.run(here(packages.current())).exit()).isNotZero();
+        shell.stub("dpkg-query", "exit 1");
+        assertThat(shell.run(inTempDirectory(packages.checkUpToDate())).exit()).isNotZero();
     }
 
     @Test
     void rebuilds_a_partially_written_repository() throws Exception {
-        LocalShell shell = new LocalShell(folder);
-        shell.program("apt-get", "echo \"asking $APT_CONFIG\"");
-        shell.program("dpkg-deb", "echo 'Package: docker.io'");
+        LocalShell shell = new LocalShell(directory);
+        shell.stub("apt-get", "echo \"asking $APT_CONFIG\"");
+        shell.stub("dpkg-deb", "echo 'Package: docker.io'");
         // Make cat fail when it writes from stdin, as on a full disk. The script still needs it to read files.
-        shell.program("cat", "[ $# = 0 ] || exec /bin/cat \"$@\"\nexit 1");
-        Files.writeString(folder.resolve("docker.io_1_all.deb"), "engine");
+        shell.stub("cat", "[ $# = 0 ] || exec /bin/cat \"$@\"\nexit 1");
+        Files.writeString(directory.resolve("docker.io_1_all.deb"), "engine");
         assertThat(shell.run("tar -cf packed.tar docker.io_1_all.deb").exit()).isZero();
-        String sum = FileDigest.of(folder.resolve("packed.tar")).sha256();
-        String digits = sum.substring(0, 16);
-        Path archives = Files.createDirectory(folder.resolve("archives"));
-        Files.move(folder.resolve("packed.tar"), archives.resolve("packages-" + digits + ".tar"));
-        String making = here(new OfflinePackages(new InstallerFile("site.skepbundle!/docker.io 1", false, sum))
+        String sha256 = FileDigest.of(directory.resolve("packed.tar")).sha256();
+        String shortHash = sha256.substring(0, 16);
+        Path archives = Files.createDirectory(directory.resolve("archives"));
+        Files.move(directory.resolve("packed.tar"), archives.resolve("packages-" + shortHash + ".tar"));
+        String prepareScript = inTempDirectory(new OfflinePackages(new InstallerFile("site.skepbundle!/docker.io 1", false, sha256))
                 .prepare(facts("debian", "apt-get"), true));
 
-        assertThat(shell.run(making).exit()).isEqualTo(1);
-        Files.delete(folder.resolve("cat"));
-        Ended again = shell.run(making);
+        assertThat(shell.run(prepareScript).exit()).isEqualTo(1);
+        Files.delete(directory.resolve("cat"));
+        Result retry = shell.run(prepareScript);
 
-        assertThat(again.exit()).as(again.printed()).isZero();
-        assertThat(again.printed()).endsWith("asking " + folder + "/packages/" + digits + "/apt.conf\n");
-        assertThat(folder.resolve("packages/" + digits + "/Packages"))
+        assertThat(retry.exit()).as(retry.output()).isZero();
+        assertThat(retry.output()).endsWith("asking " + directory + "/packages/" + shortHash + "/apt.conf\n");
+        assertThat(directory.resolve("packages/" + shortHash + "/Packages"))
                 .content()
                 .startsWith("Package: docker.io\nFilename: ./docker.io_1_all.deb\nSize: 6\n");
         assertThat(archives).isEmptyDirectory();
@@ -134,18 +134,18 @@ class OfflinePackagesTest {
 
     @Test
     void installs_docker_ce_if_the_uploaded_packages_contain_it() {
-        String dockers = """
+        String dockerListing = """
                     docker-ce | 5:28.5.2-1 | file:%1$s ./ Packages
                 docker-ce-cli | 5:28.5.2-1 | file:%1$s ./ Packages
                 containerd.io | 1.7.28-1 | file:%1$s ./ Packages
-                """.formatted(FOLDER);
+                """.formatted(DIRECTORY);
 
-        assertThat(packages.install(Optional.empty(), dockers).line())
+        assertThat(packages.install(Optional.empty(), dockerListing).line())
                 .contains("docker-ce=5:28.5.2-1 docker-ce-cli=5:28.5.2-1 containerd.io=1.7.28-1");
     }
 
-    private String here(Command command) {
-        return command.line().replace("/var/lib/skep", folder.toString());
+    private String inTempDirectory(Command command) {
+        return command.line().replace("/var/lib/skep", directory.toString());
     }
 
     private static HostFacts facts(String system, String tool) {

@@ -44,26 +44,26 @@ class RpmPackagesTest {
             """;
 
     @TempDir
-    Path folder;
+    Path directory;
 
-    private final EngineInstaller rocky = of("rocky", "9.6", "dnf");
-    private final EngineInstaller fedora = of("fedora", "43", "dnf");
-    private final EngineInstaller amazon = of("amzn", "2", "yum");
+    private final EngineInstaller rocky = installerFor("rocky", "9.6", "dnf");
+    private final EngineInstaller fedora = installerFor("fedora", "43", "dnf");
+    private final EngineInstaller amazon = installerFor("amzn", "2", "yum");
 
     @Test
     void lists_engine_versions_newest_first() {
-        assertThat(rocky.versions(DNF4)).containsExactly("29.1.3-1.el9", "28.5.2-1.el9", "26.1.4-1.el9");
-        assertThat(fedora.versions(DNF5)).containsExactly("29.0.4-1.fc43", "28.5.1-1.fc43");
-        assertThat(amazon.versions(YUM)).containsExactly("25.0.8-1.amzn2.0.4", "20.10.25-1.amzn2.0.5");
-        assertThat(rocky.versions("Error: No matching Packages to list\n")).isEmpty();
+        assertThat(rocky.parseVersions(DNF4)).containsExactly("29.1.3-1.el9", "28.5.2-1.el9", "26.1.4-1.el9");
+        assertThat(fedora.parseVersions(DNF5)).containsExactly("29.0.4-1.fc43", "28.5.1-1.fc43");
+        assertThat(amazon.parseVersions(YUM)).containsExactly("25.0.8-1.amzn2.0.4", "20.10.25-1.amzn2.0.5");
+        assertThat(rocky.parseVersions("Error: No matching Packages to list\n")).isEmpty();
     }
 
     @Test
     void matches_a_version_by_prefix() {
-        assertThat(rocky.fits("28.5", "28.5.2-1.el9")).isTrue();
-        assertThat(rocky.fits("28", "28.5.2-1.el9")).isTrue();
-        assertThat(rocky.fits("28.5.2-1.el9", "28.5.2-1.el9")).isTrue();
-        assertThat(rocky.fits("2", "28.5.2-1.el9")).isFalse();
+        assertThat(rocky.matches("28.5", "28.5.2-1.el9")).isTrue();
+        assertThat(rocky.matches("28", "28.5.2-1.el9")).isTrue();
+        assertThat(rocky.matches("28.5.2-1.el9", "28.5.2-1.el9")).isTrue();
+        assertThat(rocky.matches("2", "28.5.2-1.el9")).isFalse();
     }
 
     @Test
@@ -87,13 +87,13 @@ class RpmPackagesTest {
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 1"})
     void locks_the_engine_again_whether_or_not_the_upgrade_succeeds(int upgrade, int exit) throws Exception {
-        LocalShell shell = new LocalShell(folder);
-        shell.program("dnf", "echo \"$*\" >> ran; case $* in *' install '*) exit " + upgrade + ";; esac");
-        shell.program("rpm", "echo docker-ce; echo 'package runc is not installed'");
+        LocalShell shell = new LocalShell(directory);
+        shell.stub("dnf", "echo \"$*\" >> ran; case $* in *' install '*) exit " + upgrade + ";; esac");
+        shell.stub("rpm", "echo docker-ce; echo 'package runc is not installed'");
 
         assertThat(shell.run(rocky.install(Optional.empty(), DNF4)).exit()).isEqualTo(exit);
 
-        assertThat(folder.resolve("ran")).content().endsWith("-q -y versionlock add docker-ce\n");
+        assertThat(directory.resolve("ran")).content().endsWith("-q -y versionlock add docker-ce\n");
     }
 
     @Test
@@ -101,13 +101,13 @@ class RpmPackagesTest {
         DockerRepository mirror =
                 new DockerRepository("test", "https://mirror.example.org/fedora/", "0123 4567".repeat(5));
         HostFacts system = facts("fedora", "43", "dnf");
-        EngineInstaller installer = RpmPackages.dockers(mirror).stream()
-                .filter(each -> each.fits(system))
+        EngineInstaller installer = RpmPackages.dockerInstallers(mirror).stream()
+                .filter(candidate -> candidate.matches(system))
                 .findFirst()
                 .orElseThrow();
 
         assertThat(installer.source()).isEqualTo("the packages at https://mirror.example.org/fedora");
-        assertThat(installer.offer().line()).contains("list --showduplicates docker-ce docker-ce-cli");
+        assertThat(installer.listVersions().line()).contains("list --showduplicates docker-ce docker-ce-cli");
         assertThat(installer.prepare(system, false).line())
                 .contains(
                         "url=https://mirror.example.org/fedora\n",
@@ -140,7 +140,7 @@ class RpmPackagesTest {
                         """,
                         "\"$tool\" -y makecache")
                 .doesNotContain("expire-cache", "cloud-init");
-        assertThat(of("rhel", "9.6", "dnf")
+        assertThat(installerFor("rhel", "9.6", "dnf")
                         .prepare(facts("rhel", "10.1", "dnf"), true)
                         .line())
                 .contains("https://download.docker.com/linux/rhel/10/$basearch/stable", "-q clean expire-cache");
@@ -151,18 +151,18 @@ class RpmPackagesTest {
 
     @Test
     void queries_are_read_only() {
-        assertThat(rocky.offer().line()).contains("-q -C list --showduplicates docker-ce docker-ce-cli");
-        assertThat(rocky.offer().changes()).isFalse();
-        assertThat(rocky.came().line()).isEqualTo("rpm -q docker-ce");
-        assertThat(rocky.came().changes()).isFalse();
-        assertThat(rocky.lost().changes()).isFalse();
-        assertThat(rocky.release().line()).contains("versionlock delete docker-ce");
-        assertThat(rocky.release().changes()).isTrue();
+        assertThat(rocky.listVersions().line()).contains("-q -C list --showduplicates docker-ce docker-ce-cli");
+        assertThat(rocky.listVersions().mutates()).isFalse();
+        assertThat(rocky.checkOrigin().line()).isEqualTo("rpm -q docker-ce");
+        assertThat(rocky.checkOrigin().mutates()).isFalse();
+        assertThat(rocky.checkDns().mutates()).isFalse();
+        assertThat(rocky.releaseHold().line()).contains("versionlock delete docker-ce");
+        assertThat(rocky.releaseHold().mutates()).isTrue();
     }
 
-    private static EngineInstaller of(String system, String version, String tool) {
+    private static EngineInstaller installerFor(String system, String version, String tool) {
         return RpmPackages.all().stream()
-                .filter(each -> each.fits(facts(system, version, tool)))
+                .filter(candidate -> candidate.matches(facts(system, version, tool)))
                 .findFirst()
                 .orElseThrow();
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the script in a real shell with real gpg and test keys. A temporary directory stands in for the host's root. */
 class RpmRepositoryTest {
 
-    private static final String RIGHT = "9E0A1E09B2DF90281DC55BE03A44CC103F3BC19F";
+    private static final String TRUSTED_FINGERPRINT = "9E0A1E09B2DF90281DC55BE03A44CC103F3BC19F";
     private static final HostFacts ROCKY =
             new HostFacts("rocky", "9.6", "", "x86_64", "systemd", 2, "dnf", "6.1", 1, 1, false, false);
 
@@ -27,7 +27,7 @@ class RpmRepositoryTest {
     @BeforeEach
     void setUpHost() throws IOException {
         Files.createDirectories(root.resolve("etc/yum.repos.d"));
-        new LocalShell(root).program("curl", """
+        new LocalShell(root).stub("curl", """
                 while [ "$1" != -o ]; do shift; done
                 cat served > "$2"
                 """);
@@ -35,14 +35,14 @@ class RpmRepositoryTest {
 
     @Test
     void downloads_a_trusted_key_once_and_references_it_in_the_repo_file() throws Exception {
-        Files.writeString(root.resolve("served"), key("right.asc"));
+        Files.writeString(root.resolve("served"), readKey("right.asc"));
 
         assertThat(run()).isEqualTo("exit 0\n");
         Files.delete(root.resolve("served"));
         assertThat(run()).isEqualTo("exit 0\n");
 
         assertThat(root.resolve("etc/pki/rpm-gpg/RPM-GPG-KEY-skep-docker-3F3BC19F"))
-                .hasContent(key("right.asc"));
+                .hasContent(readKey("right.asc"));
         assertThat(root.resolve("etc/yum.repos.d/skep-docker.repo"))
                 .content()
                 .contains("baseurl=https://download.docker.com/linux/centos/9/$basearch/stable", "gpgcheck=1");
@@ -50,14 +50,14 @@ class RpmRepositoryTest {
 
     @Test
     void rejects_an_untrusted_key_even_alongside_the_trusted_one() throws Exception {
-        Files.writeString(root.resolve("served"), key("wrong.asc"));
+        Files.writeString(root.resolve("served"), readKey("wrong.asc"));
         assertThat(run())
                 .contains(
                         "E: the key https://download.docker.com/linux/centos/gpg is not trusted: its fingerprint is 3AC5",
-                        "not " + RIGHT,
+                        "not " + TRUSTED_FINGERPRINT,
                         "exit 1");
 
-        Files.writeString(root.resolve("served"), key("right.asc") + key("wrong.asc"));
+        Files.writeString(root.resolve("served"), readKey("right.asc") + readKey("wrong.asc"));
         assertThat(run()).contains("is not trusted", "exit 1");
 
         Files.writeString(root.resolve("served"), "<html>Please log in</html>");
@@ -67,14 +67,14 @@ class RpmRepositoryTest {
     }
 
     private String run() throws IOException, InterruptedException {
-        String script = new RpmRepository("https://download.docker.com/linux/centos", "stable", RIGHT)
+        String script = new RpmRepository("https://download.docker.com/linux/centos", "stable", TRUSTED_FINGERPRINT)
                 .script(ROCKY)
                 .replace("file:///etc", "file:///there")
                 .replace("/etc/", root + "/etc/");
-        return new LocalShell(root).run("(" + script + ")\necho exit $?").printed();
+        return new LocalShell(root).run("(" + script + ")\necho exit $?").output();
     }
 
-    private static String key(String name) throws IOException {
+    private static String readKey(String name) throws IOException {
         try (InputStream stream = RpmRepositoryTest.class.getResourceAsStream(name)) {
             return new String(Objects.requireNonNull(stream, name).readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -15,60 +15,60 @@ import org.junit.jupiter.api.io.TempDir;
 class InstallScriptTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
-    private static final String THERE = "/var/lib/skep/archives/install-abababababababab.sh";
-    private static final InstallerFile FILE = new InstallerFile("engine.sh", false, "ab".repeat(32));
-    private static final InstallerFile ADDRESS = new InstallerFile("https://get.example.org/", true, "ab".repeat(32));
+    private static final String REMOTE_PATH = "/var/lib/skep/archives/install-abababababababab.sh";
+    private static final InstallerFile FROM_FILE = new InstallerFile("engine.sh", false, "ab".repeat(32));
+    private static final InstallerFile FROM_URL = new InstallerFile("https://get.example.org/", true, "ab".repeat(32));
 
     @Test
     void verifies_the_script_and_runs_it_with_the_requested_version() {
-        InstallScript script = new InstallScript(ADDRESS, "28.5");
+        InstallScript script = new InstallScript(FROM_URL, "28.5");
 
         assertThat(script.prepare(facts(true), false).line())
                 .contains(
                         "cloud-init status --wait",
                         "curl -fsSL --retry 3 -o \"$packed.part\" https://get.example.org/",
                         "if [ \"$found\" != " + "ab".repeat(32) + " ]");
-        assertThat(script.offer().line()).isEqualTo("echo 28.5");
-        assertThat(script.versions("28.5\n")).containsExactly("28.5");
+        assertThat(script.listVersions().line()).isEqualTo("echo 28.5");
+        assertThat(script.parseVersions("28.5\n")).containsExactly("28.5");
         assertThat(script.install(Optional.of("28.5"), "28.5\n").line())
-                .contains("VERSION=28.5", "sh " + THERE + " || exit 1");
+                .contains("VERSION=28.5", "sh " + REMOTE_PATH + " || exit 1");
     }
 
     @Test
     void a_partially_failed_script_counts_as_the_origin_and_runs_again() throws Exception {
-        LocalShell shell = new LocalShell(folder);
-        InstallScript script = new InstallScript(FILE, "");
-        Files.writeString(folder.resolve("install-abababababababab.sh"), "[ -e mended ]");
+        LocalShell shell = new LocalShell(directory);
+        InstallScript script = new InstallScript(FROM_FILE, "");
+        Files.writeString(directory.resolve("install-abababababababab.sh"), "[ -e mended ]");
 
-        assertThat(shell.run(here(script.install(Optional.of("28"), ""))).exit())
+        assertThat(shell.run(inTempDirectory(script.install(Optional.of("28"), ""))).exit())
                 .isEqualTo(1);
-        assertThat(shell.run(here(script.came())).exit()).isZero();
-        assertThat(shell.run(here(script.current())).exit()).isNotZero();
+        assertThat(shell.run(inTempDirectory(script.checkOrigin())).exit()).isZero();
+        assertThat(shell.run(inTempDirectory(script.checkUpToDate())).exit()).isNotZero();
 
-        Files.createFile(folder.resolve("mended"));
-        assertThat(shell.run(here(script.install(Optional.of("28"), ""))).exit())
+        Files.createFile(directory.resolve("mended"));
+        assertThat(shell.run(inTempDirectory(script.install(Optional.of("28"), ""))).exit())
                 .isZero();
-        assertThat(shell.run(here(script.current())).exit()).isZero();
+        assertThat(shell.run(inTempDirectory(script.checkUpToDate())).exit()).isZero();
     }
 
-    private String here(Command command) {
+    private String inTempDirectory(Command command) {
         return command.line()
-                .replace("/var/lib/skep/archives", folder.toString())
-                .replace("/var/lib/skep", folder.toString());
+                .replace("/var/lib/skep/archives", directory.toString())
+                .replace("/var/lib/skep", directory.toString());
     }
 
     @Test
     void uploads_a_local_script_and_accepts_any_version() {
-        InstallScript script = new InstallScript(FILE, "");
+        InstallScript script = new InstallScript(FROM_FILE, "");
 
-        assertThat(script.brings())
-                .hasValueSatisfying(file -> assertThat(file.there()).isEqualTo(THERE));
+        assertThat(script.requiredUpload())
+                .hasValueSatisfying(file -> assertThat(file.remotePath()).isEqualTo(REMOTE_PATH));
         assertThat(script.prepare(facts(false), false).line()).doesNotContain("curl", "cloud-init");
-        assertThat(script.versions("any\n")).isNotEmpty();
+        assertThat(script.parseVersions("any\n")).isNotEmpty();
         assertThat(script.install(Optional.empty(), "any\n").line()).contains("VERSION=");
-        assertThat(script.came().changes()).isFalse();
+        assertThat(script.checkOrigin().mutates()).isFalse();
     }
 
     private static HostFacts facts(boolean cloudInit) {

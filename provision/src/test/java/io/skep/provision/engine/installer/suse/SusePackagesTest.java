@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the installer against output from zypper 1.14. */
 class SusePackagesTest {
 
-    private static final String FOUND = """
+    private static final String SEARCH_OUTPUT = """
 
             S  | Name   | Type    | Version       | Arch   | Repository
             ---+--------+---------+---------------+--------+-----------
@@ -22,23 +22,23 @@ class SusePackagesTest {
             """;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final SusePackages packages = new SusePackages();
 
     @Test
     void reports_versions_in_the_engine_notation() {
-        assertThat(packages.versions(FOUND)).containsExactly("28.5.1-ce-1.1", "28.3.3-ce-1.1");
-        assertThat(packages.versions("No matching items found.\n")).isEmpty();
-        assertThat(packages.fits("28.3", "28.3.3-ce-1.1")).isTrue();
-        assertThat(packages.fits("28.3.3", "28.3.3-ce-1.1")).isTrue();
-        assertThat(packages.fits("28.3.3_ce-1.1", "28.3.3-ce-1.1")).isTrue();
-        assertThat(packages.fits("28.5", "28.3.3-ce-1.1")).isFalse();
+        assertThat(packages.parseVersions(SEARCH_OUTPUT)).containsExactly("28.5.1-ce-1.1", "28.3.3-ce-1.1");
+        assertThat(packages.parseVersions("No matching items found.\n")).isEmpty();
+        assertThat(packages.matches("28.3", "28.3.3-ce-1.1")).isTrue();
+        assertThat(packages.matches("28.3.3", "28.3.3-ce-1.1")).isTrue();
+        assertThat(packages.matches("28.3.3_ce-1.1", "28.3.3-ce-1.1")).isTrue();
+        assertThat(packages.matches("28.5", "28.3.3-ce-1.1")).isFalse();
     }
 
     @Test
     void the_exact_version_is_installed_and_locked() {
-        assertThat(packages.install(Optional.of("28.3.3-ce-1.1"), FOUND).line())
+        assertThat(packages.install(Optional.of("28.3.3-ce-1.1"), SEARCH_OUTPUT).line())
                 .contains("export ZYPP_LOCK_TIMEOUT=600", "zypper --non-interactive \"$@\"", """
                         zypp --quiet removelock docker containerd runc > /dev/null
                         zypp install --no-recommends --oldpackage docker=28.3.3_ce-1.1
@@ -46,18 +46,18 @@ class SusePackagesTest {
                         ! rpm -q docker > /dev/null || zypp --quiet addlock docker containerd runc || exit 1
                         exit "$installed"
                         """);
-        assertThat(packages.install(Optional.empty(), FOUND).line()).contains("--oldpackage docker\n");
+        assertThat(packages.install(Optional.empty(), SEARCH_OUTPUT).line()).contains("--oldpackage docker\n");
     }
 
     @Test
     void an_engine_whose_upgrade_failed_is_locked_again() throws Exception {
-        LocalShell shell = new LocalShell(folder);
-        shell.program("zypper", "echo \"$*\" >> ran; case $* in *' install '*) exit 104;; esac");
-        shell.program("rpm", "exit 0");
+        LocalShell shell = new LocalShell(directory);
+        shell.stub("zypper", "echo \"$*\" >> ran; case $* in *' install '*) exit 104;; esac");
+        shell.stub("rpm", "exit 0");
 
-        assertThat(shell.run(packages.install(Optional.empty(), FOUND)).exit()).isEqualTo(104);
+        assertThat(shell.run(packages.install(Optional.empty(), SEARCH_OUTPUT)).exit()).isEqualTo(104);
 
-        assertThat(folder.resolve("ran")).content().endsWith("addlock docker containerd runc\n");
+        assertThat(directory.resolve("ran")).content().endsWith("addlock docker containerd runc\n");
     }
 
     @Test
@@ -71,11 +71,11 @@ class SusePackagesTest {
 
     @Test
     void queries_are_read_only() {
-        assertThat(packages.offer().line())
+        assertThat(packages.listVersions().line())
                 .isEqualTo("zypper --non-interactive --quiet --no-refresh search -s --match-exact docker");
-        assertThat(packages.offer().changes()).isFalse();
-        assertThat(packages.came().line()).isEqualTo("rpm -q docker");
-        assertThat(packages.release().line()).contains("removelock docker containerd runc");
-        assertThat(packages.release().changes()).isTrue();
+        assertThat(packages.listVersions().mutates()).isFalse();
+        assertThat(packages.checkOrigin().line()).isEqualTo("rpm -q docker");
+        assertThat(packages.releaseHold().line()).contains("removelock docker containerd runc");
+        assertThat(packages.releaseHold().mutates()).isTrue();
     }
 }

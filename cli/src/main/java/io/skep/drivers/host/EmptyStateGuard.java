@@ -1,0 +1,70 @@
+package io.skep.drivers.host;
+
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.refresh.HostAccess;
+import io.skep.plans.core.refresh.Refresher;
+import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Guards a destroy whose state was never applied. That state may stand in for a lost one, and "no changes" would then suggest that the
+ * cluster is gone.
+ */
+public record EmptyStateGuard(OperationContext context, Topology topology, String program) {
+
+    /** Fails if hosts are tagged with this topology's name. Returns warnings about resources whose driver cannot list them. */
+    public List<Diagnostic> check(Plan plan) throws InterruptedException {
+        State empty = OrphanStateStore.of(topology.name(), plan.lineage(), List.of()).state();
+        Set<String> drivers = topology.resources().values().stream()
+                .flatMap(resource -> resource.address().kind().equals("host")
+                        ? Values.textOf(resource.spec(), "driver").stream()
+                        : Stream.empty())
+                .collect(Collectors.toSet());
+        TaggedHosts tagged = TaggedHosts.of(HostAccess.of(context, empty).readContext(), drivers::contains);
+        if (!tagged.hosts().isEmpty()) {
+            throw new UserError(refusalMessage(tagged.hosts()));
+        }
+        List<Diagnostic> warnings = new ArrayList<>();
+        tagged.failures()
+                .forEach((driver, reason) -> warnings.add(Diagnostic.warning(
+                        "Cannot check for hosts of a lost state",
+                        "The driver " + driver + " did not list its hosts: " + reason)));
+        new Refresher(context)
+                .refresh(empty, topology.resources(), topology.name())
+                .observed()
+                .forEach((address, observed) -> {
+                    if (observed instanceof Observed.Foreign(String reason)) {
+                        warnings.add(Diagnostic.warning(
+                                        "Not destroyed", address + " exists, but is not in the state: " + reason + ".")
+                                .withHint("If skep created it and the state was lost, run `" + program
+                                        + " recover` first."));
+                    }
+                });
+        return warnings;
+    }
+
+    private String refusalMessage(List<TaggedHosts.Host> hosts) {
+        SortedSet<String> lineages =
+                hosts.stream().map(TaggedHosts.Host::lineage).collect(Collectors.toCollection(TreeSet::new));
+        String lineage = lineages.size() == 1 ? lineages.first() : "LINEAGE";
+        return "The state is empty, but these hosts belong to a topology named \"" + topology.name() + "\":"
+                + hosts.stream()
+                        .map(host -> "\n  " + host.tagged().tag().address() + " (lineage " + host.lineage() + ")")
+                        .collect(Collectors.joining())
+                + "\nNothing was destroyed. Check that the backend and the workspace are the right ones. If their state was lost, restore it with `"
+                + program + " recover -lineage=" + lineage + "`, or destroy them with `" + program + " orphans -destroy="
+                + lineage + "`.";
+    }
+}

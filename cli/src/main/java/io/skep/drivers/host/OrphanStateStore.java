@@ -1,0 +1,78 @@
+package io.skep.drivers.host;
+
+import io.skep.plans.core.model.OwnedResource;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.state.Journal;
+import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.state.StateLock;
+import io.skep.plans.core.state.StateStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * An in-memory store for a lost state, reconstructed from the tags on its hosts. Changes are never persisted: if the
+ * run is killed, the remaining hosts show what is left to do.
+ */
+public record OrphanStateStore(State state) implements StateStore {
+
+    /** Creates a store whose state has the given lineage and contains the given hosts. */
+    public static OrphanStateStore of(String topology, String lineage, List<TaggedHosts.Host> hosts) {
+        State state = new State(lineage, 0, topology, new TreeMap<>(), new TreeMap<>());
+        for (TaggedHosts.Host host : hosts) {
+            OwnedResource owned = host.toOwnedResource();
+            state = state.with(
+                    new ResourceState(owned.address(), owned.spec(), owned.outputs(), new TreeSet<>(), ResourceStatus.SETTLED, 0));
+        }
+        return new OrphanStateStore(state);
+    }
+
+    /**
+     * Returns a context that uses this store and a separate data directory. The files that drivers keep in the usual
+     * directory, such as SSH keys, belong to the topology, whose own hosts may still need them.
+     */
+    public OperationContext applyTo(OperationContext context) {
+        return context.withStore(this, context.dataDirectory().resolve("lost").resolve(state.lineage()));
+    }
+
+    @Override
+    public Optional<State> load() {
+        return Optional.of(state);
+    }
+
+    @Override
+    public State create(String topology, String lineage) {
+        return state;
+    }
+
+    @Override
+    public Journal openJournal(State before, String topology, String plan) {
+        return new Journal() {
+            @Override
+            public long serial() {
+                return before.serial() + 1;
+            }
+
+            @Override
+            public void append(List<JournalEntry> entries) {}
+
+            @Override
+            public void close(State after) {}
+        };
+    }
+
+    @Override
+    public State replace(State before, State after) {
+        return after;
+    }
+
+    @Override
+    public StateLock lock(String operation, Duration timeout) {
+        return () -> {};
+    }
+}

@@ -1,0 +1,44 @@
+package io.skep.plans.core.apply;
+
+import io.skep.plans.core.config.eval.ExpressionResolver;
+import io.skep.plans.core.config.files.LocalEnvironment;
+import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.text.eval.function.Functions;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Origin;
+import io.skep.plans.text.value.Value.Source;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Recomputes values by evaluating their topology expressions. Sensitive variables, the environment and external
+ * programs are read on first use.
+ */
+public final class TopologyValueResolver implements ValueResolver {
+    private final Functions functions;
+    private final Supplier<SortedMap<String, Value>> variableLoader;
+    private Optional<Map<String, Value>> variables = Optional.empty();
+
+    public TopologyValueResolver(Path directory, Map<String, String> environment, Supplier<SortedMap<String, Value>> variableLoader) {
+        this.functions = Functions.in(directory, new LocalEnvironment(environment, directory));
+        this.variableLoader = variableLoader;
+    }
+
+    @Override
+    public Optional<Value> resolve(Source source, Function<Origin, Optional<Value>> outputs) {
+        if (source.expression().startsWith("output.")) {
+            return Optional.empty(); // a sensitive output is shown once and never stored
+        }
+        return new ExpressionResolver((_, _) -> Optional.empty(), variables(), functions).resolve(source, outputs);
+    }
+
+    private synchronized Map<String, Value> variables() {
+        Map<String, Value> loaded = variables.orElseGet(() -> Map.copyOf(variableLoader.get()));
+        variables = Optional.of(loaded);
+        return loaded;
+    }
+}

@@ -1,0 +1,49 @@
+package io.skep.plans.core.plan;
+
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Severity;
+import java.util.List;
+
+/**
+ * Wraps the ordering rules of all modules and tracks whether one of them rejected the plan, which has its own exit
+ * code.
+ */
+public final class RejectionTracker {
+    private final List<OrderRule> rules;
+    private boolean rejected;
+
+    public RejectionTracker(List<OrderRule> rules) {
+        this.rules = rules.stream().<OrderRule>map(TrackedRule::new).toList();
+    }
+
+    public List<OrderRule> rules() {
+        return rules;
+    }
+
+    public boolean hasRejection() {
+        return rejected;
+    }
+
+    private final class TrackedRule implements OrderRule {
+        private final OrderRule rule;
+
+        TrackedRule(OrderRule rule) {
+            this.rule = rule;
+        }
+
+        @Override
+        public String name() {
+            return rule.name();
+        }
+
+        @Override
+        public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+            List<Diagnostic> diagnostics = rule.apply(graph, context);
+            rejected |= diagnostics.stream().anyMatch(each -> each.severity() == Severity.ERROR);
+            return diagnostics;
+        }
+    }
+}

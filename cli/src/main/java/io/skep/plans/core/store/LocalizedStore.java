@@ -1,0 +1,46 @@
+package io.skep.plans.core.store;
+
+import io.skep.plans.core.state.Journal;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.state.StateLock;
+import io.skep.plans.core.state.StateStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * A state store that rewrites the local file paths in each loaded state for the current user. All other operations are
+ * delegated unchanged.
+ */
+public record LocalizedStore(StateStore store, UnaryOperator<State> localize) implements StateStore {
+    @Override
+    public Optional<State> load() {
+        return store.load().map(localize);
+    }
+
+    @Override
+    public List<String> warnings() {
+        return store.warnings();
+    }
+
+    @Override
+    public State create(String topology, String lineage) {
+        return store.create(topology, lineage);
+    }
+
+    @Override
+    public Journal openJournal(State state, String topology, String plan) {
+        return store.openJournal(state, topology, plan);
+    }
+
+    @Override
+    public State replace(State before, State after) {
+        return store.replace(before, after);
+    }
+
+    @Override
+    public StateLock lock(String operation, Duration timeout) throws InterruptedException {
+        return store.lock(operation, timeout);
+    }
+}

@@ -1,0 +1,55 @@
+package io.skep.plans.files;
+
+import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the variable files that Terraform would load automatically and skep does not. */
+public final class TerraformVariableFiles {
+
+    private static final Pattern AUTOMATIC = Pattern.compile("(terraform|.*\\.auto)\\.tfvars(\\.json)?");
+
+    private TerraformVariableFiles() {}
+
+    /**
+     * Returns a warning for each such file that was not passed with {@code -var-file}. Returns none if the directory
+     * has {@code .tf} files, because the variable files then belong to Terraform.
+     */
+    public static List<Diagnostic> warnings(Path directory, List<VariableInput> inputs) {
+        List<String> names = listFileNames(directory);
+        if (names.stream().anyMatch(name -> name.endsWith(".tf"))) {
+            return List.of();
+        }
+        return names.stream()
+                .filter(name -> AUTOMATIC.matcher(name).matches())
+                .filter(name -> inputs.stream()
+                        .noneMatch(each -> each instanceof VariableInput.VarFile(Path file)
+                                && file.normalize().equals(directory.resolve(name))))
+                .map(name -> Diagnostic.warning(
+                                "Variable file is not loaded", "skep does not load " + name + " automatically.")
+                        .withHint("Rename it to "
+                                + name.replaceFirst("^terraform\\.tfvars", "skep.tfvars")
+                                        .replace(".tfvars", ".skepvars")
+                                + ", or pass it with -var-file."))
+                .toList();
+    }
+
+    private static List<String> listFileNames(Path directory) {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> directory.relativize(file).toString())
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the directory " + directory, e);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.skep.plans.testing;
+
+import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.eval.Evaluator;
+import io.skep.plans.hcl.syntax.AttributeSyntax;
+import io.skep.plans.text.eval.Scope;
+import io.skep.plans.text.eval.function.Functions;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Evaluates the variable values that a test file sets. Values in a run override those at file level. */
+public final class RunVariables {
+
+    private final Evaluator evaluator;
+    private final Diagnostics problems;
+
+    /** @param directory the topology directory, for functions that read files */
+    public RunVariables(Path directory, Diagnostics problems) {
+        this.evaluator = new Evaluator(Functions.in(directory));
+        this.problems = problems;
+    }
+
+    /**
+     * Returns the values for a run, in order of increasing precedence.
+     *
+     * @param runOutputs the outputs of earlier runs, by run name
+     */
+    public List<VariableInput> resolve(TestFile file, TestRun run, Entries runOutputs) {
+        List<VariableInput> inputs = new ArrayList<>();
+        TreeMap<String, Value> fileValues = new TreeMap<>();
+        for (AttributeSyntax attribute : file.variables()) {
+            evaluate(attribute, Scope.EMPTY).ifPresent(value -> {
+                fileValues.put(attribute.name(), value);
+                inputs.add(toInput(attribute, value));
+            });
+        }
+        Scope scope = Scope.ofValues(Map.of("var", new Entries(fileValues), "run", runOutputs));
+        for (AttributeSyntax attribute : run.variables()) {
+            evaluate(attribute, scope).ifPresent(value -> inputs.add(toInput(attribute, value)));
+        }
+        return inputs;
+    }
+
+    private static VariableInput toInput(AttributeSyntax attribute, Value value) {
+        return new VariableInput.Computed(attribute.name(), value, attribute.range());
+    }
+
+    private Optional<Value> evaluate(AttributeSyntax attribute, Scope scope) {
+        Optional<Value> value = evaluator.evaluate(attribute.expression(), scope, problems);
+        if (value.filter(OpaqueValues::containsUnknown).isPresent()) {
+            problems.add(Diagnostic.error(
+                            "Value is not known yet",
+                            "\"" + attribute.name() + "\" refers to an output that is known only after apply, " + "but the run that produces it only planned.",
+                            attribute.expression().range())
+                    .withHint("Set command = apply in that run."));
+            return Optional.empty();
+        }
+        return value;
+    }
+}

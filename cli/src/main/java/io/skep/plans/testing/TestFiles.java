@@ -1,0 +1,119 @@
+package io.skep.plans.testing;
+
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.eval.Policy;
+import io.skep.plans.core.config.files.DirectoryFiles;
+import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.hcl.syntax.Documents;
+import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.UserFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The test files of a topology: the {@code *.skeptest.hcl}, {@code .json} and {@code .yaml} files in its directory and
+ * in its test directory.
+ *
+ * @param files the parsed files, sorted by name
+ * @param problems the errors found while parsing them
+ */
+public record TestFiles(List<TestFile> files, Diagnostics problems) {
+
+    /** The default test directory. */
+    public static final String DEFAULT_DIRECTORY = "tests";
+
+    private static final Pattern FILE_NAME = Pattern.compile(".*\\.skeptest\\.(hcl|json|ya?ml)");
+
+    public TestFiles {
+        files = List.copyOf(files);
+    }
+
+    /**
+     * Finds and parses the test files.
+     *
+     * @param directory the topology directory
+     * @param testDirectory the test directory, relative to the topology directory; it need not exist
+     * @param filters the files to read, relative to the topology directory; if empty, all files are read
+     */
+    public static TestFiles read(Path directory, Path testDirectory, Collection<String> filters) {
+        Diagnostics problems = new Diagnostics();
+        TestFileReader reader = new TestFileReader(problems);
+        List<TestFile> files = new ArrayList<>();
+        select(findFiles(directory, testDirectory), filters)
+                .forEach((name, file) ->
+                        reader.read(new SourceFile(name, readText(file, name))).ifPresent(files::add));
+        return new TestFiles(files, problems);
+    }
+
+    /** Returns syntax errors and, if the topology could be read, the names that it does not declare. */
+    public List<Diagnostic> allProblems(Optional<Topology> loadedTopology, TopologyReader reader, List<Policy> policies) {
+        List<Diagnostic> all = new ArrayList<>(problems.list());
+        loadedTopology.ifPresent(topology -> {
+            TestReferenceValidator validator = new TestReferenceValidator(topology, reader, policies);
+            files.forEach(file -> all.addAll(validator.validate(file)));
+        });
+        return all;
+    }
+
+    /** Returns the sources, for showing the lines that diagnostics refer to. */
+    public Sources sources() {
+        return new Documents(files.stream().map(TestFile::document).toList());
+    }
+
+    private static SortedMap<String, Path> findFiles(Path directory, Path testDirectory) {
+        TreeMap<String, Path> found = new TreeMap<>();
+        for (Path searchDirectory : List.of(directory, directory.resolve(testDirectory).normalize())) {
+            if (Files.isDirectory(searchDirectory)) {
+                try (Stream<Path> entries = Files.list(searchDirectory)) {
+                    entries.filter(file -> FILE_NAME.matcher(file.toString()).matches()
+                                    && Files.isRegularFile(file)
+                                    && !DirectoryFiles.isMetadata(file))
+                            .forEach(file -> found.put(directory.relativize(file).toString(), file));
+                } catch (IOException e) {
+                    throw new UncheckedIOException("Cannot read directory " + searchDirectory, e);
+                }
+            }
+        }
+        return found;
+    }
+
+    private static SortedMap<String, Path> select(SortedMap<String, Path> found, Collection<String> filters) {
+        if (filters.isEmpty()) {
+            return found;
+        }
+        TreeMap<String, Path> selected = new TreeMap<>();
+        for (String requestedName : filters) {
+            String name = Path.of(requestedName).normalize().toString();
+            Path file = found.get(name);
+            if (file == null) {
+                throw new UserError("Test file " + requestedName + " was not found. " + (found.isEmpty() ? "This topology has no test files." : "Available test files: " + String.join(", ", found.keySet()) + "."));
+            }
+            selected.put(name, file);
+        }
+        return selected;
+    }
+
+    private static String readText(Path file, String name) {
+        try {
+            return UserFiles.readText(file);
+        } catch (UserFiles.InvalidEncodingException e) {
+            throw new UserError("File " + name + " is not valid UTF-8: " + e.getMessage() + ".", e);
+        } catch (IOException e) {
+            throw new UserError("Cannot read " + name + ": " + UserFiles.reason(e) + ".", e);
+        }
+    }
+}

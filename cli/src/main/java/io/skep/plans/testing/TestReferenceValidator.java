@@ -1,0 +1,106 @@
+package io.skep.plans.testing;
+
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.eval.Policy;
+import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.syntax.AttributeSyntax;
+import io.skep.plans.testing.TestRun.Expectation;
+import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.NameSuggester;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Checks that the names used in test files are declared in the topology. */
+public final class TestReferenceValidator {
+
+    private static final Set<String> WITHOUT_INSTANCES = Set.of("var", "check", "policy");
+
+    private final TopologyReader reader;
+    private final List<Policy> policies;
+    private final Topology topology;
+
+    public TestReferenceValidator(Topology topology, TopologyReader reader, List<Policy> policies) {
+        this.reader = reader;
+        this.policies = policies;
+        this.topology = topology;
+    }
+
+    /**
+     * Returns an error for each undeclared name in a file. Resource addresses are not checked here, because they can
+     * depend on the variables of a run.
+     */
+    List<Diagnostic> validate(TestFile file) {
+        List<Diagnostic> errors = new ArrayList<>();
+        Collection<String> variables = variableNames();
+        Stream.concat(file.variables().stream(), file.runs().stream().flatMap(run -> run.variables().stream()))
+                .filter(each -> !variables.contains(each.name()))
+                .forEach(each -> errors.add(unknownVariable(each, variables)));
+        for (TestRun run : file.runs()) {
+            run.expectedFailures().stream()
+                    .filter(each -> WITHOUT_INSTANCES.contains(each.text().split("\\.", 2)[0]))
+                    .filter(each -> !declaredNames().contains(each.text()))
+                    .forEach(each -> errors.add(unknownName(each)));
+        }
+        return errors;
+    }
+
+    /** Reports each entry of {@code expect_failures} that the topology does not declare. */
+    public void validateExpectations(Collection<Expectation> expectations, RunEvaluation evaluation) {
+        SortedSet<String> declared = declaredNames();
+        for (Expectation each : expectations) {
+            boolean isDeclared = declared.contains(each.text())
+                    || topology.resources().keySet().stream().anyMatch(address -> evaluation.refersTo(each, address));
+            if (!isDeclared) {
+                evaluation.report(unknownName(each));
+            }
+        }
+    }
+
+    private Collection<String> variableNames() {
+        return reader.expressionSession()
+                .map(expressions -> expressions.members("var"))
+                .orElse(List.of());
+    }
+
+    private SortedSet<String> declaredNames() {
+        TreeSet<String> declared = new TreeSet<>();
+        variableNames().forEach(name -> declared.add("var." + name));
+        topology.directives().checks().forEach(check -> declared.add("check." + check.name()));
+        policies.stream().map(Policy::name).forEach(name -> declared.add("policy." + name));
+        return declared;
+    }
+
+    private Diagnostic unknownName(Expectation expectation) {
+        SortedSet<String> names = declaredNames();
+        topology.resources()
+                .keySet()
+                .forEach(address -> names.add(address.block().toString()));
+        return errorWithSuggestion(
+                "Unknown name in expect_failures",
+                "The topology does not declare " + expectation.text() + ". expect_failures can only list variables, checks, policies and resources.",
+                expectation.range(),
+                expectation.text(),
+                names);
+    }
+
+    private static Diagnostic unknownVariable(AttributeSyntax attribute, Collection<String> variables) {
+        return errorWithSuggestion(
+                "Unknown variable",
+                "There is no variable named \"" + attribute.name() + "\".",
+                attribute.nameRange(),
+                attribute.name(),
+                variables);
+    }
+
+    private static Diagnostic errorWithSuggestion(
+            String summary, String detail, SourceRange range, String name, Collection<String> declared) {
+        Diagnostic diagnostic = Diagnostic.error(summary, detail, range);
+        return NameSuggester.hint(name, declared).map(diagnostic::withHint).orElse(diagnostic);
+    }
+}

@@ -1,0 +1,37 @@
+package io.skep.swarm.adopt;
+
+import io.skep.plans.files.GeneratedHcl;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.ValuePrinter;
+import io.skep.swarm.document.AdoptedResource;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/**
+ * Generates the topology file for an existing swarm: its settings, its objects, and the {@code import} blocks that
+ * bring them under skep's management. Has no side effects.
+ *
+ * @param hostIds the import IDs, by address, of hosts and engines that are not in a state yet and are imported as well
+ */
+public record AdoptedTopology(LiveSwarm live, SortedMap<Address, String> hostIds) {
+
+    /** Returns the formatted contents of the file. */
+    public String render() {
+        HclBlockWriter writer =
+                new HclBlockWriter(live.objects().stream().map(AdoptedResource::address).collect(Collectors.toSet()));
+        StringBuilder text = new StringBuilder(
+                live.swarm().map(swarm -> writer.block(swarm, false)).orElse(""));
+        live.objects().forEach(resource -> text.append('\n').append(writer.block(resource, true)));
+        hostIds.forEach((address, id) -> text.append(importBlock(address.toString(), id)));
+        live.swarm().ifPresent(swarm -> text.append(importBlock(swarm.address().kind(), swarm.id())));
+        live.hostBlocks()
+                .forEach((_, hostBlocks) ->
+                        hostBlocks.forEach(resource -> text.append(importBlock(resource.address().toString(), resource.id()))));
+        live.objects().forEach(resource -> text.append(importBlock(resource.address().toString(), resource.id())));
+        return GeneratedHcl.format("adopted.hcl", text.toString());
+    }
+
+    private static String importBlock(String to, String id) {
+        return "\nimport {\nto = " + to + "\nid = " + ValuePrinter.quote(id) + "\n}\n";
+    }
+}

@@ -1,0 +1,90 @@
+package io.skep.swarm.adopt;
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Nested;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Value.Text;
+import io.skep.plans.text.value.ValuePrinter;
+import io.skep.swarm.document.AdoptedResource;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Writes adopted resources as unformatted HCL blocks, with attributes in schema order. Has no side effects.
+ *
+ * @param declared the resources declared in the topology; a reference to any other resource is written as a quoted name
+ */
+public record HclBlockWriter(Set<Address> declared) {
+
+    public HclBlockWriter {
+        declared = Set.copyOf(declared);
+    }
+
+    /** Returns a complete block. Pass {@code false} for {@code label} if only one resource of the kind can exist. */
+    public String block(AdoptedResource adopted, boolean withLabel) {
+        return adopted.address().kind()
+                + (withLabel ? " " + ValuePrinter.quote(adopted.address().name()) : "")
+                + bodyWithBraces(adopted.schema(), adopted.body());
+    }
+
+    /** Returns the body of a block, including its braces. */
+    public String bodyWithBraces(Schema schema, Entries body) {
+        String content = renderBody(schema, body);
+        return content.isEmpty() ? " {}\n" : " {\n" + content + "}\n";
+    }
+
+    private String renderBody(Schema schema, Entries body) {
+        StringBuilder text = new StringBuilder();
+        for (Attribute attribute : schema.attributes()) {
+            Value value = body.get(attribute.name());
+            if (!(value instanceof Value.Nothing)) {
+                text.append(attribute.name())
+                        .append(" = ")
+                        .append(renderValue(attribute.type(), value))
+                        .append('\n');
+            }
+        }
+        for (Nested nested : schema.blocks()) {
+            List<Value> blocks = body.get(nested.name()) instanceof Items(List<Value> items)
+                    ? items
+                    : List.of(body.get(nested.name()));
+            for (Value block : blocks) {
+                if (block instanceof Entries entries) {
+                    text.append(text.isEmpty() ? "" : "\n")
+                            .append(nested.name())
+                            .append(bodyWithBraces(nested.schema(), entries));
+                }
+            }
+        }
+        return text.toString();
+    }
+
+    private String renderValue(Type type, Value value) {
+        if (type instanceof Type.Reference(String kind) && value instanceof Text(String name)) {
+            boolean isReference = declared.contains(Address.of(kind, name)) && ValuePrinter.isIdentifier(name);
+            return isReference ? kind + "." + name : ValuePrinter.quote(name);
+        } else if (type instanceof Type.ListOf(Type element, boolean _) && value instanceof Items(List<Value> items)) {
+            return items.stream().map(item -> renderValue(element, item)).collect(Collectors.joining(", ", "[", "]"));
+        } else if (value instanceof Entries entries && entries.entries().size() > 1) {
+            return entries.entries().entrySet().stream()
+                    .map(entry -> ValuePrinter.printKey(entry.getKey()) + " = " + ValuePrinter.print(entry.getValue()) + "\n")
+                    .collect(Collectors.joining("", "{\n", "}"));
+        } else if (value instanceof Text(String text) && needsHeredoc(text)) {
+            return "<<EOT\n" + text.replace("${", "$${").replace("%{", "%%{") + "EOT";
+        }
+        return ValuePrinter.print(value);
+    }
+
+    /** Returns whether a string is easier to read as a heredoc. */
+    private static boolean needsHeredoc(String text) {
+        return text.endsWith("\n")
+                && text.indexOf('\n') < text.length() - 1
+                && text.lines().noneMatch(line -> line.strip().equals("EOT"));
+    }
+}

@@ -1,0 +1,79 @@
+package io.skep.cli.testrunner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.terminal.AnsiStyle;
+import io.skep.cli.view.progress.JsonProgress;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.resource.Address;
+import io.skep.plans.testing.TestFile;
+import io.skep.plans.testing.TestFileReader;
+import io.skep.plans.testing.TestRunResult;
+import io.skep.plans.testing.TestStatus;
+import io.skep.plans.testing.TestTotals;
+import io.skep.plans.text.SourceFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how each reporter reports a teardown that left resources behind. */
+class TeardownFailureTest {
+
+    private static final TestFile FILE = new TestFileReader(new Diagnostics())
+            .read(new SourceFile("a.skeptest.hcl", "run \"made\" {}\n"))
+            .orElseThrow();
+
+    @TempDir
+    private Path directory;
+
+    private static void reportFailedTeardown(TestReporter reporter) {
+        reporter.started(FILE);
+        reporter.finished(FILE, TestRunResult.skipped(FILE.runs().getFirst()));
+        reporter.teardownFailed(
+                FILE,
+                List.of(Diagnostic.error("Destroy failed", "host.web: no route to host")),
+                List.of(Address.of("host", "web")));
+        reporter.finished(FILE, TestStatus.ERROR);
+        reporter.finished(TestTotals.NONE.with(TestStatus.PASS).withFailedTeardown());
+    }
+
+    @Test
+    void text_output_lists_the_remaining_resources_and_fails_the_file() {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+
+        reportFailedTeardown(new HumanTestReporter(new PrintWriter(out), new PrintWriter(err), AnsiStyle.PLAIN, false));
+
+        assertThat(err.toString())
+                .contains("Error: Destroy failed", "These resources were not destroyed after a.skeptest.hcl:\n  - host.web\n");
+        assertThat(out.toString()).contains("a.skeptest.hcl... fail", "Failure! 1 passed, 0 failed.");
+    }
+
+    @Test
+    void json_output_lists_the_remaining_resources() {
+        StringWriter out = new StringWriter();
+
+        reportFailedTeardown(new JsonTestReporter(new JsonProgress(new PrintWriter(out), () -> Instant.EPOCH), false));
+
+        assertThat(out.toString())
+                .contains(
+                        "\"@testfile\":\"a.skeptest.hcl\",\"test_cleanup\":{\"failed_resources\":[{\"instance\":\"host.web\"}]}",
+                        "\"summary\":\"Destroy failed\"",
+                        "\"test_summary\":{\"status\":\"error\",\"passed\":1");
+    }
+
+    @Test
+    void junit_report_lists_the_remaining_resources() throws IOException {
+        reportFailedTeardown(new CompositeTestReporter(List.of(new JunitTestReporter(directory.resolve("report.xml")))));
+
+        assertThat(Files.readString(directory.resolve("report.xml")))
+                .contains("<system-err>Error: Destroy failed", "Not destroyed: [host.web]");
+    }
+}

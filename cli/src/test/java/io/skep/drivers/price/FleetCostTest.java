@@ -1,0 +1,75 @@
+package io.skep.drivers.price;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.State;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Which hosts are there before a plan and after it. */
+class FleetCostTest {
+
+    private static final Address WEB = Address.of("host", "web");
+    private static final Entries SPEC = Entries.of(Map.of("driver", Values.text("lab")));
+    private static final PriceList PRICES =
+            new PriceList("prices.yaml", "EUR", List.of(new Price("lab", Entries.NONE, BigDecimal.ONE)));
+
+    /** How many hosts a plan has before and after, where one is recorded. */
+    private static String counted(ResourceStatus progress, List<Change> drift, List<Change> changes) {
+        ResourceState recorded = new ResourceState(WEB, SPEC, Entries.NONE, new TreeSet<>(), progress, 0);
+        State state = new State("lineage", 1, "shop", new TreeMap<>(), new TreeMap<>()).with(recorded);
+        Plan plan = new Plan(
+                "shop",
+                "",
+                "lineage",
+                1,
+                new TreeMap<>(),
+                drift,
+                changes,
+                List.of(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                List.of());
+        FleetCost cost = FleetCost.of(plan, Optional.of(state), PRICES);
+        return cost.totalBefore() + " " + cost.totalAfter();
+    }
+
+    @Test
+    void a_host_that_an_earlier_apply_began_counts_where_it_is_there() {
+        assertThat(counted(ResourceStatus.MAKING, List.of(), List.of(new Change.Create(WEB, SPEC, true))))
+                .isEqualTo("1 1");
+        assertThat(counted(ResourceStatus.MAKING, List.of(), List.of(new Change.Create(WEB, SPEC, false))))
+                .isEqualTo("0 1");
+    }
+
+    @Test
+    void a_host_that_is_handed_over_counts_before_and_one_that_never_came_does_not() {
+        assertThat(counted(ResourceStatus.SETTLED, List.of(), List.of(new Change.Forget(WEB, "a removed block says so"))))
+                .isEqualTo("1 0");
+        assertThat(counted(ResourceStatus.MAKING, List.of(), List.of(new Change.Forget(WEB, "it is gone already"))))
+                .isEqualTo("0 0");
+    }
+
+    @Test
+    void a_host_that_somebody_removed_costs_nothing_any_more() {
+        List<Change> drift = List.of(new Change.Delete(WEB, SPEC, "it is gone"));
+
+        assertThat(counted(ResourceStatus.SETTLED, drift, List.of())).isEqualTo("0 0");
+        assertThat(counted(ResourceStatus.SETTLED, drift, List.of(new Change.Delete(WEB, SPEC, "its network is left"))))
+                .isEqualTo("0 0");
+    }
+}

@@ -1,0 +1,164 @@
+package io.skep.drivers.price;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep;
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedWorld;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code -prices=FILE}: what hosts cost before and after a plan. */
+class PricesTest {
+
+    private static final String TOPOLOGY = """
+            skep { name = "shop" }
+            host "small" {
+              count = 2
+              driver "simulated" {}
+            }
+            host "large" {
+              driver "simulated" { image = "debian-13" }
+            }
+            """;
+
+    private static final String PRICES = """
+            currency: EUR
+            price:
+              simulated:
+                - { image: debian-13, hour: 0.1 }
+                - { month: 4.005 }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
+
+    @BeforeEach
+    void topology() throws IOException {
+        FakePace pace = new FakePace();
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, pace);
+        write("main.hcl", TOPOLOGY);
+        write("prices.yaml", PRICES);
+    }
+
+    @AfterEach
+    void the_world_ends() {
+        context.close();
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.writeString(directory.resolve(name), text);
+    }
+
+    private String must(String... words) {
+        Left left = skep.type(words);
+        assertThat(left.exit()).as(left.out() + left.err()).isZero();
+        return left.out();
+    }
+
+    @Test
+    void a_price_for_a_default_fits_a_host_that_leaves_the_setting_out() throws IOException {
+        write("prices.yaml", "currency: EUR\nprice: {simulated: [{image: debian-12, month: 7}, {month: 100}]}");
+
+        assertThat(must("plan", "-prices=prices.yaml")).containsPattern("simulated debian-12 +0 +2 +0.00 +14.00");
+    }
+
+    @Test
+    void a_plan_ends_with_what_its_hosts_cost_by_kind_and_in_all() {
+        assertThat(must("plan", "-prices=prices.yaml")).contains("""
+
+                Cost of the hosts in EUR a month, by prices.yaml:
+
+                  HOSTS                NOW  THEN  COST NOW  COST THEN
+                  simulated debian-13  0    1     0.00      73.00
+                  simulated            0    2     0.00      8.01
+                  in all               0    3     0.00      81.01
+                """);
+        assertThat(must("plan")).doesNotContain("EUR");
+    }
+
+    @Test
+    void hosts_that_stay_go_or_are_left_out_of_the_plan_count_as_they_are() throws IOException {
+        must("apply", "-auto-approve");
+        write("main.hcl", TOPOLOGY.replace("count = 2", "count = 1"));
+
+        assertThat(must("plan", "-prices=prices.yaml"))
+                .contains("  simulated debian-13  1    1     73.00     73.00\n")
+                .contains("  simulated            2    1     8.01      4.01\n");
+        assertThat(must("plan", "-prices=prices.yaml", "-target=host.large"))
+                .contains("  in all               3    3     81.01     81.01\n");
+        assertThat(must("plan", "-prices=prices.yaml", "-destroy"))
+                .contains("  in all               3    0     81.01     0.00\n");
+    }
+
+    @Test
+    void a_saved_plan_that_was_done_still_counts_the_hosts_that_it_left_out() {
+        must("apply", "-auto-approve");
+        must("plan", "-out=saved", "-target=host.large", "-replace=host.large");
+        must("apply", "saved");
+
+        assertThat(must("show", "-prices=prices.yaml", "saved"))
+                .contains("  in all               3    3     81.01     81.01\n");
+    }
+
+    @Test
+    void hosts_without_a_price_are_named() throws IOException {
+        write("prices.yaml", "currency: USD\nprice: { simulated: { image: debian-13, month: 5 } }\n");
+
+        assertThat(must("plan", "-prices=prices.yaml"))
+                .contains("Not in it, for want of a price: host.small[0] (simulated), host.small[1] (simulated).");
+    }
+
+    @Test
+    void programs_get_exact_amounts_from_a_plan_and_from_a_saved_one() {
+        String costs = """
+                {"currency":"EUR","month":{"before":0,"after":81.01},"kinds":[\
+                {"driver":"simulated","settings":{"image":"debian-13"},"hosts":{"before":0,"after":1},\
+                "month":{"before":0,"after":73}},\
+                {"driver":"simulated","settings":{},"hosts":{"before":0,"after":2},\
+                "month":{"before":0,"after":8.01}}],"unpriced":[]}""";
+
+        assertThat(must("plan", "-json", "-out=saved", "-prices=prices.yaml"))
+                .contains("\"type\":\"costs\",\"costs\":" + costs);
+        assertThat(must("show", "-json", "-prices=prices.yaml", "saved")).contains("\"costs\":" + costs);
+        assertThat(must("show", "-prices=prices.yaml", "saved")).contains("in all               0    3     0.00");
+    }
+
+    @Test
+    void everything_that_is_wrong_with_the_prices_is_told_at_its_place_before_anything_is_done() throws IOException {
+        Files.createDirectory(directory.resolve("office"));
+        write("office/prices.hcl", """
+                price "simulatd" { month = 1 }
+                price "simulated" {
+                  imag  = "debian-13"
+                  month = "much"
+                }
+                price "simulated" {
+                  hour  = 1
+                  month = 2
+                }
+                """);
+
+        Left left = skep.type("apply", "-auto-approve", "-prices=office/prices.hcl");
+
+        assertThat(left.exit()).isEqualTo(1);
+        assertThat(left.out()).doesNotContain("Create host");
+        assertThat(left.err())
+                .contains("office/prices.hcl:1:1: Missing attribute")
+                .contains("office/prices.hcl:1:7: Unknown driver", "Did you mean \"simulated\"?")
+                .contains("office/prices.hcl:3:3: Unknown attribute", "Did you mean \"image\"?")
+                .contains("office/prices.hcl:4:11: Wrong type of value")
+                .contains("office/prices.hcl:6:1: Not one price");
+    }
+}

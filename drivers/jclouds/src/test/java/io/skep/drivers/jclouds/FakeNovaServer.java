@@ -1,0 +1,212 @@
+package io.skep.drivers.jclouds;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * An in-process mock of Keystone v3 and Nova 2.1, served over HTTP. Responses follow the API references as far as
+ * jclouds reads them. Like the real Nova, it allows duplicate server names and resumes only suspended servers. Requests
+ * are handled one at a time.
+ */
+final class FakeNovaServer implements AutoCloseable {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final String TIMESTAMP = "2026-12-01T10:00:00Z";
+    private static final Set<String> SERVER_FIELDS =
+            Set.of("name", "imageRef", "flavorRef", "metadata", "user_data", "security_groups", "networks");
+
+    private static final String TOKEN = """
+            {"token": {"methods": ["password"], "expires_at": "2099-01-01T00:00:00.000000Z", "issued_at": "2026-12-01T10:00:00.000000Z", "audit_ids": ["a"],
+              "user": {"id": "u1", "name": "ada", "domain": {"id": "default", "name": "Default"}},
+              "catalog": [{"id": "c1", "type": "compute", "name": "nova",
+                "endpoints": [{"id": "e1", "interface": "public", "region": "north", "region_id": "north", "url": "URL/v2.1"}]}]}}
+            """;
+
+    private static final String IMAGES = """
+            {"images": [{"id": "i1", "name": "Debian 13", "status": "ACTIVE", "progress": 100, "minDisk": 0, "minRam": 0, "metadata": {}, "links": []}]}
+            """;
+
+    private static final String FLAVORS = """
+            {"flavors": [{"id": "1", "name": "small", "vcpus": 1, "ram": 2048, "disk": 10, "links": []},
+                         {"id": "2", "name": "large", "vcpus": 4, "ram": 8192, "disk": 40, "links": []}]}
+            """;
+
+    private record Reply(int status, String body) {
+        static Reply of(int status, String name, Object value) {
+            return new Reply(status, JSON.writeValueAsString(Map.of(name, value)));
+        }
+
+        static Reply fault(int status, String name, String message) {
+            return of(status, name, Map.of("code", status, "message", message));
+        }
+    }
+
+    final Map<String, ObjectNode> servers = new ConcurrentSkipListMap<>();
+    /** The request body for each server that was created. */
+    final List<JsonNode> createRequests = new CopyOnWriteArrayList<>();
+    /**
+     * Replaces the responses to the next successful create requests. Each entry is an HTTP status, or 0 for no response
+     * at all.
+     */
+    final Queue<Integer> lostResponses = new ConcurrentLinkedQueue<>();
+
+    private final HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final AtomicInteger serverCounter = new AtomicInteger();
+
+    FakeNovaServer() throws IOException {
+        http.createContext("/", this::serve);
+        http.start();
+    }
+
+    Map<String, String> environment() {
+        return Map.of(
+                "OS_AUTH_URL", url() + "/v3", "OS_USERNAME", "ada", "OS_PASSWORD", "s3cret", "OS_PROJECT_NAME", "bees");
+    }
+
+    private String url() {
+        return "http://127.0.0.1:" + http.getAddress().getPort();
+    }
+
+    /** Adds a server that is already running. */
+    ObjectNode add(String name) {
+        int number = serverCounter.incrementAndGet();
+        ObjectNode server = JSON.createObjectNode()
+                .put("id", "s" + number)
+                .put("name", name)
+                .put("status", "ACTIVE")
+                .put("hostId", "h1")
+                .put("tenant_id", "p1")
+                .put("user_id", "u1")
+                .put("created", TIMESTAMP)
+                .put("updated", TIMESTAMP);
+        server.putObject("image").put("id", "i1");
+        server.putObject("flavor").put("id", "1");
+        server.putObject("metadata");
+        server.putArray("links");
+        server.putObject("addresses")
+                .putArray("inner")
+                .addObject()
+                .put("version", 4)
+                .put("addr", "127.0.1." + number);
+        servers.put("s" + number, server);
+        return server;
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String requestLine = exchange.getRequestMethod() + " "
+                    + exchange.getRequestURI().getPath().replace("/v2.1", "");
+            Reply reply = handle(requestLine, JSON.readTree(exchange.getRequestBody().readAllBytes()));
+            if (reply.status() != 0) {
+                byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
+                exchange.getResponseHeaders().add("X-Subject-Token", "token");
+                exchange.getResponseHeaders().add("Content-Type", "application/json");
+                exchange.sendResponseHeaders(reply.status(), body.length == 0 ? -1 : body.length);
+                exchange.getResponseBody().write(body);
+            }
+        }
+    }
+
+    private Reply handle(String requestLine, JsonNode body) {
+        return switch (requestLine) {
+            case "POST /v3/auth/tokens" ->
+                body.at("/auth/identity/password/user/password").asString("").equals("s3cret")
+                        ? new Reply(201, TOKEN.replace("URL", url()))
+                        : Reply.fault(401, "error", "The request you have made requires authentication.");
+            case "GET /extensions" ->
+                Reply.of(
+                        200,
+                        "extensions",
+                        List.of(Map.of(
+                                "alias",
+                                "os-security-groups",
+                                "name",
+                                "SecurityGroups",
+                                "description",
+                                "",
+                                "links",
+                                List.of(),
+                                "namespace",
+                                "http://docs.openstack.org/compute/ext/fake_xml",
+                                "updated",
+                                TIMESTAMP)));
+            case "GET /os-security-groups" ->
+                Reply.of(
+                        200,
+                        "security_groups",
+                        List.of(Map.of(
+                                "id",
+                                "g1",
+                                "name",
+                                "swarm",
+                                "tenant_id",
+                                "p1",
+                                "description",
+                                "",
+                                "rules",
+                                List.of())));
+            case "GET /images/detail" -> new Reply(200, IMAGES);
+            case "GET /flavors/detail" -> new Reply(200, FLAVORS);
+            case "GET /servers/detail" -> Reply.of(200, "servers", servers.values());
+            case "POST /servers" -> create(body.path("server"));
+            default -> handleServerRequest(requestLine, body);
+        };
+    }
+
+    private Reply create(JsonNode request) {
+        if (!SERVER_FIELDS.containsAll(request.propertyNames())) {
+            return Reply.fault(400, "badRequest", "Additional properties are not allowed: " + request.propertyNames());
+        }
+        createRequests.add(request);
+        ObjectNode server = add(request.path("name").asString()).set("metadata", request.path("metadata"));
+        Integer replacementStatus = lostResponses.poll();
+        return replacementStatus == null
+                ? Reply.of(202, "server", Map.of("id", server.path("id"), "links", List.of()))
+                : new Reply(replacementStatus, "");
+    }
+
+    private Reply handleServerRequest(String requestLine, JsonNode body) {
+        String id = requestLine.replaceFirst(".* /servers/([^/]+).*", "$1");
+        ObjectNode server = servers.get(id);
+        if (server == null) {
+            return Reply.fault(404, "itemNotFound", id + " could not be found.");
+        }
+        return switch (requestLine.replace(id, "*")) {
+            case "GET /servers/*" -> Reply.of(200, "server", server);
+            case "DELETE /servers/*" -> {
+                servers.remove(id);
+                yield new Reply(204, "");
+            }
+            case "POST /servers/*/action" -> runAction(server, String.join("", body.propertyNames()));
+            default -> Reply.fault(404, "itemNotFound", requestLine);
+        };
+    }
+
+    private static Reply runAction(ObjectNode server, String action) {
+        if (!Set.of("os-start SHUTOFF", "resume SUSPENDED")
+                .contains(action + " " + server.path("status").asString())) {
+            return Reply.fault(409, "conflictingRequest", "Cannot '" + action + "' the instance now");
+        }
+        server.put("status", "ACTIVE");
+        return new Reply(202, "");
+    }
+
+    @Override
+    public void close() {
+        http.stop(0);
+    }
+}

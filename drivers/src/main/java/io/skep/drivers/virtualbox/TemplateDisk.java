@@ -1,0 +1,56 @@
+package io.skep.drivers.virtualbox;
+
+import io.skep.drivers.LocalMutex;
+import io.skep.drivers.Site;
+import io.skep.drivers.vm.CloudImage;
+import io.skep.drivers.vm.Qcow2;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/**
+ * Provides the base disks that host disks are cloned from. There is one per image, created once and shared by all of a
+ * user's topologies. VirtualBox deletes a base disk together with the last machine that has snapshots of a clone of it;
+ * the disk is then recreated.
+ */
+record TemplateDisk(VBoxManage vboxManage, Path cache) {
+
+    /** Returns the base disk for an image, and creates it if it does not exist. */
+    Path ensure(CloudImage image, Site site) throws RemoteException, InterruptedException {
+        Path disk = cache.resolve("virtualbox").resolve(image.id(site) + ".vdi");
+        try {
+            return LocalMutex.withLock(disk.resolveSibling(disk.getFileName() + ".lock"), () -> {
+                if (!Files.exists(disk)) {
+                    create(image, site, disk);
+                }
+                return disk;
+            });
+        } catch (IOException e) {
+            throw new UserError(
+                    "Cannot create a disk from the image " + image.source() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void create(CloudImage image, Site site, Path disk)
+            throws RemoteException, IOException, InterruptedException {
+        Path file = image.fetch(site, cache.resolve("images"));
+        site.say("Creating a base disk for all hosts from " + file.getFileName());
+        Path raw = disk.resolveSibling(disk.getFileName() + ".raw");
+        Path temporary = disk.resolveSibling("half-" + disk.getFileName());
+        try {
+            Files.deleteIfExists(temporary);
+            boolean isQcow2 = Qcow2.isQcow2(file);
+            if (isQcow2) {
+                Qcow2.convertToRaw(file, raw);
+            }
+            vboxManage.runChecked(VBoxCommands.convert(isQcow2 ? raw : file, temporary, image.id(site)));
+            Files.move(temporary, disk, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(raw);
+            Files.deleteIfExists(temporary);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.skep.plans.text.eval.function;
+
+import io.skep.plans.hcl.codec.ValueLimits;
+import io.skep.plans.text.UserFiles;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/**
+ * The topology directory, against which file functions resolve paths. A relative path must stay inside it, {@code ~/}
+ * is the user's home directory, and any other file needs an absolute path.
+ */
+record RootDirectory(Path path) {
+
+    RootDirectory {
+        path = path.toAbsolutePath().normalize();
+    }
+
+    /**
+     * Resolves a path.
+     *
+     * @throws io.skep.plans.hcl.codec.OperandException about the first argument if the path is invalid or escapes this
+     *     directory
+     */
+    Path resolve(String pathText) {
+        try {
+            Path parsed = Path.of(expandHome(pathText));
+            if (parsed.isAbsolute()) {
+                return parsed;
+            }
+            Path resolved = path.resolve(parsed).normalize();
+            if (resolved.startsWith(path)) {
+                return resolved;
+            }
+        } catch (InvalidPathException e) {
+            throw FunctionArguments.invalidArgument(0, "The path is invalid: " + e.getReason() + ".");
+        }
+        throw FunctionArguments.invalidArgument(
+                0, "The path \"" + pathText + "\" is outside the topology directory. Use an absolute path instead.");
+    }
+
+    /** Replaces a leading {@code ~} with the user's home directory. */
+    static String expandHome(String pathText) {
+        if (!pathText.equals("~") && !pathText.startsWith("~/")) {
+            if (pathText.startsWith("~")) {
+                throw FunctionArguments.invalidArgument(0, "\"~\" can refer only to your own home directory, as in ~/.");
+            }
+            return pathText;
+        }
+        String home = System.getenv("HOME");
+        return (home == null || home.isEmpty() ? System.getProperty("user.home") : home) + pathText.substring(1);
+    }
+
+    /**
+     * Reads the bytes of a file.
+     *
+     * @throws io.skep.plans.hcl.codec.OperandException about the first argument if the file cannot be read
+     */
+    byte[] readBytes(String pathText) {
+        Path file = resolve(pathText);
+        try {
+            if (Files.exists(file) && !Files.isRegularFile(file)) {
+                throw FunctionArguments.invalidArgument(0, "\"" + pathText + "\" is not a regular file.");
+            }
+            ValueLimits.checkStringLength(Files.size(file));
+            return UserFiles.readBytes(file);
+        } catch (NoSuchFileException e) {
+            throw FunctionArguments.invalidArgument(0, "File \"" + pathText + "\" does not exist (" + file + ").");
+        } catch (IOException e) {
+            throw FunctionArguments.invalidArgument(0, "Cannot read file \"" + pathText + "\": " + e.getMessage() + ".");
+        }
+    }
+
+    /** Reads a file as UTF-8 text. */
+    String readText(String pathText) {
+        try {
+            return UserFiles.decode(readBytes(pathText));
+        } catch (CharacterCodingException e) {
+            throw FunctionArguments.invalidArgument(0, "The file is not UTF-8 text. Use filebase64 to read binary files.");
+        }
+    }
+}

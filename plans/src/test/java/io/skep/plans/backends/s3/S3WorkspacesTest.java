@@ -1,0 +1,69 @@
+package io.skep.plans.backends.s3;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.backends.Backends;
+import io.skep.plans.backends.remote.EagerPace;
+import io.skep.plans.core.config.StateSettings;
+import io.skep.plans.core.encryption.StateEncryption;
+import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.core.store.BackendStateStore;
+import io.skep.plans.core.store.StateCodec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class S3WorkspacesTest {
+    @TempDir
+    Path directory;
+
+    private BackendStateStore store(StrictBucket bucket, String workspace, Map<String, String> key) {
+        TreeMap<String, String> attributes = new TreeMap<>(key);
+        attributes.put("bucket", bucket.settings().bucket());
+        attributes.put("region", bucket.settings().region());
+        attributes.put("endpoint", bucket.settings().address().toString());
+        return Backends.createStore(
+                new StateSettings(
+                        workspace.equals("default") ? "shop" : "shop-" + workspace,
+                        workspace,
+                        Optional.of(new StateSettings.BackendConfig("s3", attributes)),
+                        StateSettings.Encryption.NONE),
+                directory,
+                new StateCodec(new ResourceTypes(List.of()), StateEncryption.NONE),
+                Backends.baseConfig(
+                        Map.of(
+                                "AWS_ACCESS_KEY_ID",
+                                StrictBucket.CREDENTIALS.accessKeyId(),
+                                "AWS_SECRET_ACCESS_KEY",
+                                StrictBucket.CREDENTIALS.secretAccessKey(),
+                                "AWS_SESSION_TOKEN",
+                                StrictBucket.CREDENTIALS.sessionToken().orElseThrow()),
+                        directory,
+                        new EagerPace()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/hives/one/, hives/one, hives/one-staging", ", shop, shop-staging"})
+    void workspaces_with_one_key_do_not_share_a_state(String key, String defaultPrefix, String stagingPrefix) throws IOException {
+        Map<String, String> keyAttribute = key == null ? Map.of() : Map.of("key", key);
+        try (StrictBucket bucket = new StrictBucket()) {
+            store(bucket, "default", keyAttribute).create("shop", "first");
+            assertThat(store(bucket, "staging", keyAttribute).load()).isEmpty();
+            store(bucket, "staging", keyAttribute).create("shop-staging", "second");
+
+            assertThat(store(bucket, "default", keyAttribute).load().orElseThrow().lineage())
+                    .isEqualTo("first");
+            assertThat(store(bucket, "staging", keyAttribute).load().orElseThrow().lineage())
+                    .isEqualTo("second");
+            assertThat(bucket.objects().keySet())
+                    .anyMatch(name -> name.contains(defaultPrefix + "/state"))
+                    .anyMatch(name -> name.contains(stagingPrefix + "/state"));
+        }
+    }
+}

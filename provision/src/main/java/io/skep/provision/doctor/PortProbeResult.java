@@ -1,0 +1,39 @@
+package io.skep.provision.doctor;
+
+import java.util.Optional;
+
+/** The result of probing one port of a host from another host. */
+public record PortProbeResult(String from, String to, SwarmPort port, State state) {
+
+    /** The outcome of a probe. */
+    public enum State {
+        /** The probe reached the target. */
+        OPEN,
+        /** The receiver was running, but the probe did not arrive. */
+        BLOCKED,
+        /** The result is inconclusive, for example because the receiver could not run. */
+        UNKNOWN
+    }
+
+    /** Returns an error for a blocked port, a warning for an inconclusive result, or empty for an open port. */
+    public Optional<Finding> finding() {
+        String problem = port + " is unreachable from " + from;
+        return switch (state) {
+            case OPEN -> Optional.empty();
+            case BLOCKED ->
+                Optional.of(new Finding(
+                        true,
+                        "port",
+                        to,
+                        problem,
+                        "Open the port on " + to + " and in any firewall between the hosts (check `iptables -L INPUT` and the cloud security group)"));
+            case UNKNOWN ->
+                Optional.of(new Finding(
+                        false,
+                        "port",
+                        to,
+                        "could not determine whether " + problem,
+                        "The test requires root access and perl on " + to + ", and bash on " + from));
+        };
+    }
+}

@@ -1,0 +1,98 @@
+package io.skep.swarm.rules;
+
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * A step graph for tests. The steps of each resource run in sequence, as they do in a graph that the planner builds.
+ */
+final class TestStepGraph implements StepGraph {
+
+    private final List<Node> nodes = new ArrayList<>();
+    private final Map<Node, Set<Node>> dependencies = new HashMap<>();
+
+    TestStepGraph with(List<? extends Step> steps) {
+        Node last = null;
+        for (Step step : steps) {
+            Node node = new Node(step.address() + ":" + step.getClass().getSimpleName(), step);
+            nodes.add(node);
+            if (last != null) {
+                orderAfter(node, last);
+            }
+            last = node;
+        }
+        return this;
+    }
+
+    List<Diagnostic> applyRules(PlanContext context, OrderRule... rules) {
+        List<Diagnostic> diagnostics = new ArrayList<>();
+        for (OrderRule rule : rules) {
+            diagnostics.addAll(rule.apply(this, context));
+        }
+        return diagnostics;
+    }
+
+    /** Returns whether {@code later} depends on {@code earlier}. Both are step IDs such as {@code node.a:JoinNode}. */
+    boolean isOrdered(String earlier, String later) {
+        return comesAfter(findNode(later), findNode(earlier));
+    }
+
+    /** Returns a sequential execution order that always picks the smallest step ID that is ready. */
+    List<String> sequentialOrder() {
+        List<String> order = new ArrayList<>();
+        SortedSet<String> remaining = new TreeSet<>();
+        nodes.forEach(node -> remaining.add(node.id()));
+        while (!remaining.isEmpty()) {
+            String next = remaining.stream()
+                    .filter(id -> dependencies.getOrDefault(findNode(id), Set.of()).stream()
+                            .noneMatch(earlier -> remaining.contains(earlier.id())))
+                    .findFirst()
+                    .orElseThrow();
+            remaining.remove(next);
+            order.add(next);
+        }
+        return order;
+    }
+
+    private Node findNode(String id) {
+        return nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow();
+    }
+
+    @Override
+    public List<Node> steps() {
+        return List.copyOf(nodes);
+    }
+
+    @Override
+    public List<Node> steps(Address address) {
+        return nodes.stream()
+                .filter(node -> node.step().address().equals(address))
+                .toList();
+    }
+
+    @Override
+    public void orderAfter(Node later, Node earlier) {
+        if (later.equals(earlier) || comesAfter(/* later= */ earlier, /* earlier= */ later)) {
+            throw new IllegalStateException("dependency cycle: " + later.id() + " after " + earlier.id());
+        }
+        dependencies.computeIfAbsent(later, _ -> new HashSet<>()).add(earlier);
+    }
+
+    @Override
+    public boolean comesAfter(Node later, Node earlier) {
+        return dependencies.getOrDefault(later, Set.of()).stream()
+                .anyMatch(step -> step.equals(earlier) || comesAfter(step, earlier));
+    }
+}
