@@ -36,12 +36,12 @@ final class MachineEntryPoint {
         String program = programName() + (hasChdir ? " " + rawArgs.getFirst() : "") + " " + COMMAND;
         Path directory = Path.of(hasChdir ? chdir.group(1) : "");
         return OptionalInt.of(
-                run(new DockerMachine(program, context, Optional.of(directory)), args.subList(1, args.size())));
+                run(new DockerMachine(program, context, Optional.of(directory), Main::run), args.subList(1, args.size())));
     }
 
     /** Runs the arguments as {@code docker-machine} would, and returns the exit code. */
     static int runDockerMachine(List<String> args, CommandContext context) {
-        return run(new DockerMachine(programName(), context), args);
+        return run(new DockerMachine(programName(), context, Optional.empty(), Main::run), args);
     }
 
     private static String programName() {

@@ -1,4 +1,4 @@
-/** Generates what other tools need to reach the hosts: an OpenSSH configuration and Docker contexts. */
+/** Keeps the generated SSH configuration current, and finds the TLS engine that a command names. */
 @NullMarked
 package io.skep.cli.access;
 

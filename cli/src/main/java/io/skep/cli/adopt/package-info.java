@@ -1,7 +1,4 @@
-/**
- * Generates topology files from the observed state of a live swarm. This package only transforms text and never
- * contacts a host.
- */
+/** The report of {@code skep adopt}. */
 @NullMarked
 package io.skep.cli.adopt;
 

@@ -1,4 +1,4 @@
-/** Copies files between the local machine and hosts, and from one host to another. */
+/** The progress display of {@code skep scp}. */
 @NullMarked
 package io.skep.cli.copy;
 

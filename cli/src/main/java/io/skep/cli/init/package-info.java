@@ -1,7 +1,4 @@
-/**
- * Writes an initial topology, either from a bundled example or for existing machines. The machines come from the
- * command line, from Vagrant or from an Ansible inventory.
- */
+/** Writes an initial topology, either from a bundled example or for existing machines. */
 @NullMarked
 package io.skep.cli.init;
 

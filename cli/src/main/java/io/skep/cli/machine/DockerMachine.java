@@ -1,5 +1,6 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.machine.host.SkepRunner;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.machine.args.MachineError;
@@ -22,8 +23,6 @@ import java.util.Optional;
  * Machine's exit codes.
  */
 public final class DockerMachine {
-    /** The Docker Machine version whose commands, output and store format skep is compatible with. */
-    static final String COMPATIBLE_VERSION = "0.16.2";
 
     private static final int SUCCESS = 0;
     private static final List<String> HELP_FLAGS = List.of("-h", "--help", "-help");
@@ -48,25 +47,24 @@ public final class DockerMachine {
     private final String program;
     private final CommandContext context;
     private final Optional<Path> topology;
+    private final SkepRunner skep;
 
     /**
-     * Creates a command line that, like Docker Machine, knows only the machines in the store.
+     * Creates the command line.
      *
      * @param program the name the program was invoked by
+     * @param topology the directory of a topology whose hosts are listed along with the store's machines, if any
      */
-    public DockerMachine(String program, CommandContext context) {
-        this(program, context, Optional.empty());
-    }
-
-    /**
-     * Creates the command line of {@code skep machine}, which also knows the hosts of a topology.
-     *
-     * @param topology the topology's directory
-     */
-    public DockerMachine(String program, CommandContext context, Optional<Path> topology) {
+    public DockerMachine(String program, CommandContext context, Optional<Path> topology, SkepRunner skep) {
         this.program = program;
         this.context = context;
         this.topology = topology;
+        this.skep = skep;
+    }
+
+    /** Prints the global flags and the list of commands. */
+    public static void printHelp(String program, CommandContext context) {
+        new MachineHelp(context.out(), program).print(GLOBAL_FLAGS, MachineCommands.ALL);
     }
 
     /** Runs the command that the arguments name and returns the exit code. */
@@ -78,12 +76,12 @@ public final class DockerMachine {
             return reportUsageError(e, Optional.empty(), GLOBAL_FLAGS);
         }
         if (globals.bool("version")) {
-            context.out().println(version());
+            context.out().println(MachineHelp.version());
             return SUCCESS;
         }
         List<String> rest = globals.positional();
         if (globals.bool("help") || rest.isEmpty() || rest.equals(List.of("help"))) {
-            new MachineHelp(context.out(), program).print(GLOBAL_FLAGS, MachineCommands.ALL);
+            printHelp(program, context);
             return SUCCESS;
         }
         boolean help = rest.getFirst().equals("help");
@@ -108,7 +106,7 @@ public final class DockerMachine {
             boolean helpRequested = !args.isEmpty() && HELP_FLAGS.contains(args.getFirst());
             if (command instanceof MachineCreateCommand create && !helpRequested) {
                 ParsedArguments unparsed = ParsedArguments.unparsed(args, context.environment());
-                flags.addAll(create.selectDriver(new MachineInvocation(program, globals, command, unparsed, commandLine, context, topology))
+                flags.addAll(create.selectDriver(new MachineInvocation(program, globals, command, unparsed, commandLine, context, topology, skep))
                         .flags());
             }
             ParsedArguments arguments = command.parsesFlags() || helpRequested
@@ -123,7 +121,7 @@ public final class DockerMachine {
                                         .toList());
                 return SUCCESS;
             }
-            command.run(new MachineInvocation(program, globals, command, arguments, commandLine, context, topology));
+            command.run(new MachineInvocation(program, globals, command, arguments, commandLine, context, topology, skep));
             return SUCCESS;
         } catch (MachineUsageException e) {
             return reportUsageError(e, Optional.of(command), flags);
@@ -155,8 +153,4 @@ public final class DockerMachine {
         return command.filter(MachineCreateCommand.class::isInstance).isPresent() ? MachineError.FAILED : SUCCESS;
     }
 
-    /** Returns the line that {@code version} prints. */
-    public static String version() {
-        return "docker-machine version " + COMPATIBLE_VERSION + ", build skep-" + SkepVersion.NUMBER;
-    }
 }

@@ -1,7 +1,4 @@
-/**
- * Implements {@code skep test}: parses test files, executes their runs in order against simulated hosts, and evaluates
- * their assertions. All output goes through a {@link io.skep.cli.testrunner.TestReporter}.
- */
+/** Runs the test files of a topology against simulated hosts, and reports the results. */
 @NullMarked
 package io.skep.cli.testrunner;
 

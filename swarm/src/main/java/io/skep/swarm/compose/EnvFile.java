@@ -102,6 +102,11 @@ public final class EnvFile {
             int start = position;
             int end = endOfLine(position);
             String line = text.substring(position, end).stripLeading();
+            if (line.startsWith("\uFEFF") || line.indexOf('\0') >= 0) {
+                throw new InterpolationException("Line " + lineNumber
+                        + " has a byte order mark or a NUL character, as if text in another encoding had been appended."
+                        + " Save the file as UTF-8.");
+            }
             if (line.isEmpty() || line.startsWith("#")) {
                 position = end + 1;
             } else if (raw) {

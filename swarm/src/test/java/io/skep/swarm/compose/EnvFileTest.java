@@ -71,4 +71,10 @@ class EnvFileTest {
         assertThatThrownBy(() -> read("A=1\nhunter2 is it\n")).hasMessage("Line 2 does not have the form NAME=value.");
         assertThatThrownBy(() -> read("A=1\nB=\"open\n")).hasMessage("A quote on line 2 is not closed.");
     }
+
+    @Test
+    void rejects_lines_that_were_appended_in_another_encoding() {
+        assertThatThrownBy(() -> read("A=1\n\uFEFFB=2\n")).hasMessageStartingWith("Line 2 has a byte order mark");
+        assertThatThrownBy(() -> read("A=1\nB\0=\0002\0\n")).hasMessageContaining("Save the file as UTF-8.");
+    }
 }

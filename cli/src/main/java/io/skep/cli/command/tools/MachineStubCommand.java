@@ -1,5 +1,6 @@
 package io.skep.cli.command.tools;
 
+import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.machine.DockerMachine;
 import java.util.List;
@@ -21,7 +22,8 @@ public final class MachineStubCommand implements Callable<Integer> {
     private SkepCommand skep;
 
     @Override
-    public Integer call() throws InterruptedException {
-        return new DockerMachine(skep.invocation() + " machine", skep.context()).run(List.of());
+    public Integer call() {
+        DockerMachine.printHelp(skep.invocation() + " machine", skep.context());
+        return ExitCode.SUCCESS.number();
     }
 }

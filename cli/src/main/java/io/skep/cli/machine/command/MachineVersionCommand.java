@@ -1,5 +1,7 @@
 package io.skep.cli.machine.command;
 
+import io.skep.cli.machine.invocation.MachineHelp;
+
 import io.skep.cli.machine.DockerMachine;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.invocation.MachineCommand;
@@ -21,7 +23,7 @@ public final class MachineVersionCommand implements MachineCommand {
     @Override
     public void run(MachineInvocation invocation) throws InterruptedException {
         switch (invocation.arguments().positional().size()) {
-            case 0 -> invocation.out().println(DockerMachine.version());
+            case 0 -> invocation.out().println(MachineHelp.version());
             case 1 -> {
                 MachineConfig machine = invocation.target();
                 invocation.out()

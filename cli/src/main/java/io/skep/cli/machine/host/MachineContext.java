@@ -23,6 +23,8 @@ public interface MachineContext {
 
     CommandContext commandContext();
 
+    SkepRunner skep();
+
     /** Returns the directory of the topology whose hosts are listed along with the store's machines, if any. */
     Optional<Path> topology();
 

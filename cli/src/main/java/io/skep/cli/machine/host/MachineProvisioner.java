@@ -1,6 +1,6 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.Main;
+
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.machine.args.MachineError;
@@ -173,7 +173,7 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
         List<String> args =
                 new ArrayList<>(List.of("-chdir=" + directory(), command, "-auto-approve", "-input=false", "-summary"));
         args.addAll(List.of(extraArgs));
-        int exitCode = Main.run(args, context.commandContext());
+        int exitCode = context.skep().run(args, context.commandContext());
         if (exitCode != ExitCode.SUCCESS.number()) {
             throw failure("provisioning failed with the errors above");
         }

@@ -1,7 +1,6 @@
 package io.skep.cli.machine.host;
 
 import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.LocalMutex;
 import io.skep.plans.remote.RemoteException;
@@ -18,9 +17,9 @@ import java.util.Optional;
  * Manages the certificate authority and client certificate that all machines in a store share. They are created with
  * the first machine and replaced only on request.
  *
- * @param invocation the running command, which supplies the store and the TLS flags
+ * @param context the running command, which supplies the store and the TLS flags
  */
-public record StoreCertificates(MachineInvocation invocation) {
+public record StoreCertificates(MachineContext context) {
     /** The same validity period that Docker Machine uses. */
     private static final Duration VALIDITY = Duration.ofDays(1080);
 
@@ -37,7 +36,7 @@ public record StoreCertificates(MachineInvocation invocation) {
      * make each other's machines unreachable.
      */
     private void withLock(Runnable action) throws InterruptedException {
-        Path lock = invocation.store().certificatesLock();
+        Path lock = context.store().certificatesLock();
         try {
             LocalMutex.withLock(lock, () -> {
                 action.run();
@@ -84,15 +83,15 @@ public record StoreCertificates(MachineInvocation invocation) {
      * Copies the Docker client's TLS files into the machine's directory, which is where {@code env} points the client.
      */
     public void copyTo(MachineConfig machine) {
-        Path directory = invocation.store().directory(machine.name());
-        invocation.store().write(directory.resolve("ca.pem"), readFile(invocation.certificate(machine, "tls-ca-cert", "ca.pem")));
-        invocation.store().write(directory.resolve("cert.pem"), readFile(invocation.certificate(machine, "tls-client-cert", "cert.pem")));
-        invocation.store().write(directory.resolve("key.pem"), readFile(invocation.certificate(machine, "tls-client-key", "key.pem")));
+        Path directory = context.store().directory(machine.name());
+        context.store().write(directory.resolve("ca.pem"), readFile(context.certificate(machine, "tls-ca-cert", "ca.pem")));
+        context.store().write(directory.resolve("cert.pem"), readFile(context.certificate(machine, "tls-client-cert", "cert.pem")));
+        context.store().write(directory.resolve("key.pem"), readFile(context.certificate(machine, "tls-client-key", "key.pem")));
     }
 
     private void requireUnexpiredCa() {
         expiration(caCertificate()).ifPresent(expiration -> {
-            throw MachineError.failed("The certificate authority " + caCertificate() + " " + expiration + ". To replace it, run `" + invocation.program() + " regenerate-certs --client-certs` with the names of all machines.");
+            throw MachineError.failed("The certificate authority " + caCertificate() + " " + expiration + ". To replace it, run `" + context.program() + " regenerate-certs --client-certs` with the names of all machines.");
         });
     }
 
@@ -103,7 +102,7 @@ public record StoreCertificates(MachineInvocation invocation) {
         }
         try {
             return new StoreAuthority(readFile(certificate), "")
-                    .renewalReason(invocation.commandContext().pace().now())
+                    .renewalReason(context.commandContext().pace().now())
                     .filter(problem -> problem.startsWith("expired"));
         } catch (IOException e) {
             throw MachineError.failed("cannot read " + certificate + ": " + e.getMessage());
@@ -111,20 +110,20 @@ public record StoreCertificates(MachineInvocation invocation) {
     }
 
     private void createCa() {
-        invocation.out().println("Creating CA: " + caCertificate());
+        context.out().println("Creating CA: " + caCertificate());
         StoreAuthority ca =
-                StoreAuthority.create(user(), VALIDITY, invocation.commandContext().pace().now());
-        invocation.store().write(caKey(), ca.key());
-        invocation.store().write(caCertificate(), ca.certificate());
+                StoreAuthority.create(user(), VALIDITY, context.commandContext().pace().now());
+        context.store().write(caKey(), ca.key());
+        context.store().write(caCertificate(), ca.certificate());
     }
 
     private void createClientCertificate() {
-        invocation.out().println("Creating client certificate: " + clientCertificate());
+        context.out().println("Creating client certificate: " + clientCertificate());
         try {
             StoreAuthority.CertificateAndKey client =
-                    loadCa().issueClient(user(), VALIDITY, invocation.commandContext().pace().now());
-            invocation.store().write(clientKey(), client.key());
-            invocation.store().write(clientCertificate(), client.certificate());
+                    loadCa().issueClient(user(), VALIDITY, context.commandContext().pace().now());
+            context.store().write(clientKey(), client.key());
+            context.store().write(clientCertificate(), client.certificate());
         } catch (IOException e) {
             throw MachineError.failed("cannot sign the client certificate with " + caCertificate() + " and " + caKey() + ": " + e.getMessage());
         }
@@ -135,23 +134,23 @@ public record StoreCertificates(MachineInvocation invocation) {
     }
 
     private String user() {
-        return invocation.commandContext().environment().getOrDefault("USER", "docker-machine");
+        return context.commandContext().environment().getOrDefault("USER", "docker-machine");
     }
 
     Path caCertificate() {
-        return invocation.certificate("tls-ca-cert", "ca.pem");
+        return context.certificate("tls-ca-cert", "ca.pem");
     }
 
     Path caKey() {
-        return invocation.certificate("tls-ca-key", "ca-key.pem");
+        return context.certificate("tls-ca-key", "ca-key.pem");
     }
 
     private Path clientCertificate() {
-        return invocation.certificate("tls-client-cert", "cert.pem");
+        return context.certificate("tls-client-cert", "cert.pem");
     }
 
     private Path clientKey() {
-        return invocation.certificate("tls-client-key", "key.pem");
+        return context.certificate("tls-client-key", "key.pem");
     }
 
     /**

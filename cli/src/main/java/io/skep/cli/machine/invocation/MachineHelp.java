@@ -1,5 +1,19 @@
 package io.skep.cli.machine.invocation;
 
+
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.args.MachineUsageException;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.command.MachineCreateCommand;
+import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineInvocation;
+import io.skep.plans.failure.UserError;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Optional;
+
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.machine.args.MachineFlag;
 import java.io.PrintWriter;
@@ -8,6 +22,9 @@ import java.util.List;
 
 /** Prints the {@code --help} output in Docker Machine's layout. */
 public final class MachineHelp {
+    /** The Docker Machine version whose commands, output and store format skep is compatible with. */
+    static final String COMPATIBLE_VERSION = "0.16.2";
+
     private static final String GAP = "   ";
 
     private final PrintWriter out;
@@ -71,5 +88,10 @@ public final class MachineHelp {
         int width = rows.stream().mapToInt(row -> row.getFirst().length()).max().orElse(0);
         rows.forEach(row -> out.println(
                 indent + row.getFirst() + " ".repeat(width - row.getFirst().length()) + GAP + row.getLast()));
+    }
+
+    /** Returns the line that {@code version} prints. */
+    public static String version() {
+        return "docker-machine version " + COMPATIBLE_VERSION + ", build skep-" + SkepVersion.NUMBER;
     }
 }

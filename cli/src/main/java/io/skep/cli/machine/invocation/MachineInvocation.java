@@ -1,5 +1,6 @@
 package io.skep.cli.machine.invocation;
 
+import io.skep.cli.machine.host.SkepRunner;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
@@ -30,7 +31,8 @@ public record MachineInvocation(
         ParsedArguments arguments,
         List<String> commandLine,
         CommandContext commandContext,
-        Optional<Path> topology)
+        Optional<Path> topology,
+ SkepRunner skep)
         implements MachineContext {
 
     /** The machine name that is used if the command line gives none. */

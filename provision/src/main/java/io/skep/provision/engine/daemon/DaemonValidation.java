@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import java.util.List;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
@@ -47,7 +48,12 @@ public final class DaemonValidation {
         if (!LOG_LEVELS.contains(level.toLowerCase(Locale.ROOT))) {
             return Optional.of("invalid logging level: " + level);
         }
-        String input = daemon + "\n" + daemon.deepCopy().put("log-level", INVALID_LOG_LEVEL) + "\n";
+        ObjectNode candidate = daemon.deepCopy();
+        if (candidate.path("tlscert").asString("").equals(TlsFiles.CERTIFICATE)) {
+            // Older engines load these files while they validate, and skep writes them only when it applies the plan.
+            candidate.remove(List.of("tls", "tlsverify", "tlscacert", "tlscert", "tlskey"));
+        }
+        String input = candidate + "\n" + candidate.deepCopy().put("log-level", INVALID_LOG_LEVEL) + "\n";
         CommandResult output = host.look(COMMAND.withInput(input.getBytes(StandardCharsets.UTF_8)));
         if (output.isSuccess() || output.stdout().contains(INVALID_LOG_LEVEL)) {
             return Optional.empty();

@@ -7,7 +7,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.provision.engine.EngineType;
+
 import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.EngineHost;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public record CheckContainerStart(Address address) implements Step {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        verify(EngineHost.of(context, address.as(EngineType.KIND)), "the host was rebooted");
+        verify(EngineHost.of(context, address.as("engine")), "the host was rebooted");
         return Entries.NONE;
     }
 

@@ -1,0 +1,10 @@
+package io.skep.cli.machine.host;
+
+import java.util.List;
+import io.skep.cli.context.CommandContext;
+/** Runs a skep command in this process. The machine commands provision a machine by applying a generated topology. */
+@FunctionalInterface
+public interface SkepRunner {
+    /** Runs the command and returns its exit code. */
+    int run(List<String> args, CommandContext context);
+}
