@@ -113,7 +113,7 @@ class PluginTest {
         Files.createFile(directory.resolve("dies"));
         assertThat(cli.run("create", "-d", "shell", "--shell-url", engine.url(), "web")
                         .err())
-                .contains("Error creating machine:", "ended in the middle of its work");
+                .contains("Error creating machine:", "exited unexpectedly");
         List<String> partial = cloudMachines();
         assertThat(partial).hasSize(1);
         assertThat(configJson()).contains("\"Making\"", partial.getFirst());

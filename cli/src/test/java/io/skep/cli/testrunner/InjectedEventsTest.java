@@ -126,7 +126,7 @@ class InjectedEventsTest {
         assertThat(result.err())
                 .containsIgnoringWhitespaces(
                         "Host ghost does not exist in the simulation before this run. No hosts exist yet.",
-                        "There is no fault \"fial\"",
+                        "Unknown fault \"fial\"",
                         "\"wobble\"",
                         "line 4");
         assertThat(result.exit()).isEqualTo(1);

@@ -208,7 +208,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     void reports_the_droplet_limit_as_a_capacity_shortage() throws Exception {
         cloud.dropletLimit = 0;
         assertThatThrownBy(() -> create(Map.of()))
-                .hasMessage("No s-1vcpu-2gb is to be had in this account (droplet limit)")
+                .hasMessage("No s-1vcpu-2gb is available in this account (droplet limit)")
                 .isInstanceOfSatisfying(CapacityException.class, e -> {
                     assertThat(e.shortage().message()).endsWith("will exceed your droplet limit");
                     assertThat(e.shortage().advice()).contains("higher limit");

@@ -234,7 +234,7 @@ class LabDriverTest extends PoweredContract {
         docker.console = "Booting\n" + KernelBoot.FAILED_PREFIX + "/tmp must be a tmpfs from which programs run\n";
         assertThatThrownBy(() -> create("alpha", OWN_KERNEL))
                 .isInstanceOf(RemoteException.class)
-                .hasMessage("The own kernel of host alpha did not start: /tmp must be a tmpfs from which programs run");
+                .hasMessage("The kernel of host alpha did not boot: /tmp must be a tmpfs from which programs run");
     }
 
     @Test

@@ -269,7 +269,7 @@ class OpenStackDriverTest extends PoweredContract {
     void reports_an_exhausted_quota_and_destroys_the_leftovers() throws Exception {
         cloud.nova.quota = 0;
         assertThatThrownBy(() -> create("alpha", Map.of()))
-                .hasMessage("No tiny is to be had in north (Quota exceeded)")
+                .hasMessage("No tiny is available in north (Quota exceeded)")
                 .isInstanceOfSatisfying(CapacityException.class, e -> {
                     assertThat(e.shortage().message()).startsWith("Quota exceeded for instances");
                     assertThat(e.shortage().advice()).contains("larger quota");
@@ -295,7 +295,7 @@ class OpenStackDriverTest extends PoweredContract {
     void reports_a_capacity_shortage_and_retries_on_the_next_create() throws Exception {
         cloud.nova.fault = "No valid host was found. There are not enough hosts available.";
         assertThatThrownBy(() -> create("alpha", Map.of("zone", Values.text("north-2"))))
-                .hasMessage("No tiny is to be had in north-2 (No valid host was found)")
+                .hasMessage("No tiny is available in north-2 (No valid host was found)")
                 .isInstanceOfSatisfying(CapacityException.class, e -> {
                     assertThat(e.shortage().message()).endsWith("not enough hosts available.");
                     assertThat(e.shortage().advice()).contains("another zone or flavor");
@@ -310,7 +310,7 @@ class OpenStackDriverTest extends PoweredContract {
         cloud.neutron.exhaustedKind = "floatingip";
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .isInstanceOf(CapacityException.class)
-                .hasMessage("No tiny is to be had in north (OverQuota)");
+                .hasMessage("No tiny is available in north (OverQuota)");
     }
 
     @Test

@@ -104,7 +104,7 @@ class SimulatedDriverTest extends PoweredContract {
 
         assertThat(new SimulatedDriver().problems(settings))
                 .containsExactly(
-                        "There is no image \"plan9\"; there are debian-12, debian-13, ubuntu-24.04.",
-                        "There is no fault \"fial\"; there are conflict, cut, disk, fail, gone, late, leader, lose, reboot, seed, skew.");
+                        "Unknown image \"plan9\". Valid images: debian-12, debian-13, ubuntu-24.04.",
+                        "Unknown fault \"fial\". Valid faults: conflict, cut, disk, fail, gone, late, leader, lose, reboot, seed, skew.");
     }
 }

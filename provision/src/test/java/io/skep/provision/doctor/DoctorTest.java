@@ -55,8 +55,8 @@ class DoctorTest {
         assertThat(CHECKS.of("a", inspection))
                 .extracting(Finding::message)
                 .contains(
-                        "its clock is 7200 s ahead of this machine's",
-                        "its route to 10.20.4.0/24 overlaps 10.20.0.0/16, which overlays get addresses from");
+                        "the clock is 7200 s ahead of this machine's",
+                        "the route to 10.20.4.0/24 overlaps 10.20.0.0/16, which overlay networks use");
     }
 
     @Test

@@ -87,11 +87,11 @@ class HostPreflightTest {
         assertThatThrownBy(this::runPreflight)
                 .isInstanceOf(PreflightFailure.class)
                 .hasMessageContaining("for the reason above. Nothing was changed.");
-        assertThat(errorMessages()).containsExactly("c: its clock is 7200 s behind that of a");
+        assertThat(errorMessages()).containsExactly("c: the clock is 7200 s behind the clock of a");
         assertThat(reported)
                 .filteredOn(finding -> !finding.fatal())
                 .extracting(Finding::message)
-                .contains("its clock is 7200 s ahead of this machine's");
+                .contains("the clock is 7200 s ahead of this machine's");
     }
 
     @Test
@@ -109,7 +109,7 @@ class HostPreflightTest {
         planJoin("a", "manager");
         assertThatThrownBy(this::runPreflight).isInstanceOf(PreflightFailure.class);
         assertThat(errorMessages())
-                .containsExactly("a: its route to 10.9.0.0/24 overlaps 10.9.0.0/16, which overlays get addresses from");
+                .containsExactly("a: the route to 10.9.0.0/24 overlaps 10.9.0.0/16, which overlay networks use");
         assertThat(lines).noneMatch(line -> line.startsWith("Testing"));
     }
 
@@ -160,7 +160,7 @@ class HostPreflightTest {
         assertThat(errorMessages()).containsExactly("b: 4789/udp is unreachable from a");
         assertThat(lines)
                 .containsExactly(
-                        "Looking over before anything is changed: b, translated",
+                        "Running preflight checks on b, translated",
                         "Testing ports between 2 of 3 hosts (`skep doctor` tests all of them): 2377/tcp, 7946/tcp, 7946/udp, 4789/udp");
         assertThat(events).filteredOn(Event.RefreshStarted.class::isInstance).hasSize(3);
         assertThat(events).filteredOn(Event.RefreshFinished.class::isInstance).hasSize(3);

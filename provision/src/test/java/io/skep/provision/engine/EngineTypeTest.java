@@ -68,7 +68,7 @@ class EngineTypeTest {
 
         assertThat(differences)
                 .containsExactly(
-                        new Difference("preload", Values.text("web.tar"), Values.text("web.tar, made anew"), false));
+                        new Difference("preload", Values.text("web.tar"), Values.text("web.tar (rebuilt)"), false));
         assertThat(type.planSteps(new Change.Update(ENGINE, SPEC, SPEC, differences), new StubPlanContext()))
                 .containsExactly(new PreloadImages(ENGINE, SPEC));
         assertThat(type.inducedDifferences(SPEC, new Change.Create(archive, archiveSpec, false)))
@@ -160,7 +160,7 @@ class EngineTypeTest {
         assertThat(problems.hasErrors()).isTrue();
         assertThat(problems.list())
                 .extracting(Diagnostic::detail)
-                .containsExactly("host.real is to be in a swarm, which no engine with live-restore can be.");
+                .containsExactly("host.real is a swarm node, so its engine cannot use live-restore.");
     }
 
     @Test

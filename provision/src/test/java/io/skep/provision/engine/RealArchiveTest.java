@@ -69,7 +69,7 @@ class RealArchiveTest {
     void checksum_mismatch_leaves_nothing_on_the_host() throws Exception {
         assertThatThrownBy(() -> install(spec("file", "old.tgz", "0".repeat(64))))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("real: old.tgz is not the file that is asked for");
+                .hasMessageContaining("real: checksum mismatch for old.tgz");
         assertThatThrownBy(() -> install(spec("url", "file:///srv/new.tgz", "0".repeat(64))))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll("is not the file that is asked for", checksum("new"));

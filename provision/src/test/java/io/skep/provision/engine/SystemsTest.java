@@ -39,9 +39,9 @@ class SystemsTest {
                 "NAME=\"openSUSE Leap\";ID=\"opensuse-leap\";ID_LIKE=\"suse opensuse\";VERSION_ID=\"15.6\" | systemd | zypper | opensuse-leap 15.6 | SUSE's own packages",
                 "NAME=\"openSUSE Tumbleweed\";ID=\"opensuse-tumbleweed\";VERSION_ID=\"20251020\" | systemd | zypper | opensuse-tumbleweed 20251020 | SUSE's own packages",
                 "NAME=\"SLES\";VERSION=\"15-SP6\";ID=\"sles\";ID_LIKE=\"suse\";VERSION_ID=\"15.6\" | systemd | zypper | sles 15.6 | SUSE's own packages",
-                "NAME=\"Alpine Linux\";ID=alpine;VERSION_ID=3.22.1 | openrc | apk | alpine 3.22.1 | Alpine's own packages (repository community)",
-                "NAME=\"Arch Linux\";ID=arch;BUILD_ID=rolling | systemd | pacman | arch | Arch's own packages, which keep one version at a time",
-                "NAME=\"Flatcar Container Linux by Kinvolk\";ID=flatcar;ID_LIKE=coreos;VERSION_ID=4230.2.1 | systemd | '' | flatcar 4230.2.1 | packages: on Flatcar it is a part of the system",
+                "NAME=\"Alpine Linux\";ID=alpine;VERSION_ID=3.22.1 | openrc | apk | alpine 3.22.1 | Alpine's own packages (community repository)",
+                "NAME=\"Arch Linux\";ID=arch;BUILD_ID=rolling | systemd | pacman | arch | Arch's own packages, which provide only one version at a time",
+                "NAME=\"Flatcar Container Linux by Kinvolk\";ID=flatcar;ID_LIKE=coreos;VERSION_ID=4230.2.1 | systemd | '' | flatcar 4230.2.1 | packages, because Flatcar ships it with the operating system",
             })
     void selects_the_installer_for_each_system(String release, String init, String packageManager, String displayName, String source)
             throws Exception {

@@ -185,7 +185,7 @@ class SwarmLabTest {
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("No such image: nothere:9")
                 .hasMessageContaining("skep-swarm-test-")
-                .hasMessageContaining("0 of 2 tasks run");
+                .hasMessageContaining("0 of 2 tasks are running");
     }
 
     @Test
@@ -248,7 +248,7 @@ class SwarmLabTest {
         FakePlanContext plan = new FakePlanContext().withDesired(A, spec("manager"));
         assertThatThrownBy(() ->
                         context.run(node.planSteps(new Change.Update(A, desiredSpec(A), spec("worker"), List.of()), plan)))
-                .hasMessageContaining("Refused to demote a: it is the only manager");
+                .hasMessageContaining("Cannot demote a: it is the only manager");
     }
 
     @Test

@@ -234,9 +234,9 @@ class LegacyLifecycleTest {
                         Observed.Foreign.class,
                         foreign -> assertThat(foreign.reason())
                                 .contains(
-                                        "container swarm-agent-master already exists on a: skep did not make it. Adopt it with `skep adopt`" + " or import { to = legacy_swarm.a, id = \"swarm-agent-master\" }"));
+                                        "container swarm-agent-master already exists on a: it was not created by skep. Adopt it with" + " `skep adopt` or import { to = legacy_swarm.a, id = \"swarm-agent-master\" }"));
         assertThatThrownBy(() -> fleet.context.run(create(MANAGER)))
-                .hasMessageContaining("a: container swarm-agent-master already exists: skep did not make it");
+                .hasMessageContaining("a: container swarm-agent-master already exists: it was not created by skep");
         fleet.context.run(delete(MANAGER));
         assertThat(containers.all()).hasSize(1);
     }

@@ -67,7 +67,7 @@ class BackupFileTest {
         List<String> lines = Files.readAllLines(file());
 
         assertThatThrownBy(() -> BackupFile.read(file(), StateEncryption.with(new Passphrase("another passphrase"))))
-                .hasMessageContaining("No key given here opens shop.backup");
+                .hasMessageContaining("No configured key decrypts shop.backup");
         assertThatThrownBy(() -> BackupFile.read(file(), StateEncryption.NONE)).hasMessageContaining("is encrypted");
         Files.write(file(), List.of(lines.get(0), lines.get(1), lines.get(3), lines.get(2)));
         assertThatThrownBy(() -> BackupFile.read(file(), KEY)).hasMessageContaining("record 2");

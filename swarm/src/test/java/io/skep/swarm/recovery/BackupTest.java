@@ -50,7 +50,7 @@ class BackupTest {
         assertThat(BackupSource.select(fleet.context, Optional.of("c"), BACKUP_TIME).address()).isEqualTo(Fleet.node("c"));
         assertThatThrownBy(() -> BackupSource.select(fleet.context, Optional.of("x"), BACKUP_TIME))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("x is none of the managers that answer");
+                .hasMessageContaining("x is not a reachable manager");
     }
 
     @Test
@@ -154,7 +154,7 @@ class BackupTest {
         lost.stubRestore("n", "now", otherNodeId);
 
         assertThatThrownBy(() -> fleet.context.run(RecoveryOperations.restoreSteps(state(), host, metadata("node"), "now")))
-                .hasMessageContaining("n is the node " + otherNodeId + " of some swarm");
+                .hasMessageContaining("n has the node ID " + otherNodeId + ", but skep expected");
     }
 
     private static Address restoreOnNewHost(Fleet fleet) throws Exception {

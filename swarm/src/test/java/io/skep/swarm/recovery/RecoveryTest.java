@@ -63,9 +63,7 @@ class RecoveryTest {
                 assertThat(leaderless.responding()).containsExactly(A);
             });
             assertThat(silent.reason())
-                    .isEqualTo("the swarm has lost its majority: of its 3 managers only 1 answers (a) and 2 are needed,"
-                            + " so nothing can be changed (b: no route to host; c: no route to host). Bring one of"
-                            + " the others back, or, where they are lost for good, type: skep swarm recover");
+                    .isEqualTo("the swarm has lost quorum: only 1 of its 3 managers responds (a), but 2 are needed to" + " change anything (b: no route to host; c: no route to host). Bring another manager" + " back online. If they are permanently lost, run: skep swarm recover");
         });
         for (Address address : List.of(Fleet.node("a"), Fleet.node("w"))) {
             assertThat(fleet.readNode(address, "manager")).isInstanceOf(Observed.Unreachable.class);
@@ -80,7 +78,7 @@ class RecoveryTest {
 
         assertThat(electing.hasLostQuorum()).isFalse();
         assertThat(electing.describe())
-                .contains("has no leader at the moment", "port 2377")
+                .contains("currently has no leader", "port 2377")
                 .doesNotContain("recover");
     }
 
@@ -154,8 +152,8 @@ class RecoveryTest {
 
         assertThatThrownBy(() -> fleet.context.run(steps))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("a is the node " + otherNodeId + " of some swarm")
-                .hasMessageContaining("it was left as it is");
+                .hasMessageContaining("a has the node ID " + otherNodeId + ", but skep expected")
+                .hasMessageContaining("so it was not changed");
         assertThat(fleet.engine("a").requests()).noneMatch(request -> request.contains("ForceNewCluster"));
     }
 
@@ -167,7 +165,7 @@ class RecoveryTest {
                         RaftCommands.testKeyEncrypted("/var/lib/docker"), new CommandResult(2, "", "grep: swarm-node.key: No such file"));
 
         assertThatThrownBy(() -> fleet.context.run(recoverySteps(fleet)))
-                .hasMessageContaining("whether it is autolocked cannot be seen")
+                .hasMessageContaining("cannot determine whether the manager is autolocked")
                 .hasMessageContaining("No such file");
         assertThat(fleet.engine("a").requests()).noneMatch(request -> request.contains("ForceNewCluster"));
     }
@@ -198,7 +196,7 @@ class RecoveryTest {
 
         assertThatThrownBy(() -> fleet.context.run(recoverySteps(fleet)))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("nothing to recover from");
+                .hasMessageContaining("there is nothing to recover");
         assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(4);
     }
 

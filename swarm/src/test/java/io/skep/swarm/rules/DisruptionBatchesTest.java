@@ -104,7 +104,7 @@ class DisruptionBatchesTest {
         assertThat(new TestStepGraph().applyRules(plan, new DisruptionBatches()))
                 .singleElement()
                 .satisfies(diagnostic -> {
-                    assertThat(diagnostic.summary()).isEqualTo("More than one canary of this name");
+                    assertThat(diagnostic.summary()).isEqualTo("Ambiguous canary host");
                     assertThat(diagnostic.detail()).contains("host.data[\"one\"] and host.web[\"one\"]");
                 });
 
@@ -128,7 +128,7 @@ class DisruptionBatchesTest {
 
         assertThat(new TestStepGraph().applyRules(plan, new DisruptionBatches()))
                 .singleElement()
-                .satisfies(diagnostic -> assertThat(diagnostic.detail()).contains("\"zeta\"", "no host of the swarm"));
+                .satisfies(diagnostic -> assertThat(diagnostic.detail()).contains("\"zeta\"", "no host in the swarm"));
     }
 
     @ParameterizedTest
@@ -176,7 +176,7 @@ class DisruptionBatchesTest {
 
     private List<Diagnostic> applyRules() {
         return graph.applyRules(plan, new KeepQuorum(), new DisruptionBatches(), new OneManagerEngineAtATime()).stream()
-                .filter(each -> !each.summary().startsWith("An even number")
+                .filter(each -> !each.summary().startsWith("Even number")
                         && !each.summary().startsWith("The only manager"))
                 .toList();
     }

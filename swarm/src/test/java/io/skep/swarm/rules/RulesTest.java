@@ -101,7 +101,7 @@ class RulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, ''", "2, An even number of managers", "3, ''", "4, An even number of managers"})
+    @CsvSource({"1, ''", "2, Even number of managers", "3, ''", "4, Even number of managers"})
     void warns_about_an_even_number_of_managers(int managers, String summary) {
         FakePlanContext plan = new FakePlanContext();
         for (int index = 0; index < managers; index++) {
@@ -122,7 +122,7 @@ class RulesTest {
                     .satisfies(each -> {
                         assertThat(each.severity()).isEqualTo(Severity.ERROR);
                         assertThat(each.hint())
-                                .contains("Write swarm { role = \"manager\" } in the block of one host.");
+                                .contains("Add swarm { role = \"manager\" } to a host block.");
                     });
         }
         assertThat(new TestStepGraph().applyRules(new FakePlanContext(), new KeepQuorum())).isEmpty();

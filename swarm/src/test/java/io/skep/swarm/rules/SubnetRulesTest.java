@@ -113,8 +113,7 @@ class SubnetRulesTest {
         assertThat(new TestStepGraph().applyRules(context, new DistinctSubnets()))
                 .singleElement()
                 .satisfies(diagnostic -> assertThat(diagnostic.detail())
-                        .isEqualTo("network.front and network.back have addresses in common: "
-                                + "10.7.0.0/16 and 10.7.3.0/24."));
+                        .isEqualTo("network.front and network.back have overlapping subnets: " + "10.7.0.0/16 and 10.7.3.0/24."));
     }
 
     @Test
@@ -135,7 +134,7 @@ class SubnetRulesTest {
                 .singleElement()
                 .satisfies(diagnostic -> {
                     assertThat(diagnostic.severity()).isEqualTo(Severity.WARNING);
-                    assertThat(diagnostic.detail()).contains("a network without a subnet may get it first");
+                    assertThat(diagnostic.detail()).contains("The swarm may allocate it to a network without a subnet first");
                 });
     }
 

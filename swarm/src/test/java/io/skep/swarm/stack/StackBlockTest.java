@@ -186,7 +186,7 @@ class StackBlockTest {
     void reports_missing_inputs_where_they_are_referenced() {
         StackFixture withoutFile = new StackFixture();
         withoutFile.resources();
-        assertThat(withoutFile.messages()).containsExactly("main.hcl:1:1: File cannot be read; There is no file compose.yaml.");
+        assertThat(withoutFile.messages()).containsExactly("main.hcl:1:1: Cannot read file; File compose.yaml does not exist.");
 
         StackFixture stack = StackFixture.of("""
                 services: { web: { build: . } }
@@ -196,7 +196,7 @@ class StackBlockTest {
         stack.resources();
         assertThat(stack.messages())
                 .contains(
-                        "compose.yaml:2:17: File cannot be read; There is no file a.txt.",
+                        "compose.yaml:2:17: Cannot read file; File a.txt does not exist.",
                         "compose.yaml:2:37: Invalid secret; \"secrets.b\" takes its content from the variable B, which is not set.",
                         "compose.yaml:3:12: Invalid config; \"configs.c\" must set one of file, environment and content, or be external.",
                         "compose.yaml:1:13: Missing key; \"services.web\" is missing a required setting: The container image.");

@@ -140,7 +140,7 @@ class VolumeLifecycleTest {
 
         assertThat(fleet.context.connectReadOnly(type, DATA, Optional.of(PLAIN))).isInstanceOf(Observed.Foreign.class);
         assertThatThrownBy(() -> fleet.context.run(create(PLAIN)))
-                .hasMessageContaining("A volume named data already exists in the swarm: skep did not make it");
+                .hasMessageContaining("A volume named data already exists in the swarm: it was not created by skep");
         fleet.context.run(type.planSteps(new Change.Delete(DATA, PLAIN, "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("volumes")).hasSize(1);
     }
@@ -153,7 +153,7 @@ class VolumeLifecycleTest {
         assertThat(fleet.context.connectReadOnly(type, DATA, Optional.of(PLAIN))).isInstanceOf(Observed.Absent.class);
         assertThatThrownBy(() -> fleet.context.run(create(PLAIN)))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("volume.data: driver needs an engine that speaks API 1.42; this one speaks 1.41");
+                .hasMessageContaining("volume.data: driver requires Engine API 1.42, but this engine supports only 1.41");
         assertThat(fleet.engine("a").writes()).doesNotContain("POST /volumes/create");
     }
 

@@ -182,7 +182,7 @@ class AwsFaultsTest {
         ec2.failNext("RunInstances", code);
 
         assertThatThrownBy(() -> account.driver().create(site(), tag("alpha")))
-                .hasMessage("No t3.small is to be had in " + location + " (" + code + ")")
+                .hasMessage("No t3.small is available in " + location + " (" + code + ")")
                 .isInstanceOfSatisfying(CapacityException.class, e -> {
                     assertThat(e.retryable()).isFalse();
                     assertThat(e.shortage().advice()).contains(advice);

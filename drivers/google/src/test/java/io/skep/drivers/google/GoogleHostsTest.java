@@ -289,7 +289,7 @@ class GoogleHostsTest {
         int objects = compute.resourceCount();
         compute.operations.nextFailure = new String[] {errorCode, "Limit: 8.0."};
         assertThatThrownBy(() -> create("beta", DEFAULT_SETTINGS))
-                .hasMessage("No e2-small is to be had in " + location + " (" + errorCode + ")")
+                .hasMessage("No e2-small is available in " + location + " (" + errorCode + ")")
                 .isInstanceOfSatisfying(CapacityException.class, e -> {
                     assertThat(e.shortage().message()).isEqualTo("Limit: 8.0.");
                     assertThat(e.shortage().advice()).contains(advice);

@@ -37,7 +37,7 @@ class GoogleSettingsTest {
                         zoneProblem -> assertThat(zoneProblem).contains("zone = \"europe-west1-b\""),
                         sshProblem -> assertThat(sshProblem).contains("ssh_from = [\"203.0.113.7/32\"]"));
         assertThat(problems(Map.of("firewall", Values.bool(false))))
-                .containsExactly("ssh_from is a firewall rule, and firewall = false makes none.");
+                .containsExactly("ssh_from requires a firewall rule, but skep creates none with firewall = false.");
     }
 
     @Test
@@ -55,7 +55,7 @@ class GoogleSettingsTest {
         assertThat(problems(Map.of("metadata", Values.textEntries(Map.of("ssh-keys", "x")))))
                 .singleElement()
                 .asString()
-                .startsWith("metadata: ssh-keys is skep's own");
+                .startsWith("metadata: ssh-keys is reserved for skep");
         assertThat(problems(Map.of("user", Values.text("root")))).hasSize(1);
         assertThat(problems(Map.of("subnetwork", Values.text("inner")))).hasSize(1);
     }

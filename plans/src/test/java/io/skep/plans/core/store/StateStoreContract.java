@@ -248,6 +248,6 @@ public abstract class StateStoreContract {
         assertThatThrownBy(this::currentState).isInstanceOf(UserError.class).hasMessageContaining("state-2.json");
         older[older.length - 2] ^= 1;
         backend().put(ObjectName.SNAPSHOT.of(2), older);
-        assertThatThrownBy(this::currentState).isInstanceOf(UserError.class).hasMessageContaining("without the key");
+        assertThatThrownBy(this::currentState).isInstanceOf(UserError.class).hasMessageContaining("without the encryption key");
     }
 }

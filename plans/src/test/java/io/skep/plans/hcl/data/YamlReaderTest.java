@@ -115,7 +115,7 @@ class YamlReaderTest {
                 "a: .inf          ## 1:4-8 Not a number      ## quotes",
                 "a: 1e9999        ## 1:4-10 Number out of range ## exponents",
                 "a: x ${y         ## 1:6-8 Unclosed template sequence ## closing brace",
-                "\"${x}\": 1      ## 1:1-7 Template as a name ## plain text",
+                "\"${x}\": 1      ## 1:1-7 Template not allowed in name ## literal strings",
             })
     void reports_an_error_with_its_range_and_an_explanation(String text, String brief, String detailFragment) {
         List<Diagnostic> problems = DataSnippets.diagnosticsOf("t.yaml", text.replace("|", "\n") + "\n");

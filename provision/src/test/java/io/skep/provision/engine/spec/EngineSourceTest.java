@@ -94,8 +94,7 @@ class EngineSourceTest {
         assertThatThrownBy(() -> install(missing, NONE_SOURCE))
                 .isInstanceOf(UserError.class)
                 .hasMessage(
-                        "alpha: source = \"none\" keeps skep from installing Docker Engine. Install Docker Engine there"
-                                + " by hand; skep then configures it");
+                        "alpha: source = \"none\" prevents skep from installing Docker Engine. Install Docker Engine on" + " the host manually, and skep will configure it");
         assertThat(missing.host.changes()).isEmpty();
     }
 

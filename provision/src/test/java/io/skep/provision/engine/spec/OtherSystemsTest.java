@@ -180,7 +180,7 @@ class OtherSystemsTest {
         switch (system) {
             case ARCH -> {}
             case FLATCAR ->
-                assertThatThrownBy(() -> install(context, unpinnedSpec, NEWER)).hasMessageContaining("a part of the system");
+                assertThatThrownBy(() -> install(context, unpinnedSpec, NEWER)).hasMessageContaining("Flatcar ships it with the operating system");
             case ROCKY, FEDORA, AMAZON, SUSE, UBUNTU, ALPINE -> upgrade(context, host, initialSpec);
         }
 

@@ -161,7 +161,7 @@ class InstallEngineTest {
         assertThatThrownBy(() -> install(new FakeEngineHost().withInit("runit"), SPEC))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining(
-                        "alpha: Docker Engine can be installed on Debian, Ubuntu, RHEL and its kin, Fedora, Amazon Linux, SUSE, Alpine and Arch; this is debian 12 with runit and apt-get");
+                        "alpha: skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora," + " Amazon Linux, SUSE, Alpine and Arch; this host runs debian 12 with runit and apt-get");
     }
 
     @Test

@@ -94,7 +94,7 @@ class PreloadImagesTest {
     void names_a_missing_file() {
         assertThatThrownBy(() -> preload("gone.tar"))
                 .isInstanceOf(UserError.class)
-                .hasMessage("alpha: cannot preload " + directory.resolve("gone.tar") + ": there is no such file");
+                .hasMessage("alpha: cannot preload " + directory.resolve("gone.tar") + ": the file does not exist");
     }
 
     @Test

@@ -49,8 +49,8 @@ class PreviousEngineTest {
                 .hasMessageContainingAll(
                         "alpha: Docker Engine is not running correctly",
                         "no such device",
-                        "It was taken back to Docker Engine " + OLD + ", which runs",
-                        "run skep apply");
+                        "skep rolled back to Docker Engine " + OLD + ", which is running",
+                        "run `skep apply`");
         assertThat(engine.currentVersion()).isEqualTo(OLD);
     }
 
@@ -63,7 +63,7 @@ class PreviousEngineTest {
 
         assertThat(Values.textOf(outputs, "held_back"))
                 .hasValueSatisfying(
-                        reason -> assertThat(reason).contains("no such device", "taken back to Docker Engine " + OLD));
+                        reason -> assertThat(reason).contains("no such device", "rolled back to Docker Engine " + OLD));
         assertThat(Values.textOf(outputs, "version")).hasValue(OLD);
     }
 
@@ -75,7 +75,7 @@ class PreviousEngineTest {
 
         assertThatThrownBy(() -> install(engine, ROLLBACK, ""))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("It was taken back to Docker Engine " + OLD + ", which runs");
+                .hasMessageContaining("skep rolled back to Docker Engine " + OLD + ", which is running");
         assertThat(engine.currentVersion()).isEqualTo(OLD);
     }
 
@@ -90,7 +90,7 @@ class PreviousEngineTest {
         Entries outputs = install(engine, ROLLBACK, "node.alpha");
 
         assertThat(Values.textOf(outputs, "held_back"))
-                .hasValueSatisfying(reason -> assertThat(reason).contains("does not come back into its swarm"));
+                .hasValueSatisfying(reason -> assertThat(reason).contains("did not rejoin its swarm"));
         assertThat(engine.currentVersion()).isEqualTo(OLD);
     }
 
@@ -109,7 +109,7 @@ class PreviousEngineTest {
 
         assertThatThrownBy(() -> install(engine, script, ""))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("It was taken back to Docker Engine " + OLD + ", which runs");
+                .hasMessageContaining("skep rolled back to Docker Engine " + OLD + ", which is running");
     }
 
     @Test
@@ -121,7 +121,7 @@ class PreviousEngineTest {
 
         assertThatThrownBy(() -> install(engine, ROLLBACK, "node.alpha"))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("It could not be taken back to " + OLD + ": there is no such version");
+                .hasMessageContaining("The rollback to " + OLD + " failed: that version is no longer available");
     }
 
     @Test
@@ -134,7 +134,7 @@ class PreviousEngineTest {
 
         assertThatThrownBy(() -> install(engine, ROLLBACK, ""))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("does not come back into its swarm; it is error there", "taken back to");
+                .hasMessageContainingAll("did not rejoin its swarm; its swarm state is error", "rolled back to");
         assertThat(engine.currentVersion()).isEqualTo(OLD);
     }
 

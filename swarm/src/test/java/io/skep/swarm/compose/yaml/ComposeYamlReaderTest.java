@@ -79,7 +79,7 @@ class ComposeYamlReaderTest {
         assertThat(entry(file, "b").value().mergeTag()).isEqualTo(MergeTag.OVERRIDE);
         assertThat(diagnostics.list())
                 .singleElement()
-                .hasToString("a.yaml:3:4: Unknown tag; Compose knows the tags !reset and !override.");
+                .hasToString("a.yaml:3:4: Unknown tag; Compose supports only the tags !reset and !override.");
     }
 
     @ParameterizedTest
@@ -90,7 +90,7 @@ class ComposeYamlReaderTest {
                 "a: 1\\na: 2 | Duplicate key",
                 "- a | Invalid Compose file",
                 "a: *b | Unknown alias",
-                "a: 1\\n---\\nb: 2 | Several documents"
+                "a: 1\\n---\\nb: 2 | Multiple YAML documents"
             })
     void reports_invalid_documents(String text, String summary) {
         ComposeYamlReader.read(new SourceFile("a.yaml", text.replace("\\n", "\n")), diagnostics);

@@ -52,20 +52,17 @@ class DnsProbeTest {
     @Test
     void warns_and_suggests_a_workaround_when_the_name_server_does_not_respond() throws Exception {
         assertThat(progressLines(Optional.of(new CommandResult(1, "", "bash: connect: Connection refused\nmore"))))
-                .contains("warning: service web runs, but its name does not resolve in its task on a:"
-                        + " the engine's name server at 127.0.0.11 does not answer there (bash: connect: Connection refused);"
-                        + " the kernel may lack NAT in network namespaces (iptable_nat)."
-                        + " Until that is mended, publish a port with mode = \"host\" and use the host's address");
-        assertThat(progressLines(Optional.empty())).anyMatch(line -> line.contains("does not answer there; the kernel"));
+                .contains("warning: service web is running, but its name does not resolve in its task on a:" + " the engine's DNS server at 127.0.0.11 does not respond (bash: connect: Connection refused);" + " the kernel may not support NAT in network namespaces (iptable_nat)." + " As a workaround, publish a port with mode = \"host\" and use the host's address");
+        assertThat(progressLines(Optional.empty())).anyMatch(line -> line.contains("does not respond; the kernel"));
     }
 
     @Test
     void warns_when_the_name_is_unknown_on_the_network() throws Exception {
         assertThat(progressLines(Optional.of(new CommandResult(0, UNKNOWN, ""))))
-                .anyMatch(line -> line.startsWith("warning: service web runs, but its name does not resolve")
+                .anyMatch(line -> line.startsWith("warning: service web is running, but its name does not resolve")
                         && line.contains("port 7946, TCP and UDP"));
         assertThat(progressLines(Optional.of(new CommandResult(0, FAILED, ""))))
-                .anyMatch(line -> line.contains("the engine's name server failed"));
+                .anyMatch(line -> line.contains("the engine's DNS server failed"));
     }
 
     @Test

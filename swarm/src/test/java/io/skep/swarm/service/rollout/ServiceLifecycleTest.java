@@ -253,7 +253,7 @@ class ServiceLifecycleTest {
         fleet.context.run(create(spec(1).with("port", new Items(List.of(port("host"))))));
         assertThat(fleet.context.lines())
                 .contains(
-                        "warning: service web converged, but port 8080 does not answer on a; does the program listen on 80?");
+                        "warning: service web converged, but port 8080 does not respond on a." + " Check that the application listens on port 80");
     }
 
     @Test
@@ -263,7 +263,7 @@ class ServiceLifecycleTest {
                 .planSteps(new Change.Create(Address.of("network", "n"), Entries.NONE, false), new FakePlanContext()));
         fleet.context.run(create(spec(1).with("networks", Values.texts(List.of("n")))));
         assertThat(fleet.context.lines())
-                .anyMatch(line -> line.startsWith("warning: service web has a virtual address")
+                .anyMatch(line -> line.startsWith("warning: service web has a virtual IP")
                         && line.contains("endpoint_mode = \"dnsrr\""));
     }
 

@@ -98,10 +98,7 @@ class ModuleSecretsTest {
     void any_constant_true_expression_marks_an_output_sensitive(String trueExpression) {
         assertThat(withSensitiveFlag(trueExpression).problems())
                 .containsExactly(
-                        "inner/main.hcl:2:15: Secret in the topology; What is to be sensitive here stands in the"
-                                + " topology's files, or in a variable that is not sensitive. Plans keep both, so it would be no"
-                                + " secret. Give it as a variable with sensitive = true, or read it with"
-                                + " sensitive(file(\"...\")).");
+                        "inner/main.hcl:2:15: Secret in the topology; This value comes from the topology's files or" + " from a variable that is not sensitive. Plans store both in plain text, so the value" + " would not stay secret. Pass it as a variable with sensitive = true, or read it with" + " sensitive(file(\"...\")).");
     }
 
     @ParameterizedTest

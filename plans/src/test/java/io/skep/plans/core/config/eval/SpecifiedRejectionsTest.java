@@ -28,9 +28,9 @@ class SpecifiedRejectionsTest {
             {"network": {"a": {"depends_on": "network.b"}}} ## 1:34: Invalid depends_on; "depends_on" must be a list
             {"network": {"a": {"depends_on": [1]}}} ## 1:35: Invalid depends_on; Expected a reference
             {"network": {"a": {"depends_on": ["host."]}}} ## 1:35: Invalid depends_on; Expected a reference
-            {"locals": {"a": {"${[]}": 1}}} ## 1:19: Invalid object key; The key of an object must be a string
-            {"locals": {"a": {"${null}": 1}}} ## 1:19: Invalid object key; The key of an object must be a string
-            {"locals": {"a": {"${1}": 1, "1": 2}}} ## 1:30: Duplicate object key; Two elements give the key "1". Each key
+            {"locals": {"a": {"${[]}": 1}}} ## 1:19: Invalid object key; An object key must be a string
+            {"locals": {"a": {"${null}": 1}}} ## 1:19: Invalid object key; An object key must be a string
+            {"locals": {"a": {"${1}": 1, "1": 2}}} ## 1:30: Duplicate object key; Two elements produce the key "1". Each key
             """)
     void rejects_invalid_json_syntax(String text, String problem) {
         assertThat(new Example().with("t.json", text).problems())

@@ -42,15 +42,11 @@ class TopologyProblemsTest {
                         service "e" {}
                         """))
                 .containsExactly(
-                        "main.hcl:1:1: Missing block; host \"a\" needs a block driver \"...\" { ... }.",
-                        "main.hcl:4:3: Duplicate block; host \"b\" may have one block \"driver\"; the first is at"
-                                + " main.hcl:3:3.",
-                        "main.hcl:7:10: Unknown driver; There is no driver \"lba\"; known are \"generic\", \"lab\"."
-                                + " Did you mean \"lab\"?",
-                        "main.hcl:10:3: Wrong number of labels; The block \"driver\" has one label: \"generic\","
-                                + " \"lab\".",
-                        "main.hcl:12:1: Missing attribute; service \"e\" needs the attribute \"image\": The image its"
-                                + " tasks run.");
+                        "main.hcl:1:1: Missing block; host \"a\" requires the block driver \"...\" { ... }.",
+                        "main.hcl:4:3: Duplicate block; host \"b\" can have only one \"driver\" block. The first is at" + " main.hcl:3:3.",
+                        "main.hcl:7:10: Unknown driver; There is no driver \"lba\". Available: \"generic\", \"lab\"." + " Did you mean \"lab\"?",
+                        "main.hcl:10:3: Wrong number of labels; The block \"driver\" requires exactly one label:" + " \"generic\", \"lab\".",
+                        "main.hcl:12:1: Missing attribute; service \"e\" requires the attribute \"image\": The image its" + " tasks run.");
     }
 
     @Test
@@ -133,7 +129,7 @@ class TopologyProblemsTest {
                                 + " \"sise\" {}. Did you mean \"size\"?",
                         "main.hcl:3:34: Unknown local value; There is no local value named \"alhpa\". Define it with" + " locals { alhpa = ... }. Did you mean \"alpha\"?",
                         "main.hcl:6:23: Unknown network; There is no network named \"frnt\". Did you mean \"front\"?",
-                        "main.hcl:6:29: Unknown name; Nothing is named \"netwrk\" here. Did you mean \"network\"?");
+                        "main.hcl:6:29: Unknown name; The name \"netwrk\" is not defined in this scope." + " Did you mean \"network\"?");
     }
 
     @Test
@@ -231,15 +227,11 @@ class TopologyProblemsTest {
                         network "n" { driver = "overly" }
                         """))
                 .containsExactlyInAnyOrder(
-                        "main.hcl:2:14: Wrong type of value; \"image\" must be a string, and this is a list.",
-                        "main.hcl:3:14: Wrong type of value; \"replicas\" must be a whole number, and this is a"
-                                + " string, \"many\".",
-                        "main.hcl:5:20: Wrong type of value; \"update.delay\" must be a duration such as \"10s\","
-                                + " \"1m30s\" or \"500ms\", and this is a string, \"soon\".",
-                        "main.hcl:8:27: Wrong type of value; \"driver.lab.memory\" must be a size such as \"512m\","
-                                + " \"2g\" or a number of bytes, and this is a string, \"much\".",
-                        "main.hcl:10:24: Wrong type of value; \"driver\" must be one of \"overlay\", \"bridge\", and"
-                                + " this is a string, \"overly\". Did you mean \"overlay\"?");
+                        "main.hcl:2:14: Wrong type of value; \"image\" must be a string, but it is a list.",
+                        "main.hcl:3:14: Wrong type of value; \"replicas\" must be a whole number, but it is a" + " string, \"many\".",
+                        "main.hcl:5:20: Wrong type of value; \"update.delay\" must be a duration such as \"10s\"," + " \"1m30s\" or \"500ms\", but it is a string, \"soon\".",
+                        "main.hcl:8:27: Wrong type of value; \"driver.lab.memory\" must be a size such as \"512m\"," + " \"2g\" or a number of bytes, but it is a string, \"much\".",
+                        "main.hcl:10:24: Wrong type of value; \"driver\" must be one of \"overlay\", \"bridge\", but" + " it is a string, \"overly\". Did you mean \"overlay\"?");
     }
 
     @Test
@@ -253,8 +245,7 @@ class TopologyProblemsTest {
                           networks = [host.h]
                         }
                         """))
-                .containsExactly("main.hcl:6:14: Wrong kind of reference; \"networks[0]\" must be a network, written"
-                        + " network.NAME, or its name, and this is host.h.");
+                .containsExactly("main.hcl:6:14: Wrong kind of reference; \"networks[0]\" must be a network reference" + " (network.NAME) or name, but it is host.h.");
     }
 
     @Test

@@ -68,10 +68,10 @@ class LocalEnvironmentTest {
             environment("NONE")                 | The environment variable "NONE" is not set.
             program("sh", "-c", "echo no >&2; exit 3") | "sh" exited with status 3: no
             program("/no/such/program")         | "/no/such/program" cannot be run
-            program()                           | takes the program and its words
-            program("echo", [1])                | takes text, and here is something else
-            program("echo", environment("DB"))  | everybody on a machine sees the words
-            environment("A", "B")               | takes one argument
+            program()                           | takes a program and its arguments
+            program("echo", [1])                | takes only strings, but an argument has another type
+            program("echo", environment("DB"))  | every user of a machine can see the arguments
+            environment("A", "B")               | takes 1 argument
             """)
     void reports_invalid_and_failed_calls(String expression, String message) {
         assertThat(tryEvaluate(expression, functions(Map.of("DB", "one")))).isEmpty();
@@ -87,7 +87,7 @@ class LocalEnvironmentTest {
                 .isEmpty();
         assertThat(diagnostics.list())
                 .singleElement()
-                .satisfies(problem -> assertThat(problem.summary()).isEqualTo("Not run here"));
+                .satisfies(problem -> assertThat(problem.summary()).isEqualTo("Programs not available"));
         assertThat(directory.resolve("there")).doesNotExist();
     }
 

@@ -131,16 +131,16 @@ class BundledEngineTest {
     @Test
     void rejects_a_bundle_that_is_missing_has_no_engine_or_has_the_wrong_architecture() throws Exception {
         buildBundle(new Engine.None(), "redis:7");
-        assertThat(firstProblem(Optional.empty())).endsWith("has images only, and no engine that could be installed.");
+        assertThat(firstProblem(Optional.empty())).endsWith("contains only images and no Docker Engine to install.");
 
         FakePrograms.writeEngineArchive(directory.resolve("docker.tgz"));
         buildBundle(new Engine.Archive(directory.resolve("docker.tgz")));
         engine.host.stub("os-release", 0, "system=debian\ninit=systemd\narchitecture=aarch64\n");
         context = new FakeHostContext(directory).withHost("real", engine.host);
-        assertThat(firstProblem(Optional.empty())).endsWith(" is for amd64, and the host is aarch64.");
+        assertThat(firstProblem(Optional.empty())).endsWith(" was built for amd64, but the host's architecture is aarch64.");
         engine.host.stub("os-release", 0, "system=debian\ninit=systemd\narchitecture=riscv64\n");
         HostFacts.invalidate(engine.host);
-        assertThat(firstProblem(Optional.empty())).endsWith(" is for amd64, and the host is riscv64.");
+        assertThat(firstProblem(Optional.empty())).endsWith(" was built for amd64, but the host's architecture is riscv64.");
 
         Files.delete(directory.resolve("site.skepbundle"));
         assertThat(firstProblem(Optional.empty())).endsWith(directory.resolve("site.skepbundle") + " does not exist.");
@@ -164,11 +164,11 @@ class BundledEngineTest {
         assertThat(Specs.problems(Entries.of(Map.of("source", Values.text("bundle")))))
                 .singleElement()
                 .asString()
-                .contains("bundle.file must be written");
+                .contains("bundle.file is required");
         assertThat(Specs.problems(Entries.of(Map.of("bundle", Values.textEntries(Map.of("file", "site.skepbundle"))))))
                 .singleElement()
                 .asString()
-                .contains("write source = \"bundle\" beside it");
+                .contains("Set source = \"bundle\" to install the bundle's engine");
     }
 
     private void buildBundle(Engine bundledEngine, String... images) throws InterruptedException {
