@@ -104,7 +104,7 @@ class DocumentationLinksTest {
         return dead;
     }
 
-    /** The anchors that GitHub generates for the page's headings. Repeated headings are numbered. */
+    /** Returns the anchors that GitHub generates for the page's headings. Repeated headings are numbered. */
     private static Set<String> anchors(Path page) throws IOException {
         Set<String> anchors = new HashSet<>();
         HEADING.matcher(prose(page)).results().forEach(heading -> {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Files stay small enough to be read in one go. */
+/** Checks that source files stay small enough to read at one sitting. */
 class FileSizeTest {
     private static final int HARD_LIMIT = 500;
     private static final int MEDIAN = 90;
@@ -37,7 +37,7 @@ class FileSizeTest {
     }
 
     @Test
-    void half_of_the_main_files_fit_a_page_and_nine_of_ten_fit_three() throws IOException {
+    void main_files_stay_within_the_median_and_90th_percentile_limits() throws IOException {
         List<Source> main = sources("main").stream()
                 .filter(source -> !source.path().endsWith("package-info.java"))
                 .toList();
@@ -51,7 +51,10 @@ class FileSizeTest {
         return sorted.get((int) Math.ceil(sorted.size() * part) - 1).lines();
     }
 
-    /** Our own Java files under {@code src/<part>} or, for "java", under any {@code src}; shortest first. */
+    /**
+     * Returns skep's Java files under {@code src/<part>}, shortest first. For "java", returns those under any {@code
+     * src}.
+     */
     private List<Source> sources(String part) throws IOException {
         return JavaSources.all().stream()
                 .filter(file -> home.relativize(file).toString().matches(".*\\bsrc/.*"))

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** House rules that hold in every room. */
+/** Checks the coding conventions that apply to every module. */
 class HouseRulesTest {
     @Test
     void only_cli_prints() {
@@ -22,7 +22,7 @@ class HouseRulesTest {
     }
 
     @Test
-    void a_class_is_named_after_what_it_is() {
+    void class_names_have_no_generic_prefix_or_suffix() {
         noClasses()
                 .should()
                 .haveNameMatching(".*\\.([^.]*\\$)?([A-Za-z0-9]*(Util|Utils|Helper|Manager)|(Abstract|Base)[A-Z].*)")
@@ -30,7 +30,7 @@ class HouseRulesTest {
     }
 
     @Test
-    void host_keys_are_never_taken_on_trust() {
+    void host_keys_are_always_verified() {
         noClasses()
                 .should()
                 .dependOnClassesThat()

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The Java files of the repository. */
+/** Lists the Java files of the repository. */
 final class JavaSources {
 
-    /** Never entered: other processes create and delete files in them while tests run. */
+    /** Directories that are skipped, because other processes create and delete files in them while tests run. */
     private static final Set<String> OUTPUT = Set.of("target", ".git", ".skep");
 
     private JavaSources() {}

@@ -3,7 +3,7 @@ package io.skep.guards;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 
-/** The main classes of all rooms, read once for all guards. */
+/** The main classes of all modules, imported once for all build checks. */
 final class OurClasses {
     static final JavaClasses ALL = new ClassFileImporter()
             .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))

@@ -20,7 +20,7 @@ class TestEnvironmentTest {
             List.of("AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE", "CLOUDSDK_CONFIG");
 
     @Test
-    void a_child_process_inherits_no_credentials_and_asks_no_metadata_service()
+    void a_child_process_inherits_no_credentials_and_queries_no_metadata_service()
             throws IOException, InterruptedException {
         Process env = new ProcessBuilder("env", "-0").start();
         Map<String, String> inherited = List.of(

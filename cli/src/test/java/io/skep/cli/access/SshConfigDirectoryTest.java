@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SshConfigDirectoryTest {
     @Test
-    void createsTheDirectoryInAFreshCheckout(@TempDir Path checkout) {
+    void creates_the_directory_in_a_fresh_checkout(@TempDir Path checkout) {
         Path file = checkout.resolve(".skep/ssh_config");
 
         SshConfig.writeOrDelete(file, "Host web");

@@ -54,7 +54,7 @@ final class ArchiveFixtures {
         writeBundles(new Project(fixtures.resolve("bundle")), new Project(scratch.resolve("parts")));
     }
 
-    /** Also leaves the packed archive, {@code raft.tar.gz}, for tests to compare with. */
+    /** Writes two backups, and keeps the packed archive {@code raft.tar.gz} for tests to compare with. */
     private static void writeBackups(Project project, Project raft) throws IOException, InterruptedException {
         project.write("main.hcl", "skep { name = \"shop\" }\n");
         for (String file : RAFT_FILES) {

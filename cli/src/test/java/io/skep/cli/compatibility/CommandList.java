@@ -24,7 +24,11 @@ final class CommandList {
 
     private CommandList() {}
 
-    /** Returns the list. {@code scratch} is an empty directory. */
+    /**
+     * Returns the commands and flags of this build.
+     *
+     * @param scratch an empty directory
+     */
     static SortedSet<String> current(Path scratch) {
         SortedSet<String> lines = new TreeSet<>();
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
@@ -46,7 +50,7 @@ final class CommandList {
         });
     }
 
-    /** {@code skep machine} has its own parser, which prints its help from the flags that it accepts. */
+    /** Reads the help of {@code skep machine}, whose own parser generates it from the flags that it accepts. */
     private static void addMachine(Set<String> lines, Path scratch) {
         Project project = new Project(scratch);
         project.setEnv("MACHINE_STORAGE_PATH", scratch.toString());

@@ -15,7 +15,7 @@ class EnvironmentVariablesTest {
 
     @ParameterizedTest
     @MethodSource(Release.ALL)
-    void variables_and_arguments(Release release) throws Exception {
+    void environment_variables_supply_variables_and_arguments(Release release) throws Exception {
         Project project = release.fixture("json", target);
         project.setEnv("SKEP_VAR_replicas", "7");
         project.setEnv("SKEP_CLI_ARGS_plan", "-out=next.plan");
@@ -31,7 +31,7 @@ class EnvironmentVariablesTest {
 
     @ParameterizedTest
     @MethodSource(Release.ALL)
-    void workspace(Release release) throws Exception {
+    void skep_workspace_selects_the_workspace(Release release) throws Exception {
         Project project = release.fixture("json", target);
         project.run("workspace", "new", "staging");
         project.run("workspace", "select", "default");
@@ -43,7 +43,7 @@ class EnvironmentVariablesTest {
 
     @ParameterizedTest
     @MethodSource(Release.ALL)
-    void passphrase_file(Release release) throws Exception {
+    void the_passphrase_is_read_from_a_file(Release release) throws Exception {
         Project project = release.stored("sealed", target);
         project.write("passphrase", Project.PASSPHRASE + "\n");
 
@@ -54,7 +54,7 @@ class EnvironmentVariablesTest {
 
     @ParameterizedTest
     @MethodSource(Release.ALL)
-    void http_credentials(Release release) throws Exception {
+    void http_credentials_are_sent_to_the_backend(Release release) throws Exception {
         Project project = release.fixture("http", target);
         try (HttpStateServer server = new HttpStateServer(Files.readAllBytes(project.file("state.document")))) {
             project.setEnv("SKEP_VAR_address", server.address());

@@ -43,7 +43,7 @@ class HeldLockTest {
 
     @ParameterizedTest
     @MethodSource(Release.ALL)
-    void force_unlock_releases_it(Release release) throws Exception {
+    void force_unlock_releases_the_lock(Release release) throws Exception {
         Project project = release.fixture("locked", target);
         String id = project.json("lock", "show", "-json").path("id").asString();
 

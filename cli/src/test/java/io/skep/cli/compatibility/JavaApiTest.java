@@ -104,7 +104,7 @@ class JavaApiTest {
         return member.replaceAll("\\b(abstract|default|synchronized) ", "");
     }
 
-    /** A declaration may lose {@code final}, but not gain it. */
+    /** Returns whether a released declaration still exists. A declaration may lose {@code final}, but not gain it. */
     private static boolean isIn(Set<String> current, String released) {
         return current.contains(released) || current.contains(released.replace(" final ", " "));
     }

@@ -28,7 +28,9 @@ final class JsonShape {
         }
     }
 
-    /** Whether {@code shape} has a released line. A key that was null then may have any type now. */
+    /**
+     * Returns whether {@code shape} contains a released line. A key that was null in the release may now have any type.
+     */
     static boolean has(Set<String> shape, String line) {
         if (line.endsWith(" null")) {
             String path = line.substring(0, line.length() - "null".length());

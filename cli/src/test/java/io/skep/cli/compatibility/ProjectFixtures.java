@@ -74,7 +74,7 @@ final class ProjectFixtures {
         return project;
     }
 
-    /** Leaves the lock as an apply does that is still running on another machine. */
+    /** Leaves the state locked, as if an apply were still running on another machine. */
     private static void writeLocked(Project project) throws IOException, InterruptedException {
         project.run("apply", "-auto-approve");
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
@@ -105,7 +105,10 @@ final class ProjectFixtures {
         }
     }
 
-    /** Replaces the holder in every lock file. With the real machine ID, skep would detect there that it has exited. */
+    /**
+     * Replaces the holder in every lock file. With the real machine ID, skep would detect on the recording machine that
+     * the holder has exited.
+     */
     static void anonymizeLocks(Path fixtures) throws IOException {
         files(fixtures).stream()
                 .filter(file -> String.valueOf(file.getFileName()).matches("lock-\\d+\\.json"))

@@ -22,7 +22,7 @@ final class RecordRelease {
             "io.skep.plans.remote.HostTrust$PublicKey",
             "io.skep.plans.schema.Type$Text");
 
-    /** Run in this order in the project {@code json}. */
+    /** The commands whose JSON output is recorded. They run in this order in the project {@code json}. */
     private static final List<String> JSON_COMMANDS = List.of(
             "version -json",
             "validate -json",

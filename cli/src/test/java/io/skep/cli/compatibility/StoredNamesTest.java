@@ -50,7 +50,7 @@ class StoredNamesTest {
         assertThat(namedTypes().values()).containsExactlyInAnyOrderElementsOf(stored);
     }
 
-    /** Order counts too: plan checksums and the ids of detached commands are computed from the serialized text. */
+    /** Order matters too: plan checksums and the IDs of detached commands are computed from the serialized text. */
     @Test
     void stored_names_and_their_order_are_as_recorded() throws IOException, NoSuchFieldException {
         SortedMap<String, Class<?>> roots = namedTypes();
@@ -83,7 +83,9 @@ class StoredNamesTest {
         return Files.exists(Path.of("..", module, "src/main/java", file));
     }
 
-    /** Adds one line for each record and enum that is reachable from {@code type}, labelled with its path in the file. */
+    /**
+     * Adds one line for each record and enum that is reachable from {@code type}, labeled with its path in the file.
+     */
     private static void describe(String path, Type type, List<String> lines) throws NoSuchFieldException {
         if (type instanceof ParameterizedType container) {
             for (Type argument : container.getActualTypeArguments()) {

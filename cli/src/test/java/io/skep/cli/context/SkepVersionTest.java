@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 
 class SkepVersionTest {
     @Test
-    void the_number_is_that_of_the_build() throws IOException {
+    void the_version_matches_the_pom() throws IOException {
         String pom = Files.readString(Path.of(System.getProperty("skep.home"), "pom.xml"));
         assertThat(pom.substring(0, pom.indexOf("<packaging>"))).contains("<version>" + SkepVersion.NUMBER + "</version>");
     }
 
     @Test
-    void programs_get_a_document() {
+    void version_json_prints_a_json_document() {
         java.io.StringWriter out = new java.io.StringWriter();
         java.io.PrintWriter writer = new java.io.PrintWriter(out);
 

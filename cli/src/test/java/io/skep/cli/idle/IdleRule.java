@@ -8,7 +8,10 @@ import io.skep.plans.resource.Address;
 import java.util.Collection;
 import java.util.List;
 
-/** A rule that sees the steps within the idle ones, and so orders them as it does those. */
+/**
+ * Adapts an ordering rule to {@link IdleStep}s. The rule sees the wrapped steps, so it orders idle steps as it would
+ * order the real ones.
+ */
 record IdleRule(OrderRule rule) implements OrderRule {
 
     @Override

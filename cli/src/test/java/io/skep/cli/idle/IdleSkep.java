@@ -17,9 +17,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Skep's command line, where every step is an {@link IdleStep}: it reads, looks, plans, shows, journals and keeps the state as ever, and
- * makes nothing, as Terraform with {@code terraform_data}. Started by {@code bench/bookkeeping.sh} in place of {@link Main}, and
- * good for making a fleet only: not for changing or removing one.
+ * A variant of skep's command line in which every step is an {@link IdleStep}. It reads the configuration, refreshes,
+ * plans, prints, journals and stores the state as usual, but creates nothing, like Terraform with {@code
+ * terraform_data}.
+ *
+ * <p>{@code bench/bookkeeping.sh} starts it instead of {@link Main}. It can only create a fleet, not change or destroy
+ * one.
  */
 public final class IdleSkep {
     private IdleSkep() {}
@@ -44,10 +47,10 @@ public final class IdleSkep {
 
     private static ResourceType idle(ResourceType type) {
         InvocationHandler handler = (_, method, arguments) -> switch (method.getName()) {
-            case "steps" ->
+            case "planSteps" ->
                 ((List<?>) method.invoke(type, arguments))
                         .stream().map(step -> new IdleStep((Step) step)).toList();
-            case "acts" -> acts(type);
+            case "stepClasses" -> acts(type);
             default -> method.invoke(type, arguments);
         };
         return (ResourceType)
@@ -56,7 +59,7 @@ public final class IdleSkep {
 
     private static Map<String, Class<? extends Step>> acts(ResourceType type) {
         Map<String, Class<? extends Step>> acts = new HashMap<>(type.stepClasses());
-        // Part of each step's id in the journal: as long as the longest name in a fleet.
+        // The name is part of each step's ID in the journal, so it is as long as the longest real step name in a fleet.
         acts.put("AnActThatDoesNone", IdleStep.class);
         return acts;
     }

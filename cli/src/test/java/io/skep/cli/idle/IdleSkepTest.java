@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the bench measures is the bookkeeping of a real fleet only as long as the same is written down. */
+/**
+ * Checks that {@link IdleSkep} writes the same journal and plan as skep. Otherwise the benchmark would not measure the
+ * bookkeeping of a real fleet.
+ */
 class IdleSkepTest {
     private static final String FLEET = """
         host "manager" {
@@ -41,7 +44,7 @@ class IdleSkepTest {
         """;
 
     @Test
-    void idle_steps_leave_the_same_entries_in_the_same_order_and_no_fewer_bytes(@TempDir Path real, @TempDir Path idle)
+    void idle_steps_write_the_same_journal_entries_in_the_same_order_and_no_fewer_bytes(@TempDir Path real, @TempDir Path idle)
             throws IOException {
         String ofReal = journal(real, Components.real());
         String ofIdle = journal(idle, IdleSkep.components());
@@ -51,11 +54,11 @@ class IdleSkepTest {
     }
 
     @Test
-    void idle_steps_wait_for_the_same(@TempDir Path real, @TempDir Path idle) throws IOException {
+    void idle_steps_have_the_same_predecessors_as_real_steps(@TempDir Path real, @TempDir Path idle) throws IOException {
         List<String> ofReal = order(real, Components.real());
 
         assertThat(ofReal)
-                .as("a rule has managers join in turn")
+                .as("an ordering rule makes managers join one at a time")
                 .anyMatch(step -> step.startsWith("node.manager[2]/1") && step.contains("node.manager[1]/2"));
         assertThat(order(idle, IdleSkep.components())).isEqualTo(ofReal);
     }
@@ -65,7 +68,7 @@ class IdleSkepTest {
         return Files.readString(directory.resolve(".skep/state/journal-1.jsonl"));
     }
 
-    /** Each step and what it comes after, by resource and number. */
+    /** Returns each planned step with its predecessors, identified by resource address and step number. */
     private static List<String> order(Path directory, Components components) throws IOException {
         type(directory, components, "plan", "-out=saved");
         return PlanFile.read(directory.resolve("saved"), components.types()).steps().stream()
@@ -84,7 +87,7 @@ class IdleSkepTest {
         assertThat(exit).as(said.toString()).isZero();
     }
 
-    /** Each entry without its sum, and without the texts that are neither keys nor the address of a resource. */
+    /** Returns each journal entry without its checksum. String values other than resource addresses are masked. */
     private static List<String> outline(String journal) {
         return journal.lines()
                 .map(line -> line.substring(line.indexOf('{')))

@@ -11,7 +11,10 @@ import io.skep.plans.text.value.Values;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A step of a fleet that is planned, journaled and shown like the one it holds, asks nobody, and learns as much as that would. */
+/**
+ * Wraps a step of a fleet. It is planned, journaled and displayed like the wrapped step and returns outputs of the same
+ * size, but contacts no host.
+ */
 record IdleStep(Step step) implements Step {
     private static final Map<String, Entries> LEARNED = Map.of(
             "host",

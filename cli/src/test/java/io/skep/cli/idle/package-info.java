@@ -1,4 +1,7 @@
-/** Skep with steps that do nothing, so that what is left to measure is its bookkeeping. */
+/**
+ * A variant of skep whose steps do nothing, so that a benchmark measures only the bookkeeping: planning, journaling,
+ * storing the state and printing.
+ */
 @NullMarked
 package io.skep.cli.idle;
 

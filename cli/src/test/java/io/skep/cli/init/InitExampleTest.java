@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code skep init -example}. */
+/** Tests {@code skep init -example}. */
 class InitExampleTest {
 
     private static final Path EXAMPLES = Path.of(System.getProperty("skep.home"), "examples");
@@ -108,7 +108,7 @@ class InitExampleTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"main.hcl", "other.hcl", "topology.yaml", "variables.hcl", "production.skepvars", "modules"})
-    void nothing_is_written_when_a_file_is_in_the_way(String file) throws IOException {
+    void nothing_is_written_when_a_conflicting_file_exists(String file) throws IOException {
         Files.writeString(directory.resolve(file), "mine");
 
         Left refused = run("init", "-example", "shop");

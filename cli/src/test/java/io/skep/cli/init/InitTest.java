@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** First topologies, written by {@code skep init} and read by {@code skep validate}. */
+/** Tests that {@code skep init} generates topologies that {@code skep validate} accepts. */
 class InitTest {
 
     @TempDir
@@ -32,15 +32,15 @@ class InitTest {
     }
 
     @Test
-    void machines_that_are_typed_become_a_swarm() throws IOException {
+    void hosts_given_as_arguments_become_a_swarm() throws IOException {
         Left left =
                 skep.type("init", "-key=~/.ssh/id", "ssh://ann@192.0.2.1:2222", "ann@192.0.2.2", "[2001:db8::3]:22");
 
         assertThat(left.exit()).as(left.err()).isZero();
         assertThat(left.out())
-                .contains("Wrote topology.hcl: 3 hosts, 3 of them managers.")
+                .contains("Wrote topology.hcl: 3 hosts, including 3 managers.")
                 .contains("ssh-keyscan -p 2222 192.0.2.1 >> ~/.ssh/known_hosts")
-                .contains("Then type: ");
+                .contains("Then run: ");
         assertThat(written()).startsWith("""
                 host "host-192-0-2-1" {
                   driver "generic" {
@@ -56,18 +56,18 @@ class InitTest {
     }
 
     @Test
-    void no_file_is_replaced() throws IOException {
+    void does_not_overwrite_an_existing_file() throws IOException {
         Files.writeString(directory.resolve("topology.hcl"), "swarm {}\n");
 
         Left left = skep.type("init", "192.0.2.1");
 
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("There is a file topology.hcl already");
+        assertThat(left.err()).contains("File topology.hcl already exists");
         assertThat(directory.resolve("topology.hcl")).hasContent("swarm {}\n");
     }
 
     @Test
-    void the_machines_of_vagrant_are_read() throws IOException {
+    void reads_hosts_from_a_vagrant_ssh_config() throws IOException {
         Files.writeString(directory.resolve("vagrant"), """
                 Host alpha
                   HostName 127.0.0.1
@@ -90,7 +90,7 @@ class InitTest {
         Left left = skep.type("init", "-vagrant=vagrant");
 
         assertThat(left.exit()).as(left.err()).isZero();
-        assertThat(left.out()).contains("2 hosts, 1 of them a manager", "ssh-keyscan -p 2222 127.0.0.1 >> known_hosts");
+        assertThat(left.out()).contains("2 hosts, including 1 manager", "ssh-keyscan -p 2222 127.0.0.1 >> known_hosts");
         assertThat(written())
                 .contains("host \"alpha\"", "port        = 2222", "known_hosts = \"known_hosts\"")
                 .contains("key         = \"/home/me/my boxes/.vagrant/machines/alpha/virtualbox/private_key\"")
@@ -125,9 +125,9 @@ class InitTest {
 
         assertThat(left.exit()).as(left.err()).isZero();
         assertThat(left.out())
-                .contains("6 hosts, 1 of them a manager")
-                .contains("hosts.ini:5: http_port means nothing here and is left out.")
-                .contains("hosts.ini:17: ansible_become_password is a secret and is left out; write password or")
+                .contains("6 hosts, including 1 manager")
+                .contains("hosts.ini:5: http_port has no equivalent in skep and is ignored.")
+                .contains("hosts.ini:17: ansible_become_password is a secret and is ignored. Set password or")
                 .doesNotContain("hush");
         String text = written();
         assertThat(text)
@@ -142,7 +142,7 @@ class InitTest {
     }
 
     @Test
-    void a_yaml_inventory_says_the_same() throws IOException {
+    void a_yaml_inventory_is_read_with_groups_ranges_and_variables() throws IOException {
         Files.writeString(directory.resolve("hosts.yaml"), """
                 all:
                   vars:
@@ -165,8 +165,8 @@ class InitTest {
 
         assertThat(left.exit()).as(left.err()).isZero();
         assertThat(left.out())
-                .contains("hosts.yaml:15: ansible_user is computed by Ansible and is left out.")
-                .contains("The host here is this machine itself");
+                .contains("hosts.yaml:15: ansible_user is an Ansible template and is ignored.")
+                .contains("The host here is the local machine");
         String text = written();
         assertThat(host(text, "gate")).contains("\"192.0.2.1\"", "\"ann\"", "manager");
         assertThat(host(text, "web2")).contains("address = \"web2\"", "port    = 2222");
@@ -174,27 +174,27 @@ class InitTest {
     }
 
     @Test
-    void the_group_managers_of_an_inventory_gives_the_managers() throws IOException {
+    void hosts_in_the_managers_group_become_managers() throws IOException {
         Files.writeString(directory.resolve("hosts"), "[workers]\nw[1:3]\n[eu]\nm1\n[managers:children]\neu\n");
 
-        assertThat(skep.type("init", "-ansible=hosts").out()).contains("4 hosts, 1 of them a manager");
+        assertThat(skep.type("init", "-ansible=hosts").out()).contains("4 hosts, including 1 manager");
         assertThat(host(written(), "m1")).contains("\"manager\"");
     }
 
     @Test
-    void what_is_not_understood_is_told_with_its_line_and_nothing_is_written() throws IOException {
+    void invalid_input_is_reported_with_its_line_and_nothing_is_written() throws IOException {
         Files.writeString(directory.resolve("hosts"), "[web\nweb1\n");
-        assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:1: this is no section");
+        assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:1: invalid section header");
         Files.writeString(directory.resolve("hosts"), "[web]\nweb[3:1]\n");
-        assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:2: the range [3:1] names no hosts");
+        assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:2: the range [3:1] is empty or too large");
         Files.writeString(directory.resolve("hosts"), "[web]\nweb1 port\n");
-        assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:2: \"port\" is no variable");
+        assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:2: \"port\" is not a variable assignment");
         Files.writeString(directory.resolve("hosts"), "[a:children]\nb\n[b:children]\na\n[a]\nx\n");
-        assertThat(skep.type("init", "-ansible=hosts").err()).contains("of the inventory hold each other");
-        assertThat(skep.type("init").err()).contains("No machine is named.");
+        assertThat(skep.type("init", "-ansible=hosts").err()).contains("contain each other in a cycle");
+        assertThat(skep.type("init").err()).contains("No hosts were specified.");
         assertThat(skep.type("init", "-managers=2", "192.0.2.1").err())
-                .contains("There are to be 2 managers, and there are 1 machines.");
-        assertThat(skep.type("init", "ssh://a b").err()).contains("is no host");
+                .contains("Cannot choose 2 managers from only 1 hosts.");
+        assertThat(skep.type("init", "ssh://a b").err()).contains("is not a valid destination");
         assertThat(directory.resolve("topology.hcl")).doesNotExist();
     }
 

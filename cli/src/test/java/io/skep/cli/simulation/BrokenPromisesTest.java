@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What watches over the random runs is able to see: each promise is broken by hand here, and is found broken. */
+/**
+ * Checks that the invariants of the random runs can fail. Each test violates an invariant on purpose and expects the
+ * violation to be detected.
+ */
 class BrokenPromisesTest {
 
     private static final Operation APPLY =
@@ -37,7 +40,7 @@ class BrokenPromisesTest {
     private Ending well;
 
     @BeforeEach
-    void a_swarm_in_which_all_are_kept() throws InterruptedException {
+    void create_a_swarm_that_satisfies_every_invariant() throws InterruptedException {
         well = trial.perform(APPLY).asGoal();
         assertThat(broken(well)).isEmpty();
     }
@@ -61,7 +64,7 @@ class BrokenPromisesTest {
     }
 
     @Test
-    void an_apply_that_fails_after_a_drain_in_a_calm_world() throws InterruptedException {
+    void detects_an_apply_that_fails_after_a_drain_without_any_fault() throws InterruptedException {
         Ending failed = new Ending(
                 APPLY,
                 well.shape(),
@@ -77,16 +80,16 @@ class BrokenPromisesTest {
     }
 
     @Test
-    void a_state_that_went_back() throws InterruptedException {
+    void detects_a_serial_that_decreased() throws InterruptedException {
         State now = trial.store().load().orElseThrow();
         State later = new State(now.lineage(), now.serial() + 1, now.topology(), now.resources(), now.outputs());
 
         assertThat(broken(ended(Optional.of(later), well.plan(), List.of(), Duration.ZERO)))
-                .containsExactly("StateWhole", "OneActor");
+                .containsExactly("StateIntact", "SingleWriter");
     }
 
     @Test
-    void a_machine_of_ours_without_a_record() throws Exception {
+    void detects_an_owned_machine_that_is_not_in_the_state() throws Exception {
         HostTag lost = new HostTag(Trial.OURS, Address.of("host", "lost"), "lost");
         trial.world().machines().create(lost, "debian-12", "", Duration.ZERO, "");
 
@@ -94,14 +97,14 @@ class BrokenPromisesTest {
     }
 
     @Test
-    void a_foreign_machine_that_is_gone() throws InterruptedException {
+    void detects_a_deleted_foreign_machine() throws InterruptedException {
         trial.world().vanish(Trial.FOREIGN);
 
         assertThat(broken(well)).containsExactly("ForeignUntouched");
     }
 
     @Test
-    void managers_without_a_majority_and_a_goal_that_is_missed() throws InterruptedException {
+    void detects_a_lost_quorum_and_a_failure_to_converge() throws InterruptedException {
         trial.world().vanish("alpha");
         trial.world().vanish("bravo");
 
@@ -109,37 +112,37 @@ class BrokenPromisesTest {
     }
 
     @Test
-    void something_left_to_do() throws InterruptedException {
+    void detects_a_next_plan_that_is_not_empty() throws InterruptedException {
         trial.world().vanish("delta");
 
         assertThat(broken(well)).contains("NothingMoreToDo");
     }
 
     @Test
-    void a_key_that_was_told() throws InterruptedException {
+    void detects_an_unlock_key_in_a_message() throws InterruptedException {
         trial.said().add("unlock it with SWMKEY-1-abc");
 
-        assertThat(broken(well)).containsExactly("SecretsUnseen");
+        assertThat(broken(well)).containsExactly("NoSecretsExposed");
     }
 
     @Test
-    void a_step_that_nobody_planned() throws InterruptedException {
+    void detects_an_unplanned_step() throws InterruptedException {
         assertThat(broken(ended(well.before(), well.plan(), List.of("host.other/1-RemoveHost"), Duration.ZERO)))
                 .containsExactly("OnlyPlannedSteps");
     }
 
     @Test
-    void a_second_apply_that_gets_past_the_lock() throws InterruptedException {
+    void detects_a_second_apply_that_gets_past_the_lock() throws InterruptedException {
         String more = APPLY.what() + " echo=worker";
         trial.perform(new Operation("save", more, 0, ""));
         trial.store().breakLocks();
 
-        assertThat(broken(trial.perform(Operation.apply(Shape.of(more))))).contains("OneActor");
-        assertThat(trial.misdeeds().getFirst()).contains("a second apply began");
+        assertThat(broken(trial.perform(Operation.apply(Shape.of(more))))).contains("SingleWriter");
+        assertThat(trial.misdeeds().getFirst()).contains("a second apply started");
     }
 
     @Test
-    void the_removal_of_what_is_wanted() throws InterruptedException {
+    void detects_the_deletion_of_a_configured_resource() throws InterruptedException {
         Plan plan = well.plan().orElseThrow();
         Change removal = new Change.Delete(plan.desired().firstKey(), Entries.NONE, "");
         Plan wrong = new Plan(
@@ -158,11 +161,11 @@ class BrokenPromisesTest {
                 List.of());
 
         assertThat(broken(ended(well.before(), Optional.of(wrong), List.of(), Duration.ZERO)))
-                .containsExactly("DestroyAsked");
+                .containsExactly("NoUnintendedDestroy");
     }
 
     @Test
-    void a_node_that_no_engine_is() throws InterruptedException {
+    void detects_a_node_without_an_engine() throws InterruptedException {
         trial.world()
                 .swarms()
                 .forEach(swarm -> swarm.makeByHand("nodes", EngineJson.object().put("Role", "worker")));
@@ -171,7 +174,7 @@ class BrokenPromisesTest {
     }
 
     @Test
-    void more_nodes_out_of_service_than_the_batch() throws InterruptedException {
+    void detects_more_nodes_out_of_service_than_the_batch_allows() throws InterruptedException {
         Shape shape = Shape.of(APPLY.what() + " echo=worker foxtrot=worker");
         trial.perform(Operation.apply(shape));
         DisruptionWatch watch = new DisruptionWatch(trial.world());
@@ -187,7 +190,7 @@ class BrokenPromisesTest {
     /** The reports come from a healthy twin of the cluster, as if status and doctor were blind to the fault. */
     @ParameterizedTest
     @ValueSource(strings = {"vanish", "crash", "flush"})
-    void a_broken_cluster_that_is_reported_as_healthy(String fault) throws InterruptedException {
+    void detects_a_broken_cluster_that_is_reported_as_healthy(String fault) throws InterruptedException {
         try (Trial healthy = new Trial("healthy-twin")) {
             healthy.perform(APPLY);
             assertThat(HonestHealth.unreported(trial.world(), healthy)).isEmpty();
@@ -197,13 +200,13 @@ class BrokenPromisesTest {
             assertThat(HonestHealth.unreported(trial.world(), healthy))
                     .get()
                     .asString()
-                    .startsWith("delta is broken; doctor names []");
+                    .startsWith("delta is broken; doctor reports []");
             assertThat(new HonestHealth().broken(trial, disturbed)).isEmpty();
         }
     }
 
     @Test
-    void a_run_of_a_whole_day() throws InterruptedException {
+    void detects_a_run_that_exceeds_the_time_limit() throws InterruptedException {
         assertThat(broken(ended(well.before(), well.plan(), List.of(), Duration.ofDays(1))))
                 .containsExactly("EndsInTime");
     }

@@ -58,8 +58,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * One simulated world, one state, and one process after the other that plans and applies: in one thread, with time that
- * passes only where somebody waits. Watches what happens while it happens.
+ * Runs a sequence of simulated skep processes that plan and apply against one simulated world and one state. Everything
+ * runs in one thread, on a fake clock that advances only when the code waits. The harness records invariant violations
+ * as they occur.
  */
 public final class Trial implements AutoCloseable {
 
@@ -71,14 +72,14 @@ public final class Trial implements AutoCloseable {
     private static final ResourceTypes TYPES = ROOMS.types();
     private static final StoredJson FORM = new StoredJson(new SecretDigest(LINEAGE), TYPES);
     private static final Path FOLDER = Path.of("/simulated");
-    /** On this machine's disk: certificates are files there. */
+    /** A directory on the real disk, because certificates are stored as files. */
     private static final Path DISK = Path.of(System.getProperty("java.io.tmpdir"));
 
     private static final Shape NOTHING = Shape.of("");
 
     private static final int REMEMBERED = 2_000;
 
-    /** Trials want the same topologies again and again. */
+    /** Caches parsed topologies, because the simulations use the same ones repeatedly. */
     private static final Map<Shape, Topology> TOPOLOGIES = new ConcurrentHashMap<>();
 
     private final FakePace pace = new FakePace();
@@ -99,7 +100,11 @@ public final class Trial implements AutoCloseable {
     private StopSignal stop = new StopSignal();
     private String stopAt = "";
 
-    /** @param name a name no other trial bears that goes on at the same time */
+    /**
+     * Creates a world that contains only one foreign machine.
+     *
+     * @param name a name that is unique among the harnesses that are open at the same time
+     */
     public Trial(String name) {
         this.dataDirectory = DISK.resolve("skep-trial-" + ProcessHandle.current().pid() + "-" + name);
         this.context = SimulatedWorld.inMemory(dataDirectory, pace, new Watched());
@@ -113,7 +118,7 @@ public final class Trial implements AutoCloseable {
         }
     }
 
-    /** How one process ended. */
+    /** The result of one simulated process. */
     public record Ending(
             Operation operation,
             Optional<Shape> shape,
@@ -126,12 +131,12 @@ public final class Trial implements AutoCloseable {
             Duration took,
             boolean goal) {
 
-        /** The same, where the goal must have been reached. */
+        /** Returns a copy that marks this run as one that must have converged. */
         public Ending asGoal() {
             return new Ending(operation, shape, before, plan, refusal, outcome, failure, begun, took, true);
         }
 
-        /** Whether all that was wanted is so. */
+        /** Returns whether the plan was applied completely. */
         public boolean complete() {
             return outcome.filter(ApplyResult::isComplete).isPresent();
         }
@@ -145,7 +150,7 @@ public final class Trial implements AutoCloseable {
         return store;
     }
 
-    /** Machines of our topology and lineage. */
+    /** Returns the machines that belong to this harness's topology and lineage. */
     public List<SimulatedMachine> machines() {
         return context.machines().all().stream()
                 .filter(machine -> machine.tag().owner().equals(OURS))
@@ -156,27 +161,27 @@ public final class Trial implements AutoCloseable {
         return context.machines().all();
     }
 
-    /** Everything skep ever told people. */
+    /** Returns every message that skep has reported to the user so far. */
     public List<String> said() {
         return said;
     }
 
-    /** What was seen to go wrong while it happened. */
+    /** Returns the violations that were detected during runs. Each starts with the name of its invariant. */
     public List<String> misdeeds() {
         return misdeeds;
     }
 
-    /** Whether the newest process was killed. */
+    /** Returns whether the most recent process was killed. */
     public boolean killed() {
         return killed;
     }
 
-    /** A number that grows with every act that may change something on a host or in a swarm. */
+    /** Returns a counter that increases with every request that may change a host or a swarm. */
     public int writes() {
         return writes + context.swarms().stream().mapToInt(FakeSwarm::changes).sum();
     }
 
-    /** The network that somebody else made in each swarm that is not over, by the swarm. */
+    /** Returns the networks that another user created in each swarm that still exists and has quorum, by swarm ID. */
     public SortedMap<String, List<String>> foreignNetworks() {
         TreeMap<String, List<String>> found = new TreeMap<>();
         for (FakeSwarm swarm : context.swarms()) {
@@ -193,7 +198,7 @@ public final class Trial implements AutoCloseable {
         return found;
     }
 
-    /** Does one operation and says how it ended. */
+    /** Performs one operation and returns its result. */
     public Ending perform(Operation operation) throws InterruptedException {
         switch (operation.verb()) {
             case "apply" -> {
@@ -231,7 +236,7 @@ public final class Trial implements AutoCloseable {
                 false);
     }
 
-    /** The world does something to a host, where that is no disaster. */
+    /** Injects a fault into a host, unless the swarm cannot tolerate losing that host. */
     private void disturb(String verb, String host) {
         calm = false;
         if (!context.spares(host)) {
@@ -244,11 +249,11 @@ public final class Trial implements AutoCloseable {
             case "crash" -> context.stopEngine(host);
             case "flush" -> context.flushFirewall(host);
             case "disk" -> context.fillDisk(host, true);
-            default -> throw new IllegalArgumentException("nothing is called " + verb);
+            default -> throw new IllegalArgumentException("unknown operation: " + verb);
         }
     }
 
-    /** What a process plans to do, or why it does not. */
+    /** Creates the plan for a process, or the diagnostics that explain why there is none. */
     private interface Intending {
         Planned of(OperationContext setting, Operation operation) throws InterruptedException, RemoteException;
     }
@@ -296,7 +301,7 @@ public final class Trial implements AutoCloseable {
             failure = Optional.of(ended);
         }
         if (life.over()) {
-            // Whatever it came to after its death.
+            // Report the kill instead of any exception that the process threw after it was killed.
             failure = Optional.of(new Life.Killed());
         }
         killed = life.over();
@@ -325,7 +330,7 @@ public final class Trial implements AutoCloseable {
 
     private final List<String> begunSteps = new ArrayList<>();
 
-    /** Somebody else makes a network in every swarm. */
+    /** Simulates another user who creates one network in every new swarm. */
     private void theirs() {
         foreignNetworks().forEach((id, networks) -> {
             if (networks.isEmpty() && seenSwarms.add(id)) {
@@ -339,7 +344,7 @@ public final class Trial implements AutoCloseable {
 
     private final Set<String> seenSwarms = new TreeSet<>();
 
-    /** The swarms that somebody else made a network in. */
+    /** Returns the IDs of the swarms in which a foreign network was created. */
     public Set<String> seenSwarms() {
         return seenSwarms;
     }
@@ -351,7 +356,7 @@ public final class Trial implements AutoCloseable {
         return TOPOLOGIES.computeIfAbsent(shape, Trial::topology);
     }
 
-    /** The topology of a shape, complete. */
+    /** Parses the topology of a shape and adds the configuration that is derived from several blocks. */
     static Topology topology(Shape shape) {
         Diagnostics problems = new Diagnostics();
         Optional<Topology> topology = new TopologyReader(ROOMS.blocks(), Map.of(), problems)
@@ -362,19 +367,24 @@ public final class Trial implements AutoCloseable {
         return ROOMS.complete(topology.orElseThrow());
     }
 
-    /** The checks of {@code skep apply}. Those of hosts use threads, so they run only where no seeded fault depends on the order of requests. */
+    /**
+     * Returns the preflight checks of {@code skep apply}. The host checks use threads, so they run only when no seeded
+     * fault depends on the order of requests.
+     */
     private Preflight preflight(Operation operation) {
         return operation.verb().equals("apply") || operation.verb().equals("destroy")
                 ? new TrialPreflight(calm, pace)
                 : Preflight.NONE;
     }
 
-    /** Whether no fault, kill or disturbance has happened yet. */
+    /** Returns whether no fault, kill or disturbance has occurred yet. */
     public boolean calm() {
         return calm;
     }
 
-    /** The user asks to stop when a step of this type begins; empty for never. */
+    /**
+     * Requests a graceful stop, as the user would, when a step of the given type starts. An empty string means never.
+     */
     public void stopAt(String step) {
         stopAt = step;
     }
@@ -427,7 +437,10 @@ public final class Trial implements AutoCloseable {
         }
     }
 
-    /** The fate of every act: the process may die around it, faults strike, and what must never happen is noticed. */
+    /**
+     * Intercepts every request to a host. It may kill the process before or after the request, injects faults, and
+     * records invariant violations.
+     */
     private final class Watched implements Fate {
 
         @Override
@@ -438,19 +451,19 @@ public final class Trial implements AutoCloseable {
             life.event();
             faults.before(place, act);
             if (store.locked() && rival.getsIn(Trial.this::setting)) {
-                misdeeds.add("OneActor: a second apply began before " + act + " on " + place);
+                misdeeds.add("SingleWriter: a second apply started before " + act + " on " + place);
             }
             String verb = act.split(" ", 2)[0];
             if (!verb.equals("look") && !verb.equals("find") && !verb.equals("dial")) {
                 writes++;
                 if (!store.locked()) {
-                    misdeeds.add("OneActor: " + act + " on " + place + " without the lock");
+                    misdeeds.add("SingleWriter: " + act + " on " + place + " without the lock");
                 }
                 restart(place, act);
             }
         }
 
-        /** An engine that restarts is away for a moment. */
+        /** Records a violation if the request stops or restarts an engine that the swarm needs for quorum. */
         private void restart(String place, String act) {
             boolean restarts = act.contains("systemctl restart docker") || act.contains("systemctl stop docker");
             boolean oneOfMany = restarts
@@ -460,7 +473,7 @@ public final class Trial implements AutoCloseable {
                             .isPresent();
             if (oneOfMany && !context.spares(place)) {
                 misdeeds.add(
-                        "QuorumHeld: the engine of " + place + " was restarted, and without it there is no majority");
+                        "QuorumHeld: the engine on " + place + " was restarted, but the swarm has no quorum without it");
             }
         }
 
@@ -471,8 +484,7 @@ public final class Trial implements AutoCloseable {
             }
             for (FakeSwarm swarm : context.swarms()) {
                 if (!swarm.holds() && !keeper.canOpen(swarm)) {
-                    misdeeds.add("QuorumHeld: swarm " + swarm.id() + " has no majority of managers after " + act
-                            + " on " + place);
+                    misdeeds.add("QuorumHeld: swarm " + swarm.id() + " has no quorum after " + act + " on " + place);
                 }
             }
             disruptions.check().ifPresent(excess -> misdeeds.add("WithinBatch: " + excess));

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where a user keeps a key is not part of the cluster. */
+/** Checks that the local path of a user's SSH key is not part of the shared state. */
 class HostPathsTest {
     private static final String GENERIC = """
             skep { name = "shop" }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Without encryption, generated keys stay on the machine that made them. */
+/** Without state encryption, generated keys stay on the machine that generated them. */
 class LocalKeysTest {
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -64,7 +64,7 @@ class LocalKeysTest {
     }
 
     @Test
-    void a_host_without_an_engine_shows_no_drift_either() throws IOException {
+    void a_missing_key_is_also_an_error_for_a_host_without_an_engine() throws IOException {
         ann.write(TOPOLOGY.formatted("")).run("apply", "-auto-approve");
         bob.write(TOPOLOGY.formatted(""));
 

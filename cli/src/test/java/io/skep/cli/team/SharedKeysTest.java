@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Generated keys travel with an encrypted state. */
+/** Generated keys are shared through the backend when the state is encrypted. */
 class SharedKeysTest {
     private static final String ROTATED = "tls {\n overlap = \"0s\"\n rotate { ca = 2 }\n}";
 

@@ -12,7 +12,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A checkout of its own. Teammates under one root share the simulated fleet and, as their backend, the directory of the state. */
+/**
+ * One user's checkout of a project. Teammates under the same root share the simulated fleet, and share the state
+ * directory as their backend.
+ */
 record Teammate(Path root, String name) {
     static final String SSH_KEY = "keys/simulated_ed25519";
     static final String CA = "tls/authority.json";
@@ -30,7 +33,10 @@ record Teammate(Path root, String name) {
         return teammate;
     }
 
-    /** A key setting for an encryption block. A key program is used because deriving a key from a passphrase is slow. */
+    /**
+     * Returns a key setting for an encryption block. It uses a key program because deriving a key from a passphrase is
+     * slow.
+     */
     static String key(char seed) {
         String key = Base64.getEncoder()
                 .encodeToString(String.valueOf(seed).repeat(32).getBytes(StandardCharsets.US_ASCII));
@@ -73,7 +79,7 @@ record Teammate(Path root, String name) {
         return root.resolve(name);
     }
 
-    /** A file in {@code .skep}. */
+    /** Returns the path of a file in {@code .skep}. */
     Path file(String path) {
         return directory().resolve(".skep").resolve(path);
     }
@@ -90,7 +96,7 @@ record Teammate(Path root, String name) {
         return result;
     }
 
-    /** Everything in the shared backend, with file names. */
+    /** Returns the name and content of every file in the shared backend. */
     String backend() throws IOException {
         StringBuilder all = new StringBuilder();
         try (Stream<Path> files = Files.list(root.resolve("backend"))) {

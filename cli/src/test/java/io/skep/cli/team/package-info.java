@@ -1,4 +1,4 @@
-/** Several users with checkouts of their own and one shared state. */
+/** Tests in which several users have their own checkouts and share one state. */
 @NullMarked
 package io.skep.cli.team;
 

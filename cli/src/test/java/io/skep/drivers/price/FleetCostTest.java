@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Which hosts are there before a plan and after it. */
+/** Tests which hosts {@link FleetCost} counts before and after a plan. */
 class FleetCostTest {
 
     private static final Address WEB = Address.of("host", "web");
@@ -26,7 +26,9 @@ class FleetCostTest {
     private static final PriceList PRICES =
             new PriceList("prices.yaml", "EUR", List.of(new Price("lab", Entries.NONE, BigDecimal.ONE)));
 
-    /** How many hosts a plan has before and after, where one is recorded. */
+    /**
+     * Returns the number of hosts before and after a plan, separated by a space, for a state that contains one host.
+     */
     private static String counted(ResourceStatus progress, List<Change> drift, List<Change> changes) {
         ResourceState recorded = new ResourceState(WEB, SPEC, Entries.NONE, new TreeSet<>(), progress, 0);
         State state = new State("lineage", 1, "shop", new TreeMap<>(), new TreeMap<>()).with(recorded);
@@ -49,7 +51,7 @@ class FleetCostTest {
     }
 
     @Test
-    void a_host_that_an_earlier_apply_began_counts_where_it_is_there() {
+    void a_partially_created_host_counts_before_the_plan_only_if_it_exists() {
         assertThat(counted(ResourceStatus.MAKING, List.of(), List.of(new Change.Create(WEB, SPEC, true))))
                 .isEqualTo("1 1");
         assertThat(counted(ResourceStatus.MAKING, List.of(), List.of(new Change.Create(WEB, SPEC, false))))
@@ -57,7 +59,7 @@ class FleetCostTest {
     }
 
     @Test
-    void a_host_that_is_handed_over_counts_before_and_one_that_never_came_does_not() {
+    void a_forgotten_host_counts_before_the_plan_unless_it_was_never_created() {
         assertThat(counted(ResourceStatus.SETTLED, List.of(), List.of(new Change.Forget(WEB, "a removed block says so"))))
                 .isEqualTo("1 0");
         assertThat(counted(ResourceStatus.MAKING, List.of(), List.of(new Change.Forget(WEB, "it is gone already"))))
@@ -65,7 +67,7 @@ class FleetCostTest {
     }
 
     @Test
-    void a_host_that_somebody_removed_costs_nothing_any_more() {
+    void a_host_that_was_deleted_outside_skep_costs_nothing() {
         List<Change> drift = List.of(new Change.Delete(WEB, SPEC, "it is gone"));
 
         assertThat(counted(ResourceStatus.SETTLED, drift, List.of())).isEqualTo("0 0");

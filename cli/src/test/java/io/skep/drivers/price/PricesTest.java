@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code -prices=FILE}: what hosts cost before and after a plan. */
+/** Tests {@code -prices=FILE}, which shows the cost of the hosts before and after a plan. */
 class PricesTest {
 
     private static final String TOPOLOGY = """
@@ -53,7 +53,7 @@ class PricesTest {
     }
 
     @AfterEach
-    void the_world_ends() {
+    void close_the_simulation() {
         context.close();
     }
 
@@ -68,60 +68,60 @@ class PricesTest {
     }
 
     @Test
-    void a_price_for_a_default_fits_a_host_that_leaves_the_setting_out() throws IOException {
+    void a_price_for_a_default_value_matches_a_host_that_omits_the_setting() throws IOException {
         write("prices.yaml", "currency: EUR\nprice: {simulated: [{image: debian-12, month: 7}, {month: 100}]}");
 
         assertThat(must("plan", "-prices=prices.yaml")).containsPattern("simulated debian-12 +0 +2 +0.00 +14.00");
     }
 
     @Test
-    void a_plan_ends_with_what_its_hosts_cost_by_kind_and_in_all() {
+    void a_plan_ends_with_the_host_cost_by_kind_and_in_total() {
         assertThat(must("plan", "-prices=prices.yaml")).contains("""
 
-                Cost of the hosts in EUR a month, by prices.yaml:
+                Monthly host cost in EUR, based on prices.yaml:
 
-                  HOSTS                NOW  THEN  COST NOW  COST THEN
-                  simulated debian-13  0    1     0.00      73.00
-                  simulated            0    2     0.00      8.01
-                  in all               0    3     0.00      81.01
+                  HOSTS                BEFORE  AFTER  COST BEFORE  COST AFTER
+                  simulated debian-13  0       1      0.00         73.00
+                  simulated            0       2      0.00         8.01
+                  total                0       3      0.00         81.01
                 """);
         assertThat(must("plan")).doesNotContain("EUR");
     }
 
     @Test
-    void hosts_that_stay_go_or_are_left_out_of_the_plan_count_as_they_are() throws IOException {
+    void counts_unchanged_destroyed_and_untargeted_hosts() throws IOException {
         must("apply", "-auto-approve");
         write("main.hcl", TOPOLOGY.replace("count = 2", "count = 1"));
 
         assertThat(must("plan", "-prices=prices.yaml"))
-                .contains("  simulated debian-13  1    1     73.00     73.00\n")
-                .contains("  simulated            2    1     8.01      4.01\n");
+                .contains("  simulated debian-13  1       1      73.00        73.00\n")
+                .contains("  simulated            2       1      8.01         4.01\n");
         assertThat(must("plan", "-prices=prices.yaml", "-target=host.large"))
-                .contains("  in all               3    3     81.01     81.01\n");
+                .contains("  total                3       3      81.01        81.01\n");
         assertThat(must("plan", "-prices=prices.yaml", "-destroy"))
-                .contains("  in all               3    0     81.01     0.00\n");
+                .contains("  total                3       0      81.01        0.00\n");
     }
 
     @Test
-    void a_saved_plan_that_was_done_still_counts_the_hosts_that_it_left_out() {
+    void an_applied_saved_plan_still_counts_untargeted_hosts() {
         must("apply", "-auto-approve");
         must("plan", "-out=saved", "-target=host.large", "-replace=host.large");
         must("apply", "saved");
 
         assertThat(must("show", "-prices=prices.yaml", "saved"))
-                .contains("  in all               3    3     81.01     81.01\n");
+                .contains("  total                3       3      81.01        81.01\n");
     }
 
     @Test
-    void hosts_without_a_price_are_named() throws IOException {
+    void hosts_without_a_price_are_listed() throws IOException {
         write("prices.yaml", "currency: USD\nprice: { simulated: { image: debian-13, month: 5 } }\n");
 
         assertThat(must("plan", "-prices=prices.yaml"))
-                .contains("Not in it, for want of a price: host.small[0] (simulated), host.small[1] (simulated).");
+                .contains("Not included because no price is listed: host.small[0] (simulated), host.small[1] (simulated).");
     }
 
     @Test
-    void programs_get_exact_amounts_from_a_plan_and_from_a_saved_one() {
+    void json_output_has_exact_amounts_for_a_plan_and_a_saved_plan() {
         String costs = """
                 {"currency":"EUR","month":{"before":0,"after":81.01},"kinds":[\
                 {"driver":"simulated","settings":{"image":"debian-13"},"hosts":{"before":0,"after":1},\
@@ -132,11 +132,11 @@ class PricesTest {
         assertThat(must("plan", "-json", "-out=saved", "-prices=prices.yaml"))
                 .contains("\"type\":\"costs\",\"costs\":" + costs);
         assertThat(must("show", "-json", "-prices=prices.yaml", "saved")).contains("\"costs\":" + costs);
-        assertThat(must("show", "-prices=prices.yaml", "saved")).contains("in all               0    3     0.00");
+        assertThat(must("show", "-prices=prices.yaml", "saved")).contains("total                0       3      0.00");
     }
 
     @Test
-    void everything_that_is_wrong_with_the_prices_is_told_at_its_place_before_anything_is_done() throws IOException {
+    void reports_every_error_in_the_price_file_with_its_location_before_applying() throws IOException {
         Files.createDirectory(directory.resolve("office"));
         write("office/prices.hcl", """
                 price "simulatd" { month = 1 }
@@ -159,6 +159,6 @@ class PricesTest {
                 .contains("office/prices.hcl:1:7: Unknown driver", "Did you mean \"simulated\"?")
                 .contains("office/prices.hcl:3:3: Unknown attribute", "Did you mean \"image\"?")
                 .contains("office/prices.hcl:4:11: Wrong type of value")
-                .contains("office/prices.hcl:6:1: Not one price");
+                .contains("office/prices.hcl:6:1: Invalid price");
     }
 }

@@ -7,7 +7,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.text.value.Values;
 import java.util.Optional;
 
-/** 10. Nothing that is wanted is destroyed, however little could be read. */
+/** Guarantee 10: skep never destroys a resource that is still in the configuration, however many reads fail. */
 public final class DestroyAsked implements Promise {
 
     @Override
@@ -26,7 +26,10 @@ public final class DestroyAsked implements Promise {
                 .findFirst();
     }
 
-    /** The only reason to replace a host that a scenario can give. */
+    /**
+     * Returns whether the host's image has changed, which is the only reason that a scenario can give to replace a
+     * host.
+     */
     private static boolean asksForAnotherImage(Trial.Ending ending, Change.Replace host) {
         Shape shape = ending.shape().orElseThrow();
         String desired =

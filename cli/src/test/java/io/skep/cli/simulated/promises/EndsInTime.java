@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** 12. Every run ends in time, and in a way that has an exit code of its own. */
+/** Guarantee 12: every run ends within the time limit, with a result that has a documented exit code. */
 public final class EndsInTime implements Promise {
 
     private static final Duration LIMIT = Duration.ofHours(6);
@@ -18,7 +18,7 @@ public final class EndsInTime implements Promise {
     @Override
     public Optional<String> broken(Trial trial, Trial.Ending ending) {
         if (ending.took().compareTo(LIMIT) > 0) {
-            return Optional.of("it took " + ending.took());
+            return Optional.of("the run took " + ending.took());
         }
         Optional<String> bug = ending.outcome().stream()
                 .flatMap(outcome -> outcome.failed().stream())

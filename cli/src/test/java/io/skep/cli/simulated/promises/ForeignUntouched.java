@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** 3. What skep neither made nor adopted it does not touch. */
+/** Guarantee 3: skep does not change anything that it did not create or adopt. */
 public final class ForeignUntouched implements Promise {
 
     private final Map<String, List<String>> known = new TreeMap<>();
@@ -16,12 +16,12 @@ public final class ForeignUntouched implements Promise {
         boolean machine =
                 trial.allMachines().stream().anyMatch(each -> each.tag().name().equals(Trial.FOREIGN));
         if (!machine) {
-            return Optional.of("the foreign machine is gone");
+            return Optional.of("the foreign machine no longer exists");
         }
         for (Map.Entry<String, List<String>> swarm : trial.foreignNetworks().entrySet()) {
             List<String> before = known.putIfAbsent(swarm.getKey(), swarm.getValue());
             if (before != null && !before.equals(swarm.getValue())) {
-                return Optional.of("the foreign network was " + before + " and is " + swarm.getValue());
+                return Optional.of("the foreign network changed from " + before + " to " + swarm.getValue());
             }
         }
         return Optional.empty();

@@ -13,14 +13,20 @@ import io.skep.provision.doctor.Finding;
 import java.util.List;
 import java.util.Optional;
 
-/** 15. {@code status} and {@code doctor} never call a cluster healthy while something that they examine is broken. */
+/**
+ * Guarantee 15: {@code status} and {@code doctor} never report a cluster as healthy while something that they check is
+ * broken.
+ */
 public final class HonestHealth implements Promise {
     @Override
     public Optional<String> broken(Trial trial, Trial.Ending ending) throws InterruptedException {
         return unreported(trial.world(), trial);
     }
 
-    /** A host that is broken in a world, and that {@code status} or {@code doctor} does not report when run in a trial. */
+    /**
+     * Describes a host that is broken in the given world but that {@code status} or {@code doctor} does not report when
+     * run through the given harness. Returns empty if both report every broken host.
+     */
     public static Optional<String> unreported(SimulatedWorld context, Trial trial) throws InterruptedException {
         Optional<State> state = trial.store().load();
         List<String> broken = state.map(stored -> brokenHosts(context, stored)).orElse(List.of());
@@ -33,7 +39,7 @@ public final class HonestHealth implements Promise {
                 .filter(Finding::fatal)
                 .map(Finding::host)
                 .toList();
-        // Without the swarm's own report, so that status cannot pass on what the managers happen to say.
+        // Omit the swarm's own report, so that status cannot pass only because the managers happen to mention the host.
         StatusView status =
                 new StatusView(state.orElseThrow(), survey, survey.context().now(), health.checkNetworking());
         status.render(Optional.empty(), Optional.empty(), new LegacySwarmView(List.of()));
@@ -42,10 +48,12 @@ public final class HonestHealth implements Promise {
                 .filter(broken::contains)
                 .filter(host -> !doctor.contains(host) || !problems.contains(host))
                 .findFirst()
-                .map(host -> host + " is broken; doctor names " + doctor + ", and status says: " + problems);
+                .map(host -> host + " is broken; doctor reports " + doctor + ", and status reports: " + problems);
     }
 
-    /** By the world's own account, among the hosts whose engines skep has finished installing. */
+    /**
+     * Returns the hosts that the simulation knows to be broken, among those whose engines skep has finished installing.
+     */
     private static List<String> brokenHosts(SimulatedWorld context, State state) {
         return state.resources().values().stream()
                 .filter(recorded ->

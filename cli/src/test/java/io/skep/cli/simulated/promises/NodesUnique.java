@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** 11. No two engines are one node, and once the goal is reached every node is an engine of ours. */
+/**
+ * Guarantee 11: no two engines share a node ID, and after convergence every node belongs to an engine that skep
+ * manages.
+ */
 public final class NodesUnique implements Promise {
 
     @Override
@@ -18,7 +21,7 @@ public final class NodesUnique implements Promise {
                 .toList();
         Set<String> unique = new TreeSet<>(members);
         if (unique.size() != members.size()) {
-            return Optional.of("two engines are one node: " + members);
+            return Optional.of("two engines share a node ID: " + members);
         }
         if (!ending.complete() || !ending.goal()) {
             return Optional.empty();
@@ -28,7 +31,7 @@ public final class NodesUnique implements Promise {
                 .flatMap(swarm -> swarm.objects("nodes").stream())
                 .map(node -> node.path("ID").asString(""))
                 .filter(node -> !unique.contains(node))
-                .map(node -> "a ghost: " + node)
+                .map(node -> "a node belongs to no engine: " + node)
                 .findFirst();
     }
 }

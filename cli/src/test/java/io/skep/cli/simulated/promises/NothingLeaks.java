@@ -12,14 +12,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** 2. Every host and object that is ours is in the state. */
+/** Guarantee 2: every host and swarm object that skep owns is in the state. */
 public final class NothingLeaks implements Promise {
 
     @Override
     public Optional<String> broken(Trial trial, Trial.Ending ending) {
         Set<Address> recorded =
                 trial.store().load().map(state -> state.resources().keySet()).orElse(Set.of());
-        // While one takes another's place, the former one's record stands for what bears the address.
+        // During a replacement, the entry of the deposed instance accounts for the object that is labeled with the
+        // address.
         Set<Address> current = recorded.stream().map(Address::current).collect(Collectors.toSet());
         List<String> leaked = new ArrayList<>();
         for (SimulatedMachine machine : trial.machines()) {

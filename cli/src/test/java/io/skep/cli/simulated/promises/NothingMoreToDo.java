@@ -5,7 +5,7 @@ import io.skep.plans.core.model.Change;
 import java.util.List;
 import java.util.Optional;
 
-/** 6. After a successful apply in a calm world the next plan is empty and nothing is written. */
+/** Guarantee 6: after a successful apply without faults, the next plan is empty and applying it writes nothing. */
 public final class NothingMoreToDo implements Promise {
 
     private int writes;
@@ -14,7 +14,7 @@ public final class NothingMoreToDo implements Promise {
     public Optional<String> broken(Trial trial, Trial.Ending ending) throws InterruptedException {
         boolean wrote = trial.writes() != writes;
         writes = trial.writes();
-        // An apply that found nothing to do is that next plan itself.
+        // An apply that had nothing to do already shows that the plan is empty.
         if (!ending.complete() || !ending.goal() || (!wrote && changes(ending).isEmpty())) {
             return Optional.empty();
         }
@@ -23,7 +23,7 @@ public final class NothingMoreToDo implements Promise {
         if (again.plan().isEmpty() || !changes.isEmpty()) {
             return Optional.of("the next plan is " + changes + again.refusal() + again.failure());
         }
-        return trial.writes() == writes ? Optional.empty() : Optional.of("an empty plan wrote something");
+        return trial.writes() == writes ? Optional.empty() : Optional.of("applying an empty plan wrote to a host or swarm");
     }
 
     private static List<Change> changes(Trial.Ending ending) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** 8. The steps that were carried out are among those planned. */
+/** Guarantee 8: every executed step is in the plan. */
 public final class OnlyPlannedSteps implements Promise {
 
     @Override

@@ -4,18 +4,21 @@ import io.skep.cli.simulation.Trial;
 import java.util.List;
 import java.util.Optional;
 
-/** A promise that holds after every run, whatever happened in it. */
+/** A guarantee that must hold after every simulated run, whatever faults occurred during it. */
 public interface Promise {
 
-    /** What broke it in a run that just ended; empty where it held. */
+    /** Describes how the run that just ended violated this invariant, or returns empty if the invariant held. */
     Optional<String> broken(Trial trial, Trial.Ending ending) throws InterruptedException;
 
-    /** Its name in reports. */
+    /** Returns the name that identifies this invariant in reports. */
     default String name() {
         return getClass().getSimpleName();
     }
 
-    /** Guarantees 1 to 15, in the order of the design; some keep account of what they saw, so each trial has its own. */
+    /**
+     * Returns new instances for guarantees 1 to 15, in the order of docs/architecture.md. Some invariants keep state
+     * between runs, so each harness needs its own instances.
+     */
     static List<Promise> all() {
         return List.of(
                 new StateWhole(),

@@ -3,7 +3,7 @@ package io.skep.cli.simulated.promises;
 import io.skep.cli.simulation.Trial;
 import java.util.Optional;
 
-/** 4. The managers that are reached are a majority at every moment. */
+/** Guarantee 4: the reachable managers have quorum at every moment. */
 public final class QuorumHeld implements Promise {
 
     @Override

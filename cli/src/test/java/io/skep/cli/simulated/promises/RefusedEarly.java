@@ -5,7 +5,12 @@ import io.skep.plans.core.apply.ApplyResult;
 import java.util.List;
 import java.util.Optional;
 
-/** 14. What can be known to fail is refused before the first node is drained. Where nothing has gone wrong by chance, every failure could be known. */
+/**
+ * Guarantee 14: a predictable failure is reported before the first node is drained. If no fault has been injected,
+ * every failure counts as predictable.
+ *
+ * <p>A step ID ends in the stored name of its step type, which is "MakeWay" for {@code DrainForUpgrade}.
+ */
 public final class RefusedEarly implements Promise {
     @Override
     public Optional<String> broken(Trial trial, Trial.Ending ending) {
@@ -13,8 +18,7 @@ public final class RefusedEarly implements Promise {
                 ? ending.begun().stream()
                         .filter(step -> step.endsWith("MakeWay") || step.endsWith("DrainNode"))
                         .findFirst()
-                        .map(step -> step + " began, and then the apply failed: "
-                                + ending.outcome().map(ApplyResult::failed).orElse(List.of()))
+                        .map(step -> step + " started, and then the apply failed: " + ending.outcome().map(ApplyResult::failed).orElse(List.of()))
                 : Optional.empty();
     }
 }

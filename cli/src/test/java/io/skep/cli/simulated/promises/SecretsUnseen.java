@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** 7. No secret is in state, journal or words for people: here, the join tokens, unlock keys and private keys. */
+/**
+ * Guarantee 7: no secret appears in the state, the journal or a message. The secrets checked here are join tokens,
+ * unlock keys and private keys.
+ */
 public final class SecretsUnseen implements Promise {
 
     private static final List<String> SECRETS = List.of("secretof", "SWMKEY", "PRIVATE KEY");

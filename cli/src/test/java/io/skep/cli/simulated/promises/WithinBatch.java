@@ -3,7 +3,10 @@ package io.skep.cli.simulated.promises;
 import io.skep.cli.simulation.Trial;
 import java.util.Optional;
 
-/** 13. No more nodes are out of service by skep's doing than the upgrade batch allows, unless the plan removes them for good. */
+/**
+ * Guarantee 13: skep takes no more nodes out of service than the upgrade batch allows, unless the plan removes them
+ * permanently.
+ */
 public final class WithinBatch implements Promise {
 
     @Override

@@ -1,4 +1,4 @@
-/** The guarantees of skep, each as something that can be found broken after a run on a simulated fleet. */
+/** skep's guarantees, each as an invariant that is checked after a run on a simulated fleet. */
 @NullMarked
 package io.skep.cli.simulated.promises;
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Inventories give the hosts that Ansible connects to. */
+/** Checks that skep reads the same hosts from an inventory that Ansible would connect to. */
 class InventoryTest {
 
     @TempDir
@@ -126,7 +126,7 @@ class InventoryTest {
     }
 
     @Test
-    void hosts_without_ssh_are_left_out() throws IOException {
+    void hosts_without_ssh_are_skipped() throws IOException {
         write("hosts", """
                 win ansible_connection=winrm
                 box ansible_connection=community.docker.docker
@@ -143,11 +143,11 @@ class InventoryTest {
                         "a[1:9999]b[1:9999]c[1:9999]\n",
                         "at most 10000 hosts",
                         "one:70000\n",
-                        "is no port",
+                        "is not a valid port",
                         "all: " + "[".repeat(500),
                         "nested more than 200",
                         "all:\n  children:\n    a: &a\n      hosts: x\n      children:\n        b: *a\n",
-                        "hold each other",
+                        "contain each other in a cycle",
                         "all:\n  hosts:\n  - one\n",
                         "hosts:2: expected a mapping")
                 .entrySet()) {
