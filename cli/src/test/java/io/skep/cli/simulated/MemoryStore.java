@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A state as texts in memory, as a store on disk would hold it; a process may be killed before and after every write. */
+/**
+ * An in-memory state store that holds the same serialized text as a store on disk. The simulated process can be killed
+ * before and after every write.
+ */
 public final class MemoryStore implements StateStore {
 
     private static final ChecksummedDocument DOCUMENT = new ChecksummedDocument("state", List.of(), "");
@@ -38,13 +41,13 @@ public final class MemoryStore implements StateStore {
         this.form = form;
     }
 
-    /** A new process comes to it; the lock of one that was killed is free. */
+    /** Attaches a new simulated process to the store, and releases the lock that a killed process may have left. */
     public void enter(Life now) {
         life = now;
         locked = false;
     }
 
-    /** From now on whoever asks for the lock gets it, as from a store that is at fault. */
+    /** Simulates a faulty store: from now on, every request for the lock succeeds. */
     public void breakLocks() {
         exclusive = false;
     }
@@ -53,19 +56,19 @@ public final class MemoryStore implements StateStore {
         return locked;
     }
 
-    /** Every text that was ever written, for finding secrets. */
+    /** Returns every text that was ever written, so that tests can search it for secrets. */
     public List<String> everything() {
         return everything;
     }
 
-    /** The entries since the last snapshot. */
+    /** Returns the journal entries written since the last snapshot. */
     List<JournalEntry> entries() {
         return journal.stream()
                 .map(text -> form.read(form.parse(text), JournalEntry.class))
                 .toList();
     }
 
-    /** Read anew after every write, and only then. */
+    /** Returns the state. The result is cached until the next write. */
     @Override
     public Optional<State> load() {
         if (read.isEmpty() && snapshot.length > 0) {

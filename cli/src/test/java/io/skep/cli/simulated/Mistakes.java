@@ -3,14 +3,14 @@ package io.skep.cli.simulated;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Scenarios in which a topology asks for something impossible, or a host breaks without going down. */
+/** Generates scenarios in which a topology requests something impossible, or a host breaks without going down. */
 final class Mistakes {
     private static final Shape START =
             Shape.of("alpha=manager bravo=manager charlie=manager delta=worker echo=worker +web=3 :version=27.5");
 
     private Mistakes() {}
 
-    /** The scenario of a seed: always the same. It ends with a topology that can be applied. */
+    /** Returns the scenario for a seed, which is deterministic. Its last topology is one that can be applied. */
     static Scenario scenario(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Shape good = START.with("batch", Integer.toString(1 + random.nextInt(2)));

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Networks that are asked to be otherwise under the services that are on them. */
+/** Tests changes to networks that services are attached to. */
 class NetworksTest {
 
     private static final String SHOP = """
@@ -67,11 +67,11 @@ class NetworksTest {
     }
 
     @Test
-    void a_network_whose_record_is_lost_is_replaced_like_any_other() throws IOException {
+    void replaces_a_network_that_is_missing_from_the_state() throws IOException {
         applied("");
         assertThat(here.type("state", "rm", "network.front").exit()).isZero();
 
-        assertThat(applied("mtu = 1400").out()).contains("Remove network front (the former one)");
+        assertThat(applied("mtu = 1400").out()).contains("Remove network front (deposed)");
     }
 
     @ParameterizedTest
@@ -88,7 +88,7 @@ class NetworksTest {
                 "pool {\n subnet = \"10.9.0.0/24\"\n }\n pool {\n subnet = \"10.9.1.0/24\"\n ip_range = \"10.9.1.128/25\"\n }",
                 "ipv6 = true\n pool {\n subnet = \"fd00:9::/64\"\n }"
             })
-    void a_setting_is_set_changed_and_taken_out_while_the_services_go_on(String setting) throws IOException {
+    void sets_and_removes_a_setting_without_removing_services(String setting) throws IOException {
         applied("");
 
         network(setting);
@@ -102,32 +102,32 @@ class NetworksTest {
     }
 
     @Test
-    void where_both_would_have_the_same_subnet_the_services_are_made_anew_and_the_plan_says_so() throws IOException {
+    void recreates_services_and_warns_when_both_networks_would_use_the_same_subnet() throws IOException {
         applied("subnet = \"10.9.0.0/24\"");
 
         network("subnet = \"10.9.0.0/24\"\n  attachable = true");
         assertThat(here.type("plan").out())
                 .contains("service.web must be replaced")
-                .containsIgnoringNewLines("both would have the")
-                .contains("Meanwhile these stop: service.db, service.web.");
+                .containsIgnoringWhitespaces("both networks would use the")
+                .containsIgnoringWhitespaces("These services stop in the meantime: service.db, service.web.");
         assertThat(applied("subnet = \"10.9.0.0/24\"\n  attachable = true").out())
                 .contains("Remove service web");
     }
 
     @Test
-    void a_plan_that_takes_more_addresses_than_there_are_is_refused_with_the_line_of_the_network() throws IOException {
+    void refuses_a_subnet_that_is_too_small_and_reports_its_location() throws IOException {
         network("subnet = \"10.9.0.0/29\"");
 
         Left left = here.type("plan");
 
         assertThat(left.exit()).isEqualTo(8);
         assertThat(left.err())
-                .contains("Subnet too small", "network.front (main.hcl:7:1) takes 8 addresses")
-                .contains("Write a subnet of /28 or more");
+                .contains("Subnet too small", "network.front (main.hcl:7:1) needs 8 addresses")
+                .contains("Use a subnet of /28 or larger");
     }
 
     @Test
-    void settings_of_the_nodes_are_kept_on_each_and_networks_take_them_from_there() throws Exception {
+    void maintains_a_config_network_on_each_node_for_the_networks_that_use_it() throws Exception {
         FakePace pace = new FakePace();
         SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         here = new SimulatedSkep(directory, context, pace);

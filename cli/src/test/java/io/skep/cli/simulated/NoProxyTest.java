@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What engines should reach without their proxy is read from the specs of two other rooms. */
+/**
+ * Tests the warning about addresses that engines should reach without their proxy. The addresses come from the specs of
+ * two other modules.
+ */
 class NoProxyTest {
 
     private static final String TOPOLOGY = """
@@ -37,7 +40,7 @@ class NoProxyTest {
     private Path directory;
 
     @Test
-    void public_addresses_of_managers_are_told_with_the_list_to_write() throws IOException {
+    void warns_about_public_manager_addresses_and_suggests_a_no_proxy_list() throws IOException {
         assertThat(validated("https = \"http://proxy:3128\""))
                 .contains(
                         "engine.worker (main.hcl:",
@@ -45,7 +48,7 @@ class NoProxyTest {
     }
 
     @Test
-    void a_list_that_is_written_counts_and_without_a_proxy_none_is_needed() throws IOException {
+    void does_not_warn_with_an_explicit_no_proxy_list_or_without_a_proxy() throws IOException {
         assertThat(validated("http = \"http://proxy:3128\"  no_proxy = []")).doesNotContain("proxy");
         assertThat(validated("")).doesNotContain("proxy");
     }

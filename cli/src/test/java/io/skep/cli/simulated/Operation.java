@@ -4,12 +4,15 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * One thing that happens in a scenario, written in one line: {@code apply SHAPE | kill=57 | faults=lose=0.1,seed=3}.
+ * One event in a scenario, written as one line: {@code apply SHAPE | kill=57 | faults=lose=0.1,seed=3}.
  *
- * @param verb {@code apply}, {@code destroy}; what a {@link Rival} does: {@code save saved}; or what the world does: {@code vanish reboot cut leader}
- * @param what a shape, or the name of a host
- * @param kill at which event of its life the process is killed; 0 for not at all, below 0 to count only writes of the state
- * @param faults rates and seed, as {@link io.skep.cli.simulation.HostFaults} reads them; empty for none
+ * @param verb a skep command ({@code apply}, {@code destroy}), an action of a {@link Rival} ({@code save}, {@code
+ *     saved}), or an external event ({@code vanish}, {@code reboot}, {@code cut}, {@code leader})
+ * @param what a shape or a host name
+ * @param kill the number of the event at which the process is killed; 0 never kills it, and a negative number counts
+ *     only state writes
+ * @param faults the fault rates and seed in the format of {@link io.skep.cli.simulation.HostFaults}, or empty for no
+ *     faults
  */
 public record Operation(String verb, String what, int kill, String faults) {
 
@@ -61,7 +64,7 @@ public record Operation(String verb, String what, int kill, String faults) {
         return verb + " " + what + " | kill=" + kill + " | faults=" + faults;
     }
 
-    /** Reads what {@link #toString} wrote. */
+    /** Parses the format of {@link #toString}. */
     static Operation of(String line) {
         String[] parts = line.split(" \\| ", -1);
         String[] words = parts[0].split(" ", 2);

@@ -17,7 +17,10 @@ import java.util.List;
 public final class OperatorCommands {
     private OperatorCommands() {}
 
-    /** An operator's command: {@code drain delta}, {@code activate delta}, {@code rebalance}. */
+    /**
+     * Returns the plan for an operator command, such as {@code drain delta}, {@code activate delta} or {@code
+     * rebalance}.
+     */
     public static Plan plan(OperationContext setting, Operation operation) throws InterruptedException, RemoteException {
         State state = setting.store().load().orElseThrow();
         ReadContext context = HostAccess.of(setting, state).readContext();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code skep orphans}: hosts whose state is lost are found by their marks, and taken down when that is asked for. */
+/** Tests {@code skep orphans}, which finds the hosts of a lost state by their tags and destroys them on request. */
 class OrphansTest {
 
     private static final String TOPOLOGY = """
@@ -43,7 +43,7 @@ class OrphansTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
-    void two_hosts() throws IOException {
+    void create_two_hosts() throws IOException {
         context.close();
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
@@ -58,18 +58,18 @@ class OrphansTest {
     }
 
     @Test
-    void what_is_recorded_is_no_orphan() {
-        assertThat(skep.type("orphans").out()).contains("No host bears the name \"shop\" without being recorded here.");
+    void does_not_list_hosts_that_are_in_the_state() {
+        assertThat(skep.type("orphans").out()).contains("No orphans. Every host found with the topology tag \"shop\" is in the state.");
         assertThat(skep.type("orphans", "-json").out()).contains("\"orphans\":[]");
     }
 
     @Test
-    void hosts_of_a_lost_state_are_shown_and_taken_down_when_asked_for() throws IOException {
+    void lists_the_hosts_of_a_lost_state_and_destroys_them_on_request() throws IOException {
         String lineage = loseState();
 
         Left shown = skep.type("orphans");
         assertThat(shown.exit()).as(shown.err()).isZero();
-        // They were made side by side, so any may be the first.
+        // The hosts were created concurrently, so either can have the first ID.
         assertThat(shown.out().lines())
                 .anyMatch(line -> line.matches("host.web\\[\"delta\"\\] +delta +simulated +simulated-[12] +" + lineage))
                 .anyMatch(line -> line.matches("host.web\\[\"echo\"\\] +echo +simulated +simulated-[12] +" + lineage))
@@ -83,14 +83,14 @@ class OrphansTest {
 
         Left destroyed = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(destroyed.exit()).as(destroyed.err()).isZero();
-        assertThat(destroyed.out()).contains("Destroyed: 2 hosts.");
+        assertThat(destroyed.out()).contains("Destroyed 2 hosts.");
         assertThat(context.machines().all()).isEmpty();
-        assertThat(skep.type("orphans", "-destroy=" + lineage).out()).contains("There is nothing to do.");
+        assertThat(skep.type("orphans", "-destroy=" + lineage).out()).contains("Nothing to do.");
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
     }
 
     @Test
-    void hosts_of_another_state_of_the_name_are_left_alone_by_all_else() throws IOException {
+    void apply_ignores_hosts_of_another_state_with_the_same_topology_name() throws IOException {
         String lineage = loseState();
         Files.writeString(directory.resolve("main.hcl"), "skep { name = \"shop\" }\n");
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
@@ -100,18 +100,18 @@ class OrphansTest {
     }
 
     @Test
-    void the_state_that_is_kept_here_is_not_taken_down_this_way() throws IOException {
+    void refuses_to_destroy_the_lineage_of_the_current_state() throws IOException {
         Left refused = skep.type("orphans", "-destroy=" + lineage(), "-auto-approve");
 
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains("the state that is kept here", " destroy\n");
+        assertThat(refused.err()).contains("That lineage belongs to the current state", " destroy`.\n");
         assertThat(context.machines().all()).hasSize(2);
     }
 
     @Test
-    void hosts_of_another_workspace_are_no_orphans_and_neither_taken_down_nor_taken_up() throws IOException {
+    void does_not_list_destroy_or_recover_hosts_of_another_workspace() throws IOException {
         assertThat(skep.type("destroy", "-auto-approve").err()).isEmpty();
-        // What "shop" is called in the workspace "staging".
+        // This is the name that topology "shop" has in workspace "staging".
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"shop\"", "\"shop-staging\""));
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
@@ -119,52 +119,52 @@ class OrphansTest {
         assertThat(skep.type("workspace", "new", "staging").err()).isEmpty();
 
         assertThat(skep.type("orphans").out())
-                .contains("No host bears the name \"shop-staging\" without being recorded here.")
+                .contains("No orphans. Every host found with the topology tag \"shop-staging\" is in the state.")
                 .doesNotContain("-destroy");
         assertThat(skep.type("orphans", "-json").out()).contains("\"orphans\":[]");
         Left refused = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err())
                 .contains(
-                        "The workspace \"default\" keeps the state of the lineage " + lineage,
+                        "The state with lineage " + lineage + " is not lost: it belongs to workspace \"default\"",
                         "SKEP_WORKSPACE=default");
-        assertThat(skep.type("recover", "-auto-approve").err()).contains("The workspace \"default\" keeps the state");
+        assertThat(skep.type("recover", "-auto-approve").err()).contains("is not lost: it belongs to workspace \"default\"");
         assertThat(skep.type("state", "list").out()).isEmpty();
         assertThat(context.machines().all()).hasSize(2);
     }
 
     @Test
-    void nothing_is_taken_down_while_the_state_that_is_kept_here_cannot_be_read() throws IOException {
+    void destroys_nothing_while_the_current_state_is_unreadable() throws IOException {
         String lineage = lineage();
         try (Stream<Path> files = Files.walk(directory.resolve(".skep/state"))) {
             for (Path file : files.filter(file -> file.getFileName().toString().matches("(state|journal)-.*"))
                     .toList()) {
-                Files.writeString(file, "sealed, and nobody has the key");
+                Files.writeString(file, "encrypted with a lost key");
             }
         }
 
         Left refused = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
 
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains("these hosts may be its own");
+        assertThat(refused.err()).contains("these hosts may belong to it");
         assertThat(context.machines().all()).hasSize(2);
     }
 
     @Test
-    void nothing_is_taken_down_while_the_state_of_another_workspace_cannot_be_read() throws IOException {
+    void destroys_nothing_while_the_state_of_another_workspace_is_unreadable() throws IOException {
         String lineage = loseState();
         Path kept = Files.createDirectories(directory.resolve(".skep/workspaces/staging/state"));
         Files.writeString(kept.resolve("state-1.json"), "no state");
 
         assertThat(skep.type("orphans").out())
-                .contains("The state of the workspace \"staging\" cannot be read", lineage);
+                .contains("Hosts of workspace \"staging\" may be listed as orphans because its state cannot be read", lineage);
         Left refused = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("SKEP_WORKSPACE=staging");
         assertThat(context.machines().all()).hasSize(2);
     }
 
-    /** A cloud that has no hosts, and one of whose regions does not answer for the topology "half". */
+    /** A driver for a cloud that has no hosts. For the topology "half", it reports that one region does not respond. */
     private record HalfSilent() implements Driver {
 
         @Override
@@ -180,7 +180,7 @@ class OrphansTest {
         @Override
         public List<Tagged> ours(Site site) {
             if (site.owner().topology().equals("half")) {
-                site.say("the region north does not answer");
+                site.say("region north does not respond");
             }
             return List.of();
         }
@@ -192,7 +192,7 @@ class OrphansTest {
 
         @Override
         public Found create(Site site, HostTag tag) {
-            throw new IllegalStateException("nobody asks for a host of this cloud");
+            throw new IllegalStateException("this driver is not expected to create hosts");
         }
 
         @Override
@@ -200,7 +200,7 @@ class OrphansTest {
     }
 
     @Test
-    void a_region_that_does_not_answer_hides_no_other_host_and_is_told_before_any_is_taken_down() throws IOException {
+    void reports_an_unreachable_region_and_still_finds_the_other_hosts() throws IOException {
         Drivers.register(new HalfSilent());
         loseState();
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"shop\"", "\"half\""));
@@ -208,14 +208,14 @@ class OrphansTest {
         String lineage = loseState();
 
         assertThat(skep.type("recover", "-dry-run").out())
-                .contains("Found and adopted: host.web[\"delta\"]", "the region north does not answer");
+                .contains("Found and imported: host.web[\"delta\"]", "region north does not respond");
         Left destroyed = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(destroyed.exit()).as(destroyed.err()).isZero();
         assertThat(destroyed.out())
-                .contains("more of the driver half-silent: the region north does not answer.", "Destroyed: 2 hosts.");
+                .contains("Cannot query driver half-silent: region north does not respond.", "Destroyed 2 hosts.");
     }
 
-    /** Gives the lineage that is lost. */
+    /** Deletes the state and returns its lineage. */
     private String loseState() throws IOException {
         String lineage = lineage();
         try (Stream<Path> files = Files.walk(directory.resolve(".skep"))) {

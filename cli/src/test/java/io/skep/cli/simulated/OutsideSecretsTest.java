@@ -14,7 +14,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Secrets that a program tells: never in a file of skep's, told again for every apply. */
+/**
+ * Tests secrets whose value comes from an external program. skep never writes the value to a file, and runs the program
+ * again for every apply.
+ */
 class OutsideSecretsTest {
 
     private static final String SHOP = """
@@ -50,7 +53,7 @@ class OutsideSecretsTest {
     }
 
     @Test
-    void what_a_program_tells_is_rotated_under_the_service_and_stands_in_no_file() throws IOException {
+    void rotates_a_changed_secret_without_writing_it_to_any_file() throws IOException {
         assertThat(here.type("plan").out()).contains("No changes.");
         says("hunter-two");
 
@@ -63,14 +66,14 @@ class OutsideSecretsTest {
         assertThat(moved.err()).isEmpty();
         assertThat(moved.out())
                 .containsSubsequence("Create secret db: done", "Wait for service web to converge: done")
-                .contains("Remove secret db (the former one): done")
+                .contains("Remove secret db (deposed): done")
                 .doesNotContain("hunter");
         assertThat(here.type("plan").out()).contains("No changes.");
         assertThat(filesWith("hunter")).containsExactly("password.txt");
     }
 
     @Test
-    void what_changed_since_the_plan_is_refused_and_a_new_plan_takes_it() throws IOException {
+    void refuses_a_saved_plan_if_the_secret_changed_since_planning() throws IOException {
         says("hunter-two");
         assertThat(here.type("plan", "-out=next.plan").err()).isEmpty();
         says("hunter-three");
@@ -84,13 +87,13 @@ class OutsideSecretsTest {
     }
 
     @Test
-    void a_program_that_fails_is_told_with_its_line_and_what_it_said() throws IOException {
+    void reports_a_failed_program_with_its_location_and_error_output() throws IOException {
         Files.delete(directory.resolve("password.txt"));
 
         Left plan = here.type("plan");
 
         assertThat(plan.exit()).isEqualTo(1);
-        assertThat(plan.err()).contains("Program failed", "main.hcl", "\"cat\" ended with 1", "password.txt");
+        assertThat(plan.err()).contains("Program failed", "main.hcl", "\"cat\" exited with status 1", "password.txt");
     }
 
     private List<String> filesWith(String text) throws IOException {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The packages around engines are upgraded in turns, and engines are uninstalled where that is asked for. */
+/** Tests rolling upgrades of the system packages on engine hosts, and uninstalling engines on request. */
 class PatchesTest {
     private static final String FLEET = """
             skep { name = "shop" }
@@ -35,7 +35,7 @@ class PatchesTest {
     private Path directory;
 
     @Test
-    void another_level_goes_through_the_swarm_host_by_host_and_once() throws IOException {
+    void applies_a_new_patch_level_once_and_one_host_at_a_time() throws IOException {
         applied(FLEET, "");
 
         String said = applied(FLEET, "patch_level = \"2026-12\"  reboot = \"always\"");
@@ -44,18 +44,18 @@ class PatchesTest {
                 .containsSubsequence(Stream.of("bravo", "charlie", "alpha")
                         .flatMap(host -> Stream.of(
                                 "Drain " + host,
-                                "starting " + host + " anew",
-                                "Check " + host + " with its restarted engine: done"))
+                                "rebooting " + host,
+                                "Check " + host + " after its engine restart: done"))
                         .toList());
         assertThat(applied(FLEET, "patch_level = \"2026-12\"")).doesNotContain("Drain", "Upgrade the system");
         assertThat(applied(FLEET, "patch_level = \"2027-01\""))
                 .contains("Upgrade the system")
-                .doesNotContain("anew");
+                .doesNotContain("rebooting");
         assertThat(applied(FLEET, "on_destroy = \"uninstall\"")).doesNotContain("Drain", "Upgrade the system");
     }
 
     @Test
-    void a_member_whose_engine_is_new_to_the_state_waits_for_its_turn() throws IOException {
+    void defers_patching_a_swarm_member_whose_engine_is_not_in_the_state() throws IOException {
         applied(FLEET, "");
         SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
         assertThat(skep.type("state", "rm", "engine.node[\"alpha\"]").exit()).isZero();
@@ -63,20 +63,20 @@ class PatchesTest {
         Files.writeString(directory.resolve("main.hcl"), FLEET.replace("SETTINGS", settings));
 
         assertThat(skep.type("apply", "-auto-approve").out())
-                .contains("alpha is in a swarm already")
-                .doesNotContain("starting alpha anew");
-        assertThat(applied(FLEET, settings)).containsSubsequence("Drain alpha", "starting alpha anew");
+                .contains("alpha is already in a swarm")
+                .doesNotContain("rebooting alpha");
+        assertThat(applied(FLEET, settings)).containsSubsequence("Drain alpha", "rebooting alpha");
     }
 
     @Test
-    void an_engine_is_uninstalled_by_what_was_applied_last() throws IOException {
+    void uninstalls_an_engine_according_to_the_last_applied_on_destroy() throws IOException {
         applied(ONE, "engine { on_destroy = \"uninstall\" }");
         applied(ONE, "engine {}");
         assertThat(applied(ONE, "")).doesNotContain("Uninstall");
 
         applied(ONE, "engine {}");
         applied(ONE, "engine { on_destroy = \"uninstall\" }");
-        assertThat(applied(ONE, "")).contains("Uninstall Docker Engine on alpha: done", "left in /var/lib/docker");
+        assertThat(applied(ONE, "")).contains("Uninstall Docker Engine on alpha: done", "remain in /var/lib/docker");
     }
 
     private String applied(String topology, String settings) throws IOException {

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code skep stop}, {@code start} and {@code restart}, on a simulated swarm of three managers and two workers, and on one of one host. */
+/**
+ * Tests {@code skep stop}, {@code start} and {@code restart} on a simulated swarm of three managers and two workers,
+ * and on a single-host swarm.
+ */
 class PowerTest {
 
     private static final String ONE = """
@@ -60,7 +63,7 @@ class PowerTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
-    void an_empty_world() {
+    void create_empty_simulation() {
         context.close();
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Missed());
@@ -73,7 +76,7 @@ class PowerTest {
     }
 
     @Test
-    void a_stopped_host_has_no_task_and_the_next_apply_starts_it() throws IOException {
+    void stop_drains_the_host_and_the_next_apply_starts_it() throws IOException {
         applied(FIVE);
 
         assertThat(typed(0, "stop", "delta", "-auto-approve"))
@@ -89,7 +92,7 @@ class PowerTest {
     }
 
     @Test
-    void a_host_is_killed_where_its_driver_can_and_what_that_cannot_do_drains_nothing() throws IOException {
+    void kills_a_host_and_refuses_an_unsupported_mode_before_draining() throws IOException {
         applied(FIVE);
 
         assertThat(typed(1, "stop", "-save", "delta", "-auto-approve")).contains("cannot be saved");
@@ -99,30 +102,30 @@ class PowerTest {
     }
 
     @Test
-    void a_host_that_is_started_takes_tasks_again() throws IOException {
+    void start_activates_the_node_again() throws IOException {
         applied(FIVE);
         typed(0, "stop", "delta", "alpha", "-auto-approve");
 
         assertThat(typed(0, "start", "delta", "alpha", "-auto-approve"))
-                .contains("Start host delta (simulated): done", "Have delta take tasks: done")
+                .contains("Start host delta (simulated): done", "Activate delta: done")
                 .contains("alpha, delta are started.");
         assertThat(typed(0, "plan")).contains("No changes.");
     }
 
     @Test
-    void managers_that_stay_are_always_a_majority() throws IOException {
+    void refuses_to_stop_or_restart_managers_needed_for_quorum() throws IOException {
         applied(FIVE);
 
         assertThat(typed(8, "stop", "alpha", "bravo", "-auto-approve"))
-                .contains("without alpha, bravo only 1 of 3 managers would answer", "-all");
+                .contains("without alpha, bravo, only 1 of 3 managers would be reachable", "-all");
         typed(0, "stop", "alpha", "-auto-approve");
-        assertThat(typed(8, "stop", "bravo", "-auto-approve")).contains("no majority");
-        assertThat(typed(8, "restart", "bravo", "-auto-approve")).contains("Bring the others back first");
+        assertThat(typed(8, "stop", "bravo", "-auto-approve")).contains("not a quorum");
+        assertThat(typed(8, "restart", "bravo", "-auto-approve")).contains("Bring the other managers back online first");
         assertThat(context.swarms()).allMatch(swarm -> swarm.holds());
     }
 
     @Test
-    void the_whole_fleet_stops_and_comes_back() throws IOException {
+    void stops_and_starts_all_hosts() throws IOException {
         applied(FIVE);
 
         assertThat(typed(0, "stop", "-all", "-auto-approve"))
@@ -133,7 +136,7 @@ class PowerTest {
     }
 
     @Test
-    void hosts_are_restarted_one_after_the_other() throws IOException {
+    void restarts_hosts_one_at_a_time() throws IOException {
         applied(FIVE);
 
         assertThat(typed(0, "restart", "-all", "-auto-approve"))
@@ -141,32 +144,32 @@ class PowerTest {
                         "Drain alpha: done",
                         "Stop host alpha (simulated): done",
                         "Start host alpha (simulated): done",
-                        "Check that alpha starts containers: done",
+                        "Check that alpha can start containers: done",
                         "Wait until alpha is back in the swarm: done",
-                        "Have alpha take tasks: done",
+                        "Activate alpha: done",
                         "Drain bravo: done");
         assertThat(typed(0, "plan")).contains("No changes.");
     }
 
     @Test
-    void the_only_manager_may_be_restarted_and_stops_with_all_hosts_only() throws IOException {
+    void the_only_manager_can_be_restarted_but_stops_only_with_the_all_flag() throws IOException {
         applied(ONE);
 
         assertThat(typed(0, "restart", "alpha", "-auto-approve")).doesNotContain("Drain");
-        assertThat(typed(8, "stop", "alpha", "-auto-approve")).contains("only 0 of 1 managers", "type it with -all");
+        assertThat(typed(8, "stop", "alpha", "-auto-approve")).contains("only 0 of 1 managers", "run the command with -all");
         typed(0, "stop", "-all", "-auto-approve");
         typed(0, "start", "-all", "-auto-approve");
         assertThat(typed(0, "plan")).contains("No changes.");
     }
 
     @Test
-    void nothing_is_done_before_somebody_agrees_and_hosts_are_named() throws IOException {
+    void requires_approval_and_valid_host_names() throws IOException {
         applied(ONE);
 
-        assertThat(typed(1, "restart", "alpha")).contains("Shall alpha be restarted?", "restart alpha -auto-approve");
-        assertThat(typed(1, "stop")).contains("Which hosts?");
-        assertThat(typed(1, "start", "alpha", "-all")).contains("Which hosts?");
-        assertThat(typed(1, "start", "zulu")).contains("No host is called zulu");
+        assertThat(typed(1, "restart", "alpha")).contains("alpha will be restarted. Continue?", "restart alpha -auto-approve");
+        assertThat(typed(1, "stop")).contains("Specify either host names or -all.");
+        assertThat(typed(1, "start", "alpha", "-all")).contains("Specify either host names or -all.");
+        assertThat(typed(1, "start", "zulu")).contains("Host zulu is not in the state");
         assertThat(typed(0, "plan")).contains("No changes.");
     }
 
@@ -183,14 +186,17 @@ class PowerTest {
                 .count();
     }
 
-    /** What was printed, without the line breaks of people's screens. */
+    /** Runs a command, asserts its exit code, and returns its output with all whitespace collapsed. */
     private String typed(int exit, String... words) {
         Left left = skep.type(words);
         assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(exit);
         return (left.out() + " " + left.err()).replaceAll("\\s+", " ");
     }
 
-    /** Has the swarm miss a host that is off, and the host's engine start with it: a simulated machine that is off only answers nobody. */
+    /**
+     * Disconnects a stopped host from the swarm, and restarts its engine when the host starts. By default, a stopped
+     * simulated machine only stops responding to skep.
+     */
     private final class Missed implements Fate {
         private final Set<String> off = ConcurrentHashMap.newKeySet();
 

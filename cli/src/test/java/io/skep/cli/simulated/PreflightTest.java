@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code apply} looks over before its first step, on the simulated fleet. */
+/** Tests the preflight checks that {@code apply} runs before its first step, on the simulated fleet. */
 class PreflightTest {
 
     private static final String BARE = """
@@ -36,16 +36,16 @@ class PreflightTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void a_manager_and_a_host_with_nothing_on_it() throws IOException {
+    void create_a_manager_and_a_bare_host() throws IOException {
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
         write(BARE, "");
-        assertThat(skep.type("apply", "-auto-approve").out()).doesNotContain("Looking over", "Trying ports");
+        assertThat(skep.type("apply", "-auto-approve").out()).doesNotContain("Running preflight checks", "Testing ports");
     }
 
     @Test
-    void a_blocked_port_is_refused_in_the_doctors_words_before_anything_is_changed() throws IOException {
+    void refuses_a_blocked_port_with_the_doctor_message_before_any_change() throws IOException {
         context.block("b");
         write(WORKER, "");
 
@@ -53,20 +53,20 @@ class PreflightTest {
 
         assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(8);
         assertThat(left.out())
-                .contains("Looking over before anything is changed: b")
-                .contains("Trying ports between the 2 hosts: 2377/tcp, 7946/tcp, 7946/udp, 4789/udp");
+                .contains("Running preflight checks on b")
+                .contains("Testing ports between 2 hosts: 2377/tcp, 7946/tcp, 7946/udp, 4789/udp");
         assertThat(left.err())
-                .contains("Error: b: 7946/udp is not reached from a")
-                .contains("iptables -L INPUT")
-                .contains("Error: b: 4789/udp is not reached from a")
+                .contains("Error: b: 7946/udp is unreachable from a")
+                .containsIgnoringWhitespaces("iptables -L INPUT")
+                .contains("Error: b: 4789/udp is unreachable from a")
                 .doesNotContain("a: 7946")
-                .contains("for the 3 reasons above. Nothing was changed.", "-skip-preflight");
+                .contains("with the 3 errors above. Nothing was changed.", "-skip-preflight");
         assertThat(context.engineRuns("b")).isFalse();
         assertThat(skep.type("plan").out()).contains("node.b", "engine.b");
     }
 
     @Test
-    void a_clock_that_is_hours_behind_is_refused_and_would_not_have_joined() throws IOException {
+    void refuses_a_clock_that_is_hours_behind_and_would_fail_the_join() throws IOException {
         context.skew("b", Duration.ofHours(-2));
         write(WORKER, "");
 
@@ -75,37 +75,37 @@ class PreflightTest {
         context.mend();
 
         assertThat(refused.exit()).isEqualTo(8);
-        assertThat(refused.err()).contains("b: its clock is 7200 s behind");
+        assertThat(refused.err()).contains("b: the clock is 7200 s behind");
         assertThat(tried.exit()).isEqualTo(6);
         assertThat(tried.out() + tried.err()).contains("not yet valid");
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
     }
 
     @Test
-    void a_clock_that_is_minutes_ahead_is_warned_of() throws IOException {
+    void warns_about_a_clock_that_is_minutes_ahead() throws IOException {
         context.skew("b", Duration.ofMinutes(10));
         write(WORKER, "");
 
         Left left = skep.type("apply", "-auto-approve");
 
         assertThat(left.exit()).isZero();
-        assertThat(left.out()).contains("b: its clock is 600 s ahead");
+        assertThat(left.out()).contains("b: the clock is 600 s ahead");
     }
 
     @Test
-    void who_wants_to_goes_on_anyway() throws IOException {
+    void skip_preflight_bypasses_the_checks() throws IOException {
         context.block("b");
         write(WORKER, "");
 
         Left left = skep.type("apply", "-auto-approve", "-skip-preflight");
 
         assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        assertThat(left.out()).doesNotContain("Looking over");
+        assertThat(left.out()).doesNotContain("Running preflight checks");
         assertThat(context.engineRuns("b")).isTrue();
     }
 
     @Test
-    void a_full_disk_is_refused_before_a_saved_plan_too_and_told_to_programs() throws IOException {
+    void refuses_a_saved_plan_on_a_full_disk_and_reports_it_as_json() throws IOException {
         write(WORKER, "");
         skep.type("plan", "-out=saved");
         context.fillDisk("b", true);
@@ -114,17 +114,17 @@ class PreflightTest {
 
         assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(8);
         assertThat(left.out())
-                .contains("\"@message\":\"Looking over before anything is changed: b\"")
+                .contains("\"@message\":\"Running preflight checks on b\"")
                 .contains(
-                        "\"severity\":\"error\",\"summary\":\"b: only 1 MB are free where the engine keeps its files\"");
+                        "\"severity\":\"error\"," + "\"summary\":\"b: only 1 MB of disk space is free in the engine's data root\"");
         context.fillDisk("b", false);
         Left again = skep.type("apply", "saved");
         assertThat(again.exit()).as(again.out() + again.err()).isZero();
-        assertThat(again.out()).contains("Looking over before anything is changed: b");
+        assertThat(again.out()).contains("Running preflight checks on b");
     }
 
     @Test
-    void a_plan_that_brings_no_engine_and_no_node_asks_no_host() throws IOException {
+    void skips_host_checks_for_a_plan_that_adds_no_engine_or_node() throws IOException {
         write(WORKER, "service \"web\" {\n  image = \"web:1\"\n}\n");
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
         context.fillDisk("b", true);
@@ -134,8 +134,8 @@ class PreflightTest {
         Left left = skep.type("apply", "-auto-approve");
 
         assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        assertThat(left.out()).doesNotContain("Looking over");
-        assertThat(skep.type("destroy", "-auto-approve").out()).doesNotContain("Looking over");
+        assertThat(left.out()).doesNotContain("Running preflight checks");
+        assertThat(skep.type("destroy", "-auto-approve").out()).doesNotContain("Running preflight checks");
     }
 
     private void write(String host, String more) throws IOException {

@@ -21,9 +21,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random topologies, operations, faults and kills, one seed a run. How many: {@code -Dskep.runs=N}, else 300, or 1,000,000 with {@code ./dev soak};
- * a twentieth as many are {@link Crowded} besides, and as many {@link Stormy}. Where to begin: {@code -Dskep.seed=S}. What breaks a promise is made as small as it gets and written into {@code target/scenarios}; put
- * the file among the scenarios of the tests to keep it.
+ * Runs random topologies, operations, faults and kills, with one seed per run.
+ *
+ * <p>{@code -Dskep.runs=N} sets the number of base runs. The default is 300, or 1,000,000 with {@code ./dev soak}. The
+ * {@link Crowded} and {@link Stormy} series each add one twentieth of that number. {@code -Dskep.seed=S} sets the first
+ * seed.
+ *
+ * <p>A scenario that violates an invariant is shrunk and written to {@code target/scenarios}. To keep it as a
+ * regression test, copy the file to the stored test scenarios.
  */
 @Tag("soak")
 class RandomRunsTest {
@@ -32,7 +37,7 @@ class RandomRunsTest {
     private static final long FIRST = Long.getLong("skep.seed", 1);
     private static final int ENOUGH = 3;
     private static final long TOLD = 10_000;
-    /** A run takes a fraction of a second. One that hangs is told with its seed and with where it waits. */
+    /** A run normally takes a fraction of a second. A run that hangs is reported with its seed and stack trace. */
     private static final Duration HUNG = Duration.ofMinutes(5);
 
     private final Queue<String> broken = new ConcurrentLinkedQueue<>();
@@ -41,27 +46,27 @@ class RandomRunsTest {
     private final long start = System.nanoTime();
 
     @Test
-    void every_promise_is_kept_in_every_run() throws Exception {
+    void invariants_hold_in_random_runs() throws Exception {
         play(new Series("random", Scenario::random, RUNS));
     }
 
     @Test
-    void every_promise_is_kept_where_much_comes_together() throws Exception {
+    void invariants_hold_with_many_changes_in_one_apply() throws Exception {
         play(new Series("crowded", Crowded::scenario, Math.ceilDiv(RUNS, 20)));
     }
 
     @Test
-    void every_promise_is_kept_in_storms_and_beside_a_second_apply() throws Exception {
+    void invariants_hold_under_disruptions_and_a_concurrent_apply() throws Exception {
         play(new Series("stormy", Stormy::scenario, Math.ceilDiv(RUNS, 20)));
     }
 
     @Test
-    void every_guarantee_holds_while_nodes_are_replaced() throws Exception {
+    void invariants_hold_while_nodes_are_replaced() throws Exception {
         play(new Series("replacing", Replacements::scenario, Math.ceilDiv(RUNS, 10)));
     }
 
     @Test
-    void every_guarantee_holds_when_the_topology_asks_for_the_impossible() throws Exception {
+    void invariants_hold_when_the_topology_is_impossible_to_apply() throws Exception {
         play(new Series("mistaken", Mistakes::scenario, Math.ceilDiv(RUNS, 15)));
     }
 
@@ -104,7 +109,7 @@ class RandomRunsTest {
         return text.toString();
     }
 
-    /** A million runs are long: who waits for them sees how far they are. */
+    /** Prints progress at intervals, because a million runs take a long time. */
     private void tell(Series series, long runs) {
         if (runs % TOLD == 0 || runs == series.runs()) {
             System.out.printf(

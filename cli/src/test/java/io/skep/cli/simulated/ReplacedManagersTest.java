@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Hosts of managers are made anew, and the swarm goes on. */
+/** Tests that the swarm survives the replacement of its managers' hosts. */
 class ReplacedManagersTest {
 
     private static final String TOPOLOGY = """
@@ -57,12 +57,15 @@ class ReplacedManagersTest {
 
     private BooleanSupplier deaf = () -> false;
 
-    /** Nothing goes wrong unless hosts are deaf, and it is noted how many managers there are after every act. */
+    /**
+     * Fails every operation while the hosts are marked unreachable, and records the lowest manager count seen after any
+     * operation.
+     */
     private final class Counting implements Fate {
         @Override
         public void before(String place, String act) throws RemoteException {
             if (deaf.getAsBoolean()) {
-                throw new RemoteException(place + " does not listen", false);
+                throw new RemoteException(place + " is unreachable", false);
             }
         }
 
@@ -78,7 +81,7 @@ class ReplacedManagersTest {
     }
 
     @BeforeEach
-    void three_managers() throws IOException {
+    void create_three_managers() throws IOException {
         context.close();
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Counting());
@@ -94,7 +97,7 @@ class ReplacedManagersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[0]", "[2]", "[0, 1]", "[1, 2]", "[0, 1, 2]"})
-    void the_swarm_outlives_managers_whose_hosts_are_made_anew(String changed) throws IOException {
+    void the_swarm_survives_replacing_manager_hosts(String changed) throws IOException {
         String swarm = swarm();
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("[]", changed));
 
@@ -103,7 +106,7 @@ class ReplacedManagersTest {
         assertThat(swarm()).isEqualTo(swarm);
         assertThat(context.machines().all()).hasSize(3);
         assertThat(images()).filteredOn("debian-13"::equals).hasSize(changed.split(",", -1).length);
-        assertThat(typed(0, "status")).contains("Managers: 3 of 3 reachable; 1 more may fail");
+        assertThat(typed(0, "status")).contains("Managers: 3 of 3 reachable; can tolerate 1 manager failure");
         assertThat(typed(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }
 
@@ -121,21 +124,21 @@ class ReplacedManagersTest {
     }
 
     @Test
-    void the_only_manager_is_not_planned_to_join_anew() throws IOException {
+    void refuses_to_rejoin_the_only_manager() throws IOException {
         String alone = TOPOLOGY.replace("count = 3", "count = 1");
         Files.writeString(directory.resolve("main.hcl"), alone);
         typed(0, "apply", "-auto-approve");
         String moved = "\"manager\"  listen_addr = \"0.0.0.0:4444\"";
 
         Files.writeString(directory.resolve("main.hcl"), alone.replace("\"manager\"", moved));
-        assertThat(typed(8, "plan")).contains("The only manager cannot join anew");
+        assertThat(typed(8, "plan")).contains("The only manager cannot rejoin the swarm");
 
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"manager\"", moved));
         typed(0, "apply", "-auto-approve");
     }
 
     @Test
-    void a_setting_of_the_swarm_may_change_in_the_same_plan() throws IOException {
+    void changes_a_swarm_setting_in_the_same_plan() throws IOException {
         String swarm = swarm();
         Files.writeString(
                 directory.resolve("main.hcl"),
@@ -145,12 +148,12 @@ class ReplacedManagersTest {
         typed(0, "apply", "-auto-approve");
 
         assertThat(swarm()).isEqualTo(swarm);
-        assertThat(fewest).as("managers at any moment").hasValue(2);
+        assertThat(fewest).as("lowest manager count").hasValue(2);
         assertThat(typed(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }
 
     @Test
-    void one_may_be_made_anew_without_any_change() {
+    void replaces_an_unchanged_manager_host_with_the_replace_flag() {
         String swarm = swarm();
         Map<String, Integer> before = numbers();
 
@@ -164,23 +167,23 @@ class ReplacedManagersTest {
     }
 
     @Test
-    void none_while_nobody_can_tell_how_the_swarm_is() {
+    void refuses_to_replace_managers_while_the_swarm_is_unreachable() {
         context.cut("m-0", Duration.ofHours(1));
         context.cut("m-2", Duration.ofHours(1));
 
         assertThat(typed(1, "plan", "-replace=host.m[0]", "-replace=host.m[2]"))
-                .contains("Cannot be reached", "swarm.cluster");
+                .contains("Resource is unreachable", "swarm.cluster");
     }
 
     @Test
-    void a_lone_manager_only_once_there_is_another() throws IOException {
+    void replaces_the_only_manager_only_if_another_is_added() throws IOException {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("count = 3", "count = 1"));
         typed(0, "apply", "-auto-approve");
         String swarm = swarm();
         String changed = TOPOLOGY.replace("[]", "[0]");
 
         Files.writeString(directory.resolve("main.hcl"), changed.replace("count = 3", "count = 1"));
-        assertThat(typed(8, "plan")).contains("The swarm would go with its manager", "another host");
+        assertThat(typed(8, "plan")).contains("Replacing the only manager would destroy the swarm", "Add another manager");
 
         Files.writeString(directory.resolve("main.hcl"), changed.replace("count = 3", "count = 2"));
         typed(0, "apply", "-auto-approve");
@@ -189,7 +192,7 @@ class ReplacedManagersTest {
     }
 
     @Test
-    void the_only_manager_is_found_where_another_was_made_that_by_hand() throws IOException {
+    void finds_the_only_manager_after_roles_were_swapped_manually() throws IOException {
         Files.writeString(
                 directory.resolve("main.hcl"),
                 TOPOLOGY.replace("\"manager\"", "count.index == 1 ? \"manager\" : \"worker\""));
@@ -204,7 +207,9 @@ class ReplacedManagersTest {
         assertThat(typed(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }
 
-    /** The number of each machine by its host: hosts are made side by side, so any may be the first. */
+    /**
+     * Returns the machine number of each host. Hosts are created concurrently, so their numbers are not predictable.
+     */
     private Map<String, Integer> numbers() {
         return context.machines().all().stream()
                 .collect(Collectors.toMap(machine -> machine.tag().name(), SimulatedMachine::number));
@@ -237,7 +242,7 @@ class ReplacedManagersTest {
         return context.machines().all().stream().map(SimulatedMachine::image).toList();
     }
 
-    /** The only swarm that holds. */
+    /** Returns the ID of the live swarm with quorum, and asserts that there is exactly one. */
     private String swarm() {
         List<String> holding = context.swarms().stream()
                 .filter(swarm -> swarm.holds() && !swarm.over())

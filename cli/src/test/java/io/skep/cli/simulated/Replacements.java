@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Scenarios in which hosts are replaced, nodes rejoin and engines are upgraded, often in the same apply. */
+/** Generates scenarios in which hosts are replaced, nodes rejoin and engines are upgraded, often in the same apply. */
 final class Replacements {
 
     private static final Shape START = Shape.of(
@@ -13,7 +13,7 @@ final class Replacements {
 
     private Replacements() {}
 
-    /** The scenario of a seed: always the same. */
+    /** Returns the scenario for a seed, which is deterministic. */
     static Scenario scenario(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Shape shape = START.with("batch", Integer.toString(1 + random.nextInt(2)));

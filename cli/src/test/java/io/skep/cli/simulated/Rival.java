@@ -8,24 +8,27 @@ import io.skep.plans.failure.StateLockedException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Somebody else with a saved plan of the same state, who tries to apply it before every act of another process that holds the lock. */
+/**
+ * A second process with a saved plan for the same state. It tries to apply that plan before every operation of the
+ * process that holds the lock.
+ */
 public final class Rival {
 
     private Optional<Plan> saved = Optional.empty();
 
-    /** From now on there is such a plan, or none where it was refused. */
+    /** Sets the saved plan, which is empty if planning was refused. */
     public void saves(Optional<Plan> plan) {
         saved = plan;
     }
 
-    /** The plan, for an apply in its own turn; it is not tried any more. */
+    /** Removes and returns the saved plan for a regular apply. It is no longer attempted concurrently. */
     public Optional<Plan> takes() {
         Optional<Plan> plan = saved;
         saved = Optional.empty();
         return plan;
     }
 
-    /** Whether there is a plan and its apply got past the lock. */
+    /** Attempts to apply the saved plan, and returns whether there is one and its apply got past the state lock. */
     public boolean getsIn(Supplier<OperationContext> setting) throws InterruptedException {
         Optional<Plan> plan = takes();
         try {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** As whom an engine runs is planned like anything else of it. */
+/** Tests that the user an engine runs as is planned like any other engine setting. */
 class RootlessTest {
 
     private static final String TOPOLOGY = """
@@ -26,9 +26,9 @@ class RootlessTest {
     private Path directory;
 
     @Test
-    void the_user_is_seen_to_before_the_engine_is_installed_and_changed_in_place() throws IOException {
+    void sets_up_the_user_before_installing_and_changes_it_in_place() throws IOException {
         assertThat(applied("engine { rootless = \"ann\"  data_root = \"/srv/ann\" }"))
-                .containsSubsequence("alpha run as ann: done", "Install Docker Engine on alpha: done");
+                .containsSubsequence("alpha to run as ann: done", "Install Docker Engine on alpha: done");
         assertThat(applied("engine { rootless = \"bob\" }"))
                 .containsSubsequence(
                         "\"ann\" -> \"bob\"", "run as bob: done", "Configure Docker Engine on alpha: done");
@@ -39,21 +39,21 @@ class RootlessTest {
     }
 
     @Test
-    void an_engine_that_is_uninstalled_is_nobodys_any_more() throws IOException {
+    void uninstalling_an_engine_clears_its_rootless_user() throws IOException {
         applied("engine { rootless = \"ann\"  on_destroy = \"uninstall\" }");
 
-        assertThat(applied("")).contains("left in ~ann/.local/share/docker");
+        assertThat(applied("")).contains("remain in ~ann/.local/share/docker");
         assertThat(applied("engine {}")).doesNotContain("run as");
     }
 
     @Test
-    void an_engine_does_not_leave_its_swarm_unseen_for_it() throws IOException {
+    void refuses_a_rootless_engine_in_a_swarm() throws IOException {
         applied("engine {}\nswarm { role = \"manager\" }");
 
         Left refused = typed("engine { rootless = \"ann\" }\nswarm { role = \"manager\" }", "plan");
 
         assertThat(refused.exit()).isOne();
-        assertThat(refused.err()).contains("A rootless engine in a swarm", "main.hcl line 3");
+        assertThat(refused.err()).contains("A rootless engine cannot join a swarm", "main.hcl line 3");
     }
 
     @ParameterizedTest
@@ -62,10 +62,10 @@ class RootlessTest {
             value = {
                 "rootless = \"root\" | other than root",
                 "rootless = \"ann; reboot\" | other than root",
-                "rootless = \"ann\"  users = [\"bob\"] | has no users",
-                "rootless = \"ann\"  tls { listen = \"0.0.0.0\" } | has no tls"
+                "rootless = \"ann\"  users = [\"bob\"] | rootless conflicts with users",
+                "rootless = \"ann\"  tls { listen = \"0.0.0.0\" } | rootless conflicts with the tls block"
             })
-    void what_cannot_be_is_refused_where_it_is_written(String settings, String reason) throws IOException {
+    void rejects_invalid_settings_with_their_location(String settings, String reason) throws IOException {
         Left refused = typed("engine { " + settings + " }", "validate");
 
         assertThat(refused.exit()).isOne();

@@ -12,13 +12,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * One field as a topology would say it, in two ways.
+ * Generates HCL that sets one schema field to either of two sample values.
  *
- * @param within the blocks it is written in, the outermost first
+ * @param within the blocks that enclose the field, outermost first
  */
 record Sample(String kind, List<Nested> within, Attribute attribute) {
 
-    /** Fields whose samples their types cannot tell. */
+    /** Sample values for fields whose values cannot be derived from their type. */
     private static final Map<String, List<String>> OWN = Map.ofEntries(
             Map.entry("config_network.aux_addresses", List.of("{ a = \"10.79.0.5\" }", "{ a = \"10.79.0.6\" }")),
             Map.entry("config_network.pool.aux_addresses", List.of("{ a = \"10.80.0.5\" }", "{ a = \"10.80.0.6\" }")),
@@ -53,7 +53,7 @@ record Sample(String kind, List<Nested> within, Attribute attribute) {
             Map.entry("network.pool.subnet", List.of("\"10.54.0.0/24\"", "\"10.55.0.0/24\"")),
             Map.entry("network.pool.gateway", List.of("\"10.56.0.5\"", "\"10.56.0.6\"")),
             Map.entry("network.pool.ip_range", List.of("\"10.57.0.0/25\"", "\"10.57.0.128/25\"")),
-            // The values end with what they need: there is nothing else of it at other moments.
+            // The value is followed by the block it requires, so that the block is absent in the other phases.
             Map.entry("network.ipv6", List.of("true\npool {\nsubnet = \"fd00:58::/64\"\n}", "false")),
             Map.entry("swarm.upgrade.canary", List.of("[\"one\"]", "[\"two\"]")),
             Map.entry("swarm.cert_expiry", List.of("\"2h\"", "\"3h\"")),
@@ -91,7 +91,7 @@ record Sample(String kind, List<Nested> within, Attribute attribute) {
             Map.entry("node.data_path_addr", List.of("\"eth0\"", "\"0.0.0.0/0\"")),
             Map.entry("node.listen_addr", List.of("\"eth0:2377\"", "\"0.0.0.0:2377\"")));
 
-    /** What a field means nothing without, in the body. */
+    /** Attributes that a field requires in the resource body. */
     private static final Map<String, String> BESIDE = Map.of(
             "service.max_concurrent",
             "mode = \"replicated-job\"",
@@ -112,7 +112,7 @@ record Sample(String kind, List<Nested> within, Attribute attribute) {
             "swarm.rotate.unlock_key",
             "autolock = true");
 
-    /** The same in its own block. */
+    /** Attributes that a field requires in its own nested block. */
     private static final Map<String, String> INNER = Map.of(
             "config_network.pool.aux_addresses",
             "subnet = \"10.80.0.0/24\"\n",
@@ -129,11 +129,11 @@ record Sample(String kind, List<Nested> within, Attribute attribute) {
             "secret.driver.options",
             "name = \"vault\"\n");
 
-    /** Fields that take the place of what a resource always says. */
+    /** Fields that replace the attributes that the resource normally sets. */
     private static final Set<String> INSTEAD =
             Set.of("config.base64", "secret.base64", "secret.driver.name", "secret.driver.options");
 
-    /** What tells skep how to go about it, so that nothing changes where it is another. */
+    /** Fields that only control how skep works, so changing them does not change the resource. */
     private static final Set<String> QUIET = Set.of(
             "service.wait",
             "swarm.log.driver",
@@ -143,28 +143,28 @@ record Sample(String kind, List<Nested> within, Attribute attribute) {
             "swarm.upgrade.observe",
             "swarm.upgrade.surge");
 
-    /** What is said only of what is there and was taken up, so that nothing can be made with it: {@link AdoptTest}. */
+    /** Fields that apply only to imported resources and cannot be used to create one. {@link AdoptTest} covers them. */
     static final Set<String> TAKEN_UP = Set.of("secret.unknown");
 
-    /** The sample of a field; empty where nothing is made with it. */
+    /** Returns the sample for a field, or empty if the field cannot be used to create a resource. */
     static Optional<Sample> of(String kind, List<Nested> within, Attribute attribute) {
         Sample sample = new Sample(kind, List.copyOf(within), attribute);
         return TAKEN_UP.contains(sample.key()) ? Optional.empty() : Optional.of(sample);
     }
 
-    /** Whether another value is a change of its resource. */
+    /** Returns whether changing the value changes the resource. */
     boolean changes() {
         return !QUIET.contains(key());
     }
 
-    /** Every field that one of the tables speaks of. */
+    /** Returns the key of every field that the tables above mention. */
     static Set<String> named() {
         TreeSet<String> named = new TreeSet<>(OWN.keySet());
         List.of(BESIDE.keySet(), INNER.keySet(), INSTEAD, QUIET, TAKEN_UP).forEach(named::addAll);
         return named;
     }
 
-    /** The field for people and for the tables above: {@code network.pool.gateway}. */
+    /** Returns the field's key for messages and for the tables above, such as {@code network.pool.gateway}. */
     String key() {
         return keyOf(attribute);
     }
@@ -179,17 +179,17 @@ record Sample(String kind, List<Nested> within, Attribute attribute) {
         return own.isEmpty() ? text(key, attribute.type(), way) : own.get(Math.min(way, own.size() - 1));
     }
 
-    /** What the resource is called that tries it. */
+    /** Returns the name of the resource that exercises this field. */
     String name() {
         return "try-" + within.stream().map(each -> each.name() + "-").collect(Collectors.joining()) + attribute.name();
     }
 
-    /** A resource that says the field as it is at a moment of its life. */
+    /** Returns a resource block with the field as it is in the given lifecycle phase. */
     String block(String moment, Map<String, String> always) {
         return kind + " \"" + name() + "\" {\n" + body(moment, always) + "}\n";
     }
 
-    /** What is written in it. */
+    /** Returns the body of that resource block. */
     String body(String moment, Map<String, String> always) {
         boolean said = moment.equals("set") || moment.equals("changed");
         TreeMap<String, String> lines = new TreeMap<>(always);
@@ -232,7 +232,7 @@ record Sample(String kind, List<Nested> within, Attribute attribute) {
             case Type.OneOf(List<String> words) -> "\"" + words.get(words.size() - 1 - way) + "\"";
             case Type.Form(String _, String expected) ->
                 throw new IllegalArgumentException(
-                        key + " must be " + expected + " and needs a sample of its own in OWN");
+                        key + " must be " + expected + " and needs an entry in CUSTOM_VALUES");
             case Type.Duration _ -> "\"" + (7 + way) + "s\"";
             case Type.Size _ -> "\"" + (64 + way) + "m\"";
             case Type.Reference(String kind) -> kind + "." + (way == 0 ? "alpha" : "beta");

@@ -10,21 +10,21 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What happens in one trial, an operation a line. When all is over the world becomes calm, what was wanted last must be
- * reached, and then everything must go away again.
+ * The operations of one simulated run, written one per line. After the last operation, all faults are cleared, the last
+ * desired topology must be reached, and a destroy must then remove everything.
  */
 record Scenario(List<Operation> operations) {
 
     private static final int PATIENCE = 4;
 
-    /** A promise that did not hold. */
+    /** An invariant that did not hold. */
     record Violation(String promise, String what, Operation operation) {}
 
     Scenario {
         operations = List.copyOf(operations);
     }
 
-    /** The scenario of a seed: always the same. */
+    /** Returns the scenario for a seed, which is deterministic. */
     static Scenario random(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Operation> operations = new ArrayList<>();
@@ -37,12 +37,12 @@ record Scenario(List<Operation> operations) {
         return new Scenario(operations);
     }
 
-    /** Lets it happen; the first promise that was broken. */
+    /** Runs the scenario and returns the first invariant violation, if any. */
     Optional<Violation> play(String name) throws InterruptedException {
         return play(name, () -> {});
     }
 
-    /** The same, calling {@code onKill} after each operation that was killed. */
+    /** Runs the scenario like {@link #play(String)}, and calls {@code onKill} after each operation that was killed. */
     Optional<Violation> play(String name, Runnable onKill) throws InterruptedException {
         try (Trial trial = new Trial(name)) {
             List<Promise> promises = Promise.all();
@@ -94,7 +94,10 @@ record Scenario(List<Operation> operations) {
         return Optional.empty();
     }
 
-    /** The shortest scenario that breaks the same promise, as far as leaving things out finds it. */
+    /**
+     * Returns the smallest scenario that violates the same invariant, found by repeatedly dropping operations, faults
+     * and kills.
+     */
     Scenario shrunk(String name, String promise) throws InterruptedException {
         Scenario best = this;
         for (boolean better = true; better; ) {
@@ -136,7 +139,10 @@ record Scenario(List<Operation> operations) {
         return operations.stream().map(each -> each + "\n").collect(Collectors.joining());
     }
 
-    /** Reads what {@link #toString} wrote; lines that begin with {@code #} say why it is kept. */
+    /**
+     * Parses the format of {@link #toString}. Lines that start with {@code #} are comments that say why the scenario is
+     * kept.
+     */
     static Scenario of(String text) {
         return new Scenario(text.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))

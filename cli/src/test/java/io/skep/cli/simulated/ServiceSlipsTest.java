@@ -13,7 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a swarm would refuse of services in the middle of an apply is told before it, or avoided by the order. */
+/**
+ * Tests service mistakes that a swarm would reject partway through an apply. skep either reports them beforehand or
+ * avoids them by ordering its steps.
+ */
 class ServiceSlipsTest {
 
     private static final String FLEET = """
@@ -30,13 +33,13 @@ class ServiceSlipsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            image = "Web:1"                                     | 1 | is no name of an image
-            image = "web: 1"                                    | 1 | is no name of an image
-            image = "web:"                                      | 1 | is no name of an image
-            image = "web"  constraints = ["node.role = worker"] | 1 | has neither == nor !=
+            image = "Web:1"                                     | 1 | is not a valid image name
+            image = "web: 1"                                    | 1 | is not a valid image name
+            image = "web:"                                      | 1 | is not a valid image name
+            image = "web"  constraints = ["node.role = worker"] | 1 | must contain == or !=
             image = "web"  networks = ["frnt"]                  | 0 | Did you mean "front"?
             """)
-    void a_slip_is_told_with_its_place(String body, int exit, String told) throws IOException {
+    void reports_a_mistake_with_its_location(String body, int exit, String told) throws IOException {
         assertThat(typed(exit, "service \"a\" { " + body + " }", "plan"))
                 .contains(told)
                 .containsPattern("main.hcl(:| line )7");
@@ -46,12 +49,12 @@ class ServiceSlipsTest {
     @ValueSource(
             strings = {"web", "a/b__c/d--e.f:V1_x", "Registry.Shop:5000/web", "[fd00::1]:5000/web:1", "web:1@sha256:0a"
             })
-    void names_of_images_have_many_forms(String image) throws IOException {
+    void accepts_all_forms_of_image_names(String image) throws IOException {
         typed(0, "service \"a\" { image = \"" + image + "\" }", "validate");
     }
 
     @Test
-    void a_port_of_the_mesh_is_one_services() throws IOException {
+    void rejects_two_services_that_publish_the_same_ingress_port() throws IOException {
         assertThat(typed(1, publishing("a", "80") + publishing("b", "80  mode = \"host\""), "validate"))
                 .contains("service.a (main.hcl:7:1) and service.b", "both publish 80/tcp");
         typed(0, publishing("a", "80") + publishing("b", "80  protocol = \"udp\""), "validate");
@@ -59,17 +62,17 @@ class ServiceSlipsTest {
     }
 
     @Test
-    void a_port_is_given_up_before_it_is_taken_and_two_cannot_be_swapped() throws IOException {
+    void releases_a_port_before_reusing_it_and_refuses_a_swap() throws IOException {
         typed(0, publishing("y", "80") + publishing("z", "81"), "apply", "-auto-approve");
 
         assertThat(typed(8, publishing("y", "81") + publishing("z", "80"), "plan"))
-                .contains("A port is not free in time");
+                .contains("Published port is still in use");
         assertThat(typed(0, publishing("a", "80") + publishing("y", "81"), "apply", "-auto-approve"))
                 .containsSubsequence("Remove service z: done", "Update service y: done", "Create service a: done");
     }
 
     @Test
-    void a_service_that_is_left_out_of_a_plan_keeps_its_port() throws IOException {
+    void a_service_outside_a_targeted_plan_keeps_its_port() throws IOException {
         typed(0, publishing("a", "80"), "apply", "-auto-approve");
         String moved = publishing("a", "81") + publishing("b", "80");
 
@@ -78,17 +81,17 @@ class ServiceSlipsTest {
     }
 
     @Test
-    void the_routing_mesh_has_its_addresses_counted_too() throws IOException {
+    void checks_the_address_capacity_of_the_routing_mesh() throws IOException {
         String many = publishing("a", "80").replace("image", "replicas = 400\n  image");
         String mesh = "network \"mesh\" { ingress = true  subnet = \"10.200.0.0/%d\" }\n";
 
-        assertThat(typed(0, many, "plan")).contains("The routing mesh takes 403 addresses");
-        assertThat(typed(8, many + mesh.formatted(24), "plan")).contains("network.mesh", "takes 403 addresses");
+        assertThat(typed(0, many, "plan")).contains("The routing mesh needs 403 addresses");
+        assertThat(typed(8, many + mesh.formatted(24), "plan")).contains("network.mesh", "needs 403 addresses");
         assertThat(typed(0, many + mesh.formatted(22), "plan")).doesNotContain("addresses, and");
     }
 
     @Test
-    void a_plan_that_drains_tells_whose_volume_stays_behind() throws IOException {
+    void warns_about_local_volumes_when_a_plan_drains_a_node() throws IOException {
         String all = """
                 host "bravo" {
                   driver "simulated" {}
@@ -105,10 +108,10 @@ class ServiceSlipsTest {
                   mount { source = "data"  target = "/data" }
                 }
                 """;
-        assertThat(typed(0, all, "apply", "-auto-approve")).doesNotContain("stays behind");
+        assertThat(typed(0, all, "apply", "-auto-approve")).doesNotContain("left behind");
 
         assertThat(typed(0, all.replace("1400", "1300"), "plan"))
-                .containsOnlyOnce("A volume stays behind")
+                .containsOnlyOnce("Local volume data will be left behind")
                 .contains("service.db (main.hcl:12:1) uses the local volume \"data\"");
     }
 

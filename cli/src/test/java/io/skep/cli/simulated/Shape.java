@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A small topology: hosts with the part they have, services with how many tasks. Written as words, {@code alpha=manager
- * +web=3 :version=28.5}, and as HCL.
+ * A compact description of a small topology: hosts with their roles, services with their replica counts, and settings.
+ * It can be rendered in a short form, such as {@code alpha=manager +web=3 :version=28.5}, or as HCL.
  */
 public record Shape(
         SortedMap<String, String> hosts, SortedMap<String, String> services, SortedMap<String, String> settings) {
@@ -36,7 +36,7 @@ public record Shape(
         return shape;
     }
 
-    /** Another shape that somebody might want next. */
+    /** Returns this shape with a random change that a user might make next. */
     Shape changed(SplittableRandom random) {
         Shape next = new Shape(new TreeMap<>(hosts), new TreeMap<>(services), new TreeMap<>(settings));
         String name = NAMES.get(random.nextInt(NAMES.size()));
@@ -57,7 +57,7 @@ public record Shape(
         return next.managers() == 0 && managers() > 0 ? this : next;
     }
 
-    /** Two managers are one too many or too few: their engines cannot be changed without losing the majority. */
+    /** Avoids having exactly two managers, because their engines cannot be changed without losing quorum. */
     private void makeOdd() {
         if (managers() == 2) {
             boolean more = hosts.containsValue("worker");
@@ -70,14 +70,14 @@ public record Shape(
         }
     }
 
-    /** The same with one setting more. */
+    /** Returns a copy with the given setting added or replaced. */
     Shape with(String name, String value) {
         TreeMap<String, String> more = new TreeMap<>(settings);
         more.put(name, value);
         return new Shape(hosts, services, more);
     }
 
-    /** How many managers it has. */
+    /** Returns the number of managers. */
     long managers() {
         return hosts.values().stream().filter("manager"::equals).count();
     }
@@ -93,7 +93,7 @@ public record Shape(
                 .collect(Collectors.joining());
     }
 
-    /** Reads what {@link #toString} wrote. */
+    /** Parses the format of {@link #toString}. */
     public static Shape of(String text) {
         Shape shape = new Shape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         for (String word : text.isBlank() ? new String[0] : text.strip().split(" +")) {

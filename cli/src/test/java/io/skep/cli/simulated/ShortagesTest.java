@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cloud that has no room for the hosts of a plan. */
+/** Tests applying a plan when the cloud has no capacity for its hosts. */
 class ShortagesTest {
 
     private static final String TOPOLOGY = """
@@ -38,7 +38,7 @@ class ShortagesTest {
             }
             """;
 
-    /** Has no room, in one zone for workers and in another for all others. */
+    /** A driver that always reports a capacity shortage, in one zone for workers and in another for all other hosts. */
     private record Crowded() implements Driver {
 
         @Override
@@ -59,7 +59,7 @@ class ShortagesTest {
         @Override
         public Found create(Site site, HostTag tag) throws RemoteException {
             String zone = tag.name().startsWith("worker") ? "north-1a" : "north-1b";
-            throw new CapacityException(new CapacityShortage("m.large", zone, "Exhausted", "Room for 0.", "Write other zones."));
+            throw new CapacityException(new CapacityShortage("m.large", zone, "Exhausted", "No capacity left.", "Choose other zones."));
         }
 
         @Override
@@ -67,7 +67,7 @@ class ShortagesTest {
     }
 
     @Test
-    void hosts_that_lack_the_same_are_counted_and_told_once(@TempDir Path directory) throws IOException {
+    void reports_hosts_with_the_same_shortage_once_with_a_count(@TempDir Path directory) throws IOException {
         Drivers.register(new Crowded());
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         FakePace pace = new FakePace();
@@ -75,12 +75,12 @@ class ShortagesTest {
             Left left = new SimulatedSkep(directory, context, pace).type("apply", "-auto-approve");
 
             assertThat(left.exit()).isEqualTo(6);
-            assertThat(left.out()).contains("  No m.large is to be had in north-1a (Exhausted)\n");
+            assertThat(left.out()).contains("  No m.large is available in north-1a (Exhausted)\n");
             assertThat(left.err().replaceAll("\\s+", " "))
-                    .containsOnlyOnce("7 of 9 hosts could not be made")
-                    .containsOnlyOnce("No m.large is to be had in north-1a (Exhausted) for host.worker[0], ")
-                    .containsOnlyOnce(" and 2 more. The cloud says: Room for 0. Write other zones.")
-                    .containsOnlyOnce("1 of 9 hosts could not be made")
+                    .containsOnlyOnce("7 of 9 hosts could not be created")
+                    .containsOnlyOnce("No m.large capacity is available in north-1a (Exhausted) for host.worker[0], ")
+                    .containsOnlyOnce(" and 2 more. The cloud provider reported: No capacity left. Choose other zones.")
+                    .containsOnlyOnce("1 of 9 hosts could not be created")
                     .containsOnlyOnce("in north-1b (Exhausted) for host.gate.");
         }
     }

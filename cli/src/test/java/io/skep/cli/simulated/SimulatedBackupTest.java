@@ -70,7 +70,7 @@ class SimulatedBackupTest {
                 .group(1);
     }
 
-    /** A backup that passes the checks of the file: it has the right members, all empty. */
+    /** Writes a backup that passes file validation. Its archive has all the required entries, and each is empty. */
     private void writeBackup(String lineage, String cluster) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (GZIPOutputStream tar = new GZIPOutputStream(bytes)) {

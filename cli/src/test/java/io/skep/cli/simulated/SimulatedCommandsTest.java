@@ -17,7 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The simulated driver behind the command line: the rooms are real, the machines are not. */
+/**
+ * Tests the command line with the simulated driver. All of skep's modules are real; only the machines are simulated.
+ */
 class SimulatedCommandsTest {
 
     private static final String WHOLE = """
@@ -73,7 +75,7 @@ class SimulatedCommandsTest {
     }
 
     @Test
-    void hosts_alone_are_made_and_found_again_by_another_process() throws IOException {
+    void creates_bare_hosts_that_another_process_finds() throws IOException {
         write("host \"h\" {\n  count = 50\n  driver \"simulated\" {}\n}\n");
 
         assertThat(here.type("apply", "-auto-approve").exit()).isZero();
@@ -84,7 +86,7 @@ class SimulatedCommandsTest {
     }
 
     @Test
-    void engines_of_an_autolocked_swarm_are_changed_one_by_one_and_their_managers_unlocked() throws IOException {
+    void updates_engines_of_an_autolocked_swarm_and_unlocks_the_managers() throws IOException {
         write(WHOLE.replace("task_history_limit = 5", "autolock = true"));
         assertThat(here.type("apply", "-auto-approve").exit()).isZero();
         write(WHOLE.replace("task_history_limit = 5", "autolock = true")
@@ -100,7 +102,7 @@ class SimulatedCommandsTest {
     }
 
     @Test
-    void a_whole_cluster_is_made_is_there_for_the_next_process_and_is_taken_down() throws IOException {
+    void creates_a_cluster_that_the_next_process_finds_and_destroys() throws IOException {
         write(WHOLE);
 
         Left made = here.type("apply", "-auto-approve");
@@ -141,7 +143,7 @@ class SimulatedCommandsTest {
             """;
 
     @Test
-    void a_secret_is_replaced_under_the_service_that_uses_it_and_nothing_is_left() throws IOException {
+    void replaces_a_secret_that_a_service_uses_and_removes_the_old_one() throws IOException {
         write(WITH_FILES);
         assertThat(here.type("apply", "-auto-approve", "-var=password=one").err())
                 .isEmpty();
@@ -160,24 +162,24 @@ class SimulatedCommandsTest {
                         "Create secret db: done",
                         "Update service web: done",
                         "Wait for service web to converge: done",
-                        "Remove secret db (the former one): done");
+                        "Remove secret db (deposed): done");
         assertThat(here.type("plan", "-var=password=two").out()).contains("No changes.");
         assertThat(here.type("destroy", "-auto-approve", "-var=password=two").err())
                 .isEmpty();
     }
 
     @Test
-    void a_secret_that_would_stand_in_the_plan_in_clear_is_refused() throws IOException {
+    void rejects_a_secret_that_would_appear_in_the_plan_in_plain_text() throws IOException {
         write("secret \"db\" { value = \"hunter2\" }\n");
 
         Left left = here.type("validate");
 
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("main.hcl line 1", "secret.db would stand in every plan and state in clear");
+        assertThat(left.err()).contains("main.hcl line 1", "secret.db would appear in plain text in every plan and state");
     }
 
     @Test
-    void an_upgrade_goes_through_the_cluster() throws IOException {
+    void upgrades_the_whole_cluster() throws IOException {
         write(WHOLE);
         here.type("apply", "-auto-approve");
 
@@ -190,7 +192,7 @@ class SimulatedCommandsTest {
     }
 
     @Test
-    void no_file_is_made_where_nothing_is_simulated() throws IOException {
+    void creates_no_simulation_files_when_nothing_is_simulated() throws IOException {
         write("output \"x\" { value = 1 }\n");
 
         here.type("apply", "-auto-approve");
@@ -199,7 +201,7 @@ class SimulatedCommandsTest {
     }
 
     @Test
-    void a_line_that_a_killed_process_left_torn_never_happened() throws IOException {
+    void ignores_a_simulation_record_truncated_by_a_killed_process() throws IOException {
         write("host \"h\" {\n  count = 2\n  driver \"simulated\" {}\n}\n");
         here.type("apply", "-auto-approve");
         Path context = directory.resolve(".skep/simulated/world");
@@ -213,7 +215,7 @@ class SimulatedCommandsTest {
     }
 
     @Test
-    void a_second_apply_at_the_same_time_is_refused_by_the_lock_and_breaks_nothing() throws IOException {
+    void the_state_lock_rejects_a_concurrent_apply_without_affecting_the_first() throws IOException {
         write(WHOLE);
         List<Left> second = new ArrayList<>();
         AtomicBoolean asked = new AtomicBoolean();
@@ -225,7 +227,7 @@ class SimulatedCommandsTest {
                 return time.now();
             }
 
-            // While the first waits for its hosts to boot, somebody types the same.
+            // Starts a second apply while the first waits for its hosts to boot.
             @Override
             public void pause(Duration duration) throws InterruptedException {
                 if (!asked.getAndSet(true)) {
@@ -246,7 +248,7 @@ class SimulatedCommandsTest {
     }
 
     @Test
-    void faults_of_the_driver_block_are_met_and_mended_by_applying_again() throws IOException {
+    void repeated_applies_recover_from_faults_set_in_the_driver_block() throws IOException {
         String faulty = """
                 host "h" {
                   count = 3

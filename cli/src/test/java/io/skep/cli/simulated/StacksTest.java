@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stacks behind the command line: what is planned, applied, removed and refused. */
+/** Tests how the command line plans, applies, removes and rejects stacks. */
 class StacksTest {
 
     private static final String HOSTS = """
@@ -56,7 +56,7 @@ class StacksTest {
     }
 
     @Test
-    void what_leaves_the_file_is_removed_from_the_swarm() throws IOException {
+    void destroys_resources_removed_from_the_compose_file() throws IOException {
         write("compose.yaml", BOTH);
         assertThat(here.type("apply", "-auto-approve").err()).isEmpty();
 
@@ -77,7 +77,7 @@ class StacksTest {
     }
 
     @Test
-    void a_stack_is_let_go_of_by_its_parts_and_never_destroyed_by_asking_for_the_whole() throws IOException {
+    void a_removed_block_must_name_the_stacks_resources_instead_of_the_stack() throws IOException {
         write("compose.yaml", ONE);
         here.type("apply", "-auto-approve");
         String keep = "removed {\n  from = %s\n  lifecycle { destroy = false }\n}\n";
@@ -88,12 +88,12 @@ class StacksTest {
         Left parts = here.type("plan");
 
         assertThat(whole.exit()).isEqualTo(1);
-        assertThat(whole.err()).contains("Nothing to let go of");
+        assertThat(whole.err()).contains("Removed block does not refer to a resource");
         assertThat(parts.out()).contains("service.shop_web will be removed from the state", "0 to destroy");
     }
 
     @Test
-    void a_stack_that_is_said_to_have_moved_is_not_destroyed_under_its_old_name() throws IOException {
+    void rejects_moving_a_stack_if_its_resources_would_be_recreated() throws IOException {
         write("compose.yaml", ONE);
         here.type("apply", "-auto-approve");
 
@@ -104,12 +104,12 @@ class StacksTest {
         write("main.hcl", HOSTS + STACK);
 
         assertThat(moved.exit()).as(moved.out()).isEqualTo(1);
-        assertThat(moved.err()).contains("Cannot be moved", "stack.shop (main.hcl:", "Keep its name");
+        assertThat(moved.err()).contains("Cannot move resource", "stack.shop (main.hcl:", "Keep the old name");
         assertThat(here.type("plan").out()).contains("No changes.");
     }
 
     @Test
-    void a_stack_may_move_where_its_parts_keep_their_names() throws IOException {
+    void moves_a_stack_whose_resources_keep_their_names() throws IOException {
         write("compose.yaml", ONE);
         write("main.hcl", HOSTS + STACK.replace("shop", "shop-a"));
         here.type("apply", "-auto-approve");
@@ -129,7 +129,7 @@ class StacksTest {
     }
 
     @Test
-    void a_stack_that_leaves_the_topology_goes_as_a_whole() throws IOException {
+    void destroys_all_resources_of_a_stack_removed_from_the_topology() throws IOException {
         write("compose.yaml", BOTH);
         here.type("apply", "-auto-approve");
 
@@ -141,7 +141,7 @@ class StacksTest {
     }
 
     @Test
-    void a_changed_secret_moves_the_service_that_uses_it() throws IOException {
+    void a_changed_secret_updates_the_service_that_uses_it() throws IOException {
         write("compose.yaml", BOTH);
         assertThat(here.type("apply", "-auto-approve").err()).isEmpty();
 
@@ -152,12 +152,12 @@ class StacksTest {
                 .containsSubsequence(
                         "Create secret shop_db: done",
                         "Update service shop_web: done",
-                        "Remove secret shop_db (the former one): done");
+                        "Remove secret shop_db (deposed): done");
         assertThat(here.type("plan").out()).contains("No changes.");
     }
 
     @Test
-    void what_a_secret_holds_is_in_no_file_and_no_word_of_skep() throws IOException {
+    void secret_values_appear_in_no_file_or_output() throws IOException {
         write("compose.yaml", BOTH);
 
         Left plan = here.type("plan", "-out=saved");
@@ -180,7 +180,7 @@ class StacksTest {
     }
 
     @Test
-    void a_secret_of_dotenv_alone_is_had_there_again_and_kept_nowhere() throws IOException {
+    void rereads_a_dotenv_secret_on_apply_and_never_stores_it() throws IOException {
         write("compose.yaml", "services: { web: { image: nginx } }\nsecrets: { own: { environment: OWN } }\n");
         write(".env", "OTHER=1\nOWN='sword $fish'\n");
         Left plan = here.type("plan", "-out=saved");
@@ -211,18 +211,18 @@ class StacksTest {
     }
 
     @Test
-    void a_block_with_the_address_of_a_part_is_refused() throws IOException {
+    void rejects_a_block_with_the_same_address_as_a_stack_resource() throws IOException {
         write("compose.yaml", ONE);
         write("main.hcl", HOSTS + STACK + "service \"shop_web\" { image = \"nginx\" }\n");
 
         Left plan = here.type("plan");
 
         assertThat(plan.exit()).isEqualTo(1);
-        assertThat(plan.out() + plan.err()).contains("Duplicate resource", "service.shop_web is already asked for");
+        assertThat(plan.out() + plan.err()).contains("Duplicate resource", "service.shop_web is already declared");
     }
 
     @Test
-    void a_service_may_wait_for_a_whole_stack() throws IOException {
+    void a_service_can_depend_on_a_whole_stack() throws IOException {
         write("compose.yaml", ONE);
         write("main.hcl", HOSTS + STACK + """
                         service "after" {
@@ -240,7 +240,7 @@ class StacksTest {
     }
 
     @Test
-    void what_is_external_and_not_there_is_told_when_it_is_needed() throws IOException {
+    void reports_a_missing_external_secret_when_it_is_needed() throws IOException {
         write(
                 "compose.yaml",
                 "services: { web: { image: nginx, secrets: [x] } }\nsecrets: { x: { external: true } }\n");
@@ -252,7 +252,7 @@ class StacksTest {
     }
 
     @Test
-    void one_part_can_be_the_target() throws IOException {
+    void targets_a_single_resource_of_a_stack() throws IOException {
         write("compose.yaml", BOTH);
         write("main.hcl", HOSTS);
         here.type("apply", "-auto-approve");
@@ -266,7 +266,7 @@ class StacksTest {
     }
 
     @Test
-    void a_wrong_compose_file_shows_its_lines() throws IOException {
+    void shows_the_source_lines_of_an_invalid_compose_file() throws IOException {
         write("compose.yaml", "services:\n  web:\n    imag: nginx\n");
 
         Left left = here.type("validate");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code skep status}: how it stands, in tables and as JSON. */
+/** Tests the table and JSON output of {@code skep status}. */
 class StatusTest {
 
     private static final String TOPOLOGY = """
@@ -48,49 +48,49 @@ class StatusTest {
     }
 
     @Test
-    void before_the_first_apply_it_says_what_to_type() {
+    void suggests_apply_when_the_state_is_empty() {
         Left left = skep.type("status");
 
         assertThat(left.exit()).isZero();
-        assertThat(left.out()).contains("Nothing is recorded here yet.", " apply");
+        assertThat(left.out()).contains("No resources are in the state.", " apply");
     }
 
     @Test
-    void a_healthy_swarm_is_told_of_in_tables() {
+    void shows_a_healthy_swarm_in_tables() {
         skep.type("apply", "-auto-approve");
         Left left = skep.type("status");
 
         assertThat(left.exit()).as(left.out() + left.err()).isZero();
         assertThat(left.out())
-                .contains("Managers: 3 of 3 reachable; 1 more may fail")
+                .contains("Managers: 3 of 3 reachable; can tolerate 1 manager failure")
                 .containsPattern("m-0 +leader +ready +active")
                 .containsPattern("web +replicated +2/2 +web:1")
-                .containsPattern("back +10.20.0.0/28 +\\d+ of 13 \\(\\d+ %\\)")
-                .contains("All is as it was left.");
+                .containsPattern("back +10.20.0.0/28 +\\d+ of 13 \\(\\d+%\\)")
+                .contains("No drift.");
     }
 
     @Test
-    void a_manager_that_is_down_is_to_be_looked_after() {
+    void reports_a_manager_that_is_down() {
         skep.type("apply", "-auto-approve");
         context.cut("m-2", Duration.ofHours(1));
         Left left = skep.type("status");
 
         assertThat(left.exit()).isZero();
         assertThat(left.out())
-                .contains("Managers: 2 of 3 reachable; none may fail", "No manager may fail", "Node m-2 is down.");
+                .contains("Managers: 2 of 3 reachable; cannot tolerate a manager failure", "The swarm will lose quorum if another manager fails", "Node m-2 is down.");
     }
 
     @Test
-    void a_node_whose_certificate_ended_is_told_of_with_the_words_of_its_engine() {
+    void shows_the_engine_error_of_a_node_with_an_expired_certificate() {
         skep.type("apply", "-auto-approve");
         context.engine("m-2").member().setStateAndError("error", "x509: certificate has expired or is not yet valid");
 
         assertThat(skep.type("status").out())
-                .contains("Node m-2 is down; its engine says: x509: certificate has expired or is not yet valid");
+                .contains("Node m-2 is down. Its engine reports: x509: certificate has expired or is not yet valid");
     }
 
     @Test
-    void programs_read_the_same_as_json() {
+    void prints_the_status_as_json() {
         skep.type("apply", "-auto-approve");
         Left left = skep.type("status", "-json");
 
@@ -101,24 +101,24 @@ class StatusTest {
     }
 
     @Test
-    void a_host_that_was_stopped_is_called_so_and_nobody_is_blamed() {
+    void reports_a_stopped_host_as_stopped_and_not_as_drift() {
         skep.type("apply", "-auto-approve");
         skep.type("stop", "m-2", "-auto-approve");
 
         assertThat(skep.type("status").out())
-                .contains("host.m[2] is stopped; skep start")
-                .doesNotContain("somebody else", "silent", "skep activate");
+                .contains("host.m[2] is stopped. Run `skep start")
+                .doesNotContain("outside of skep", "unreachable", "skep activate");
         assertThat(skep.type("status", "-json").out()).contains("\"state\":\"stopped\"", "m-2 is stopped");
     }
 
     @Test
-    void an_apply_that_failed_is_to_be_looked_after() throws IOException {
+    void reports_the_unfinished_changes_of_a_failed_apply() throws IOException {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("engine {}", "engine { version = \"28.3\" }"));
         skep.type("apply", "-auto-approve");
 
         assertThat(skep.type("status").out())
-                .contains("not made", "Work on engine.m[0] was begun")
-                .doesNotContain("All is as it was left");
+                .contains("not created", "engine.m[0] has an unfinished change")
+                .doesNotContain("No drift");
         assertThat(skep.type("status", "-json").out()).contains("\"unfinished\":[\"engine.m[0]\"");
     }
 }

@@ -6,12 +6,12 @@ import io.skep.cli.simulation.Trial;
 import io.skep.plans.core.apply.ApplyResult;
 import org.junit.jupiter.api.Test;
 
-/** What ends a rollout early: the first request to stop, and any failed step. */
+/** Tests that a rollout ends early on the first stop request or on any failed step. */
 class StoppedRolloutTest {
     private static final Shape START = Shape.of("alpha=manager delta=worker echo=worker +web=2 :version=27.5");
 
     @Test
-    void the_first_request_to_stop_ends_a_wait() throws Exception {
+    void the_first_stop_request_interrupts_a_wait() throws Exception {
         try (Trial trial = new Trial("stopped-wait")) {
             trial.stopAt("ConvergeService");
             ApplyResult outcome = trial.perform(Operation.apply(START)).outcome().orElseThrow();

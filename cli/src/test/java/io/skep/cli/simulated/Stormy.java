@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Scenarios in which what {@link Scenario#random} lets happen between applies happens during them: hosts are destroyed, disks fill, leaders
- * change, clocks jump. In half of them a {@link Rival} has saved a plan, tries it all the while, and applies it afterwards.
+ * Generates scenarios with disruptions during an apply, whereas {@link Scenario#random} causes them only between
+ * applies: hosts are destroyed, disks fill up, leaders change and clocks jump. In half of the cases, a {@link Rival}
+ * has saved a plan, keeps trying to apply it meanwhile, and applies it afterward.
  */
 final class Stormy {
 
@@ -21,7 +22,7 @@ final class Stormy {
 
     private Stormy() {}
 
-    /** The scenario of a seed: always the same. */
+    /** Returns the scenario for a seed, which is deterministic. */
     static Scenario scenario(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Shape shape = Shape.random(random);

@@ -13,7 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Guarantee 14 for the swarm's own steps, and hosts that are known to be off. */
+/**
+ * Tests guarantee 14 for swarm steps: a plan that is known to fail is refused before the first drain. Also tests the
+ * handling of hosts that are known to be powered off.
+ */
 class SwarmPreflightTest {
     private static final String ONCE = """
         service "till" {
@@ -28,9 +31,9 @@ class SwarmPreflightTest {
 
     @ParameterizedTest
     @CsvSource({
-        "data_path_addr,192.168.77.0/24,leads to no address",
-        "advertise_addr,eth7,leads to no address",
-        "listen_addr,eth7:2377,leads to no address",
+        "data_path_addr,192.168.77.0/24,does not match any address",
+        "advertise_addr,eth7,does not match any address",
+        "listen_addr,eth7:2377,does not match any address",
         "advertise_addr,192.0.2.1,would both advertise"
     })
     void an_unusable_address_is_refused_before_any_node_leaves(String field, String value, String reason)

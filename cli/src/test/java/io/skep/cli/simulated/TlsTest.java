@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Engines with certificates on simulated hosts: planned, applied, rotated, renewed and taken back, as they are written. */
+/** Tests planning, applying, rotating, renewing and removing TLS certificates for engines on simulated hosts. */
 class TlsTest {
 
     private static final String TOPOLOGY = """
@@ -52,7 +52,7 @@ class TlsTest {
     }
 
     @Test
-    void engines_get_certificates_clients_theirs_and_the_next_plan_is_empty() throws Exception {
+    void issues_engine_and_client_certificates_and_the_next_plan_is_empty() throws Exception {
         assertThat(context.file("m-0", "/etc/docker/server.pem")).isPresent();
         assertThat(context.file("m-0", "/etc/docker/ca.pem")).isEqualTo(context.file("m-2", "/etc/docker/ca.pem"));
         assertThat(context.file("m-1", "/etc/systemd/system/docker.socket.d/skep.conf")
@@ -66,7 +66,7 @@ class TlsTest {
     }
 
     @Test
-    void the_authority_is_made_anew_engine_after_engine_and_the_former_one_goes_when_its_time_is_over()
+    void rotates_the_ca_and_drops_the_previous_one_after_the_overlap()
             throws Exception {
         write(TOPOLOGY.replace("ca = 0", "ca = 1"));
         String before = context.file("m-0", "/etc/docker/server.pem").orElseThrow();
@@ -75,10 +75,10 @@ class TlsTest {
         assertThat(planned.out())
                 .contains("rotation", "\"of the former authority\" -> \"valid\"")
                 .contains("9 to change")
-                .contains("Engines restart for their certificates", "The containers of m-0, m-1, m-2");
+                .contains("Engines will restart to load their certificates", "The containers on m-0, m-1, m-2");
         Left rotated = done(skep.type("apply", "-auto-approve"));
         assertThat(rotated.out())
-                .containsSubsequence("Configure Docker Engine on m", "Give alice a client certificate");
+                .containsSubsequence("Configure Docker Engine on m", "Issue a client certificate for alice");
         assertThat(context.file("m-0", "/etc/docker/server.pem")).hasValue(before);
         assertThat(context.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
                 .hasSize(3);
@@ -94,17 +94,17 @@ class TlsTest {
     }
 
     @Test
-    void what_ends_is_warned_of_and_renewed_and_what_is_to_be_made_anew_is() throws Exception {
+    void warns_about_and_renews_expiring_certificates_and_rotates_on_request() throws Exception {
         pace.pause(Duration.ofDays(340));
         Left status = skep.type("status");
         assertThat(status.out())
-                .contains("CERTIFICATE UNTIL")
-                .contains("The certificate of the engine on m-0 ends on")
-                .contains("The certificate of client alice ends on");
+                .contains("CERTIFICATE EXPIRES")
+                .contains("The certificate of the engine on m-0 expires on")
+                .contains("The certificate of client alice expires on");
         assertThat(skep.type("status", "-json").out())
                 .contains("\"certificate\":\"ends on 2027-01-01\",\"certificate_ends\":\"2027-01-01T");
         assertThat(skep.type("doctor", "-no-ports").out())
-                .contains("m-0: the certificate of its engine ends on 2027-01-01");
+                .contains("m-0: the engine's certificate ends on 2027-01-01");
         assertThat(skep.type("plan").out()).contains("certificate = \"ends on 2027-01-01\" -> \"valid\"");
         done(skep.type("apply", "-auto-approve"));
         nothingToDo();
@@ -120,7 +120,7 @@ class TlsTest {
     }
 
     @Test
-    void another_machine_plans_the_same_and_is_refused_where_something_is_to_be_signed() throws Exception {
+    void a_machine_without_the_ca_key_can_plan_but_cannot_sign() throws Exception {
         Path keys = directory.resolve(".skep/tls");
         Files.move(keys, directory.resolve("elsewhere"));
         nothingToDo();
@@ -130,7 +130,7 @@ class TlsTest {
         Left refused = skep.type("apply", "-auto-approve");
         assertThat(refused.exit()).isNotZero();
         assertThat(refused.out() + refused.err())
-                .contains("The authority's key is not here", "engine.m[0]", "Copy the folder .skep/tls");
+                .contains("Missing CA private key", "engine.m[0]", "Copy the .skep/tls directory");
 
         Files.move(directory.resolve("elsewhere"), keys);
         done(skep.type("apply", "-auto-approve"));
@@ -138,7 +138,7 @@ class TlsTest {
     }
 
     @Test
-    void a_shell_is_told_how_to_reach_an_engine() {
+    void env_and_config_print_the_connection_settings_of_an_engine() {
         Left env = done(skep.type("env", "-shell=sh", "m-0"));
         assertThat(env.out())
                 .contains("export DOCKER_TLS_VERIFY=1", "export DOCKER_HOST=tcp://", ":2376", "DOCKER_MACHINE_NAME=m-0")
@@ -150,14 +150,14 @@ class TlsTest {
                 .contains("Remove-Item -ErrorAction Ignore Env:\\DOCKER_HOST");
         assertThat(done(skep.type("config", "m-1")).out())
                 .contains("--tlsverify --tlscacert=" + directory.resolve(".skep/tls/alice/ca.pem"), "-H=tcp://");
-        assertThat(skep.type("env").err()).contains("Which host? There is m-0, m-1, m-2.");
+        assertThat(skep.type("env").err()).contains("Specify one of these hosts: m-0, m-1, m-2.");
         assertThat(skep.type("env", "m-4").err()).contains("Did you mean");
-        assertThat(skep.type("env", "-client=carol", "m-0").err()).contains("There is alice, bob.");
-        assertThat(skep.type("env", "-shell=dos", "m-0").err()).contains("There is sh, fish");
+        assertThat(skep.type("env", "-client=carol", "m-0").err()).contains("Available clients: alice, bob.");
+        assertThat(skep.type("env", "-shell=dos", "m-0").err()).contains("Supported shells: sh, fish");
     }
 
     @Test
-    void contexts_follow_what_is_renewed_and_go_with_their_engine() throws Exception {
+    void docker_contexts_follow_renewals_and_are_removed_with_their_engine() throws Exception {
         Path store = directory.resolve("docker");
         SimulatedSkep here = skep.with(Map.of("DOCKER_CONFIG", store.toString()));
         assertThat(done(here.type("context", "create", "m-0")).out()).contains("docker context use shop-m-0");
@@ -176,7 +176,7 @@ class TlsTest {
         done(here.type("apply", "-auto-approve"));
         assertThat(files.resolve("key.pem")).hasContent(text(directory.resolve(".skep/tls/alice/key.pem")));
         done(here.type("context", "rm", "other"));
-        assertThat(here.type("context", "rm", "other").err()).contains("skep made no context \"other\"");
+        assertThat(here.type("context", "rm", "other").err()).contains("Docker context \"other\" was not created by skep");
         done(here.type("destroy", "-auto-approve"));
         assertThat(files).doesNotExist();
         assertThat(meta).doesNotExist();
@@ -192,7 +192,7 @@ class TlsTest {
     }
 
     @Test
-    void without_the_blocks_all_of_it_is_taken_back() throws Exception {
+    void removing_the_tls_blocks_removes_all_certificates() throws Exception {
         write(TOPOLOGY.replace("tls { listen = \"0.0.0.0\" }", "").replaceFirst("(?s)tls \\{\\n  clients.*", ""));
         Left plan = skep.type("plan");
         assertThat(plan.out()).contains("client.alice", "tls.authority");
@@ -206,16 +206,16 @@ class TlsTest {
     }
 
     @Test
-    void what_is_wrong_is_told_with_its_place() throws Exception {
+    void reports_invalid_settings_with_their_location() throws Exception {
         write(TOPOLOGY.replace("listen = \"0.0.0.0\"", "sans = [\"a b\"]").replace("\"bob\"", "\"b/c\""));
         Left left = skep.type("validate");
 
         assertThat(left.exit()).isNotZero();
         assertThat(left.out() + left.err())
                 .contains(
-                        "tls does not say where the engine is to listen",
-                        "tls.sans has \"a b\"",
-                        "\"b/c\" cannot be a client's name",
+                        "tls.listen is required",
+                        "tls.sans contains \"a b\"",
+                        "\"b/c\" is not a valid client name",
                         "on main.hcl line 5, in engine",
                         "on main.hcl line 11, in tls");
     }

@@ -12,7 +12,7 @@ import io.skep.provision.doctor.HostPreflight;
 import io.skep.swarm.node.SwarmPreflight;
 import java.util.List;
 
-/** The preflight checks of {@code skep apply}, without their output. */
+/** Runs the preflight checks of {@code skep apply} and discards their output. */
 public record TrialPreflight(boolean withHosts, Pace pace) implements Preflight, HostPreflight.Reporter {
     @Override
     public void check(Plan plan, PreflightContext context) throws InterruptedException {

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example {@code examples/simulated} as a user's own test: three managers and twenty workers. */
+/**
+ * Tests {@code examples/simulated}, with three managers and twenty workers, the way a user would test their own
+ * topology.
+ */
 class TwentyWorkersTest {
 
     private static final Path EXAMPLE = Path.of(System.getProperty("skep.home")).resolve("examples/simulated/main.hcl");
@@ -40,7 +43,7 @@ class TwentyWorkersTest {
     }
 
     @Test
-    void the_cluster_is_what_the_topology_says() {
+    void the_cluster_matches_the_topology() {
         assertThat(context.names()).hasSize(23);
         assertThat(context.swarms()).singleElement().satisfies(swarm -> {
             assertThat(swarm.objects("nodes"))
@@ -55,7 +58,7 @@ class TwentyWorkersTest {
     }
 
     @Test
-    void a_worker_that_vanished_is_made_again() throws InterruptedException {
+    void recreates_a_worker_that_vanished() throws InterruptedException {
         String lost = context.names().getLast();
         context.vanish(lost);
 
@@ -68,7 +71,7 @@ class TwentyWorkersTest {
     }
 
     @Test
-    void everything_goes_away_again() {
+    void destroy_removes_every_host() {
         assertThat(skep.type("destroy", "-auto-approve").exit()).isZero();
 
         assertThat(context.names()).isEmpty();

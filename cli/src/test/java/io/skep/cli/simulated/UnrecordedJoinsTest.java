@@ -7,34 +7,37 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** An apply is killed between a host's becoming a node and the record of it, and the next one wants something else. */
+/**
+ * Tests an apply that is killed after a host joins the swarm but before the join is recorded in the state, followed by
+ * an apply of a different topology.
+ */
 class UnrecordedJoinsTest {
 
     private static final String THREE = "alpha=manager bravo=manager charlie=manager ";
 
     @Test
-    void such_a_manager_has_its_turn_in_an_upgrade_before_the_swarm_is_changed() throws Exception {
+    void upgrades_an_unrecorded_manager_before_updating_the_swarm() throws Exception {
         Operation killed = killedOnce(List.of(), THREE + ":version=27.5", nodes(3));
 
         assertThat(said(killed, THREE + ":version=28.5 :task_history_limit=7"))
                 .containsSubsequence(
-                        "Check bravo with its restarted engine",
-                        "Drain charlie for its engine",
-                        "Check charlie with its restarted engine",
-                        "Drain alpha for its engine",
-                        "Change the swarm's settings");
+                        "Check bravo after its engine restart",
+                        "Drain charlie before its engine restarts",
+                        "Check charlie after its engine restart",
+                        "Drain alpha before its engine restarts",
+                        "Update the swarm's settings");
     }
 
     @Test
-    void such_a_manager_is_unlocked_after_its_upgrade() throws Exception {
+    void unlocks_an_unrecorded_manager_after_its_upgrade() throws Exception {
         Operation killed = killedOnce(List.of(), THREE + ":version=27.5 :autolock=true", nodes(3));
 
         assertThat(said(killed, THREE + ":version=28.5 :autolock=true"))
-                .containsSubsequence("Drain charlie for its engine", "Unlock charlie");
+                .containsSubsequence("Drain charlie before its engine restarts", "Unlock charlie");
     }
 
     @Test
-    void a_swarm_that_was_begun_in_the_place_of_such_a_one_is_found() throws Exception {
+    void finds_a_swarm_initialized_in_place_of_an_unrecorded_one() throws Exception {
         Operation first = killedOnce(List.of(), "alpha=manager", nodes(1));
         Operation second = killedOnce(
                 List.of(first), "bravo=manager", trial -> trial.world().swarms().size() == 2);
@@ -43,32 +46,32 @@ class UnrecordedJoinsTest {
     }
 
     @Test
-    void such_a_swarm_gets_the_settings_that_are_wanted_by_now() throws Exception {
+    void applies_the_current_settings_to_an_unrecorded_swarm() throws Exception {
         Operation killed = killedOnce(List.of(), "alpha=manager", nodes(1));
-        // Killed at once: the apply after it is the one that must leave nothing to do.
+        // This apply is killed immediately, so the one after it must leave nothing to do.
         Operation next = new Operation("apply", "alpha=manager :task_history_limit=7", 1, "");
 
         assertThat(new Scenario(List.of(killed, next)).play("unrecorded")).isEmpty();
     }
 
     @Test
-    void the_third_manager_comes_before_an_upgrade_and_the_settings_after_it() throws Exception {
+    void joins_the_third_manager_before_an_upgrade_and_updates_settings_after_it() throws Exception {
         Operation killed = killedOnce(List.of(), THREE + ":version=27.5", nodes(2));
 
         assertThat(said(killed, THREE + ":version=28.5 :task_history_limit=7"))
                 .containsSubsequence(
                         "Join charlie as manager",
-                        "Drain bravo for its engine",
-                        "Check alpha with its restarted engine",
-                        "Change the swarm's settings");
+                        "Drain bravo before its engine restarts",
+                        "Check alpha after its engine restart",
+                        "Update the swarm's settings");
     }
 
     @Test
-    void the_only_manager_so_far_is_restarted_into_its_lock_only_with_its_key() throws Exception {
+    void checks_the_unlock_key_before_restarting_the_only_manager() throws Exception {
         Operation killed = killedOnce(List.of(), THREE + ":version=27.5 :autolock=true", nodes(1));
 
         assertThat(said(killed, THREE + ":version=28.5 :autolock=true"))
-                .containsSubsequence("Check that alpha can be unlocked", "Drain alpha for its engine", "Unlock alpha");
+                .containsSubsequence("Check that alpha can be unlocked", "Drain alpha before its engine restarts", "Unlock alpha");
     }
 
     private static Predicate<Trial> nodes(int count) {
@@ -76,7 +79,10 @@ class UnrecordedJoinsTest {
                 .anyMatch(swarm -> swarm.objects("nodes").size() >= count);
     }
 
-    /** The apply of a shape that is killed at the first moment at which something is so. */
+    /**
+     * Returns an apply of the shape that is killed at the earliest point where the condition holds. Uses a binary
+     * search to find that point.
+     */
     private static Operation killedOnce(List<Operation> before, String shape, Predicate<Trial> so)
             throws InterruptedException {
         int early = 0;
@@ -95,11 +101,14 @@ class UnrecordedJoinsTest {
                 }
             }
         }
-        assertThat(late).as("the moment").isLessThan(1024);
+        assertThat(late).as("kill point").isLessThan(1024);
         return new Operation("apply", shape, late, "");
     }
 
-    /** What the next apply says, which reaches its goal. */
+    /**
+     * Runs the killed apply and then an apply of the shape, which must complete. Returns the output of the second
+     * apply.
+     */
     private static List<String> said(Operation killed, String shape) throws InterruptedException {
         try (Trial trial = new Trial("unrecorded")) {
             trial.perform(killed);

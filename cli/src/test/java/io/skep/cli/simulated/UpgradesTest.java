@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Engines of another version, or with other settings, go through a simulated swarm of three managers and four workers. The service has a
- * task for each node: of fewer, the order in which the nodes happened to join would say which have none.
+ * Tests rolling changes of engine versions and settings on a simulated swarm of three managers and four workers. The
+ * service has one task per node. With fewer tasks, the join order would decide which nodes have none.
  */
 class UpgradesTest {
 
@@ -66,7 +66,7 @@ class UpgradesTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
-    void a_swarm_with_older_engines() throws IOException {
+    void create_a_swarm_with_older_engines() throws IOException {
         context.close();
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Watched());
@@ -83,16 +83,16 @@ class UpgradesTest {
     }
 
     @Test
-    void the_canary_goes_first_then_the_workers_and_the_manager_that_leads_at_last() throws IOException {
+    void upgrades_the_canary_then_the_workers_and_the_leader_last() throws IOException {
         write(TOPOLOGY.replace("27.5", "28.5"));
 
         Left plan = skep.type("plan");
         Left upgraded = skep.type("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(plan.out())
-                .contains("engine.worker[\\\"foxtrot\\\"], of another version: drained before, checked after");
+                .contains("engine.worker[\\\"foxtrot\\\"], " + "which changes version (the node is drained first and checked afterward)");
         assertThat(upgraded.err()).isEmpty();
-        assertThat(upgraded.out()).contains("Drain foxtrot for its engine", "Check foxtrot with its restarted engine");
+        assertThat(upgraded.out()).contains("Drain foxtrot before its engine restarts", "Check foxtrot after its engine restart");
         assertThat(restarted).containsExactly("foxtrot", "delta", "echo", "golf", "bravo", "charlie", "alpha");
         assertThat(belowFloor).isEmpty();
         assertThat(availabilities()).containsOnly("active");
@@ -100,7 +100,7 @@ class UpgradesTest {
     }
 
     @Test
-    void settings_that_restart_engines_go_the_same_way() throws IOException {
+    void rolls_out_settings_that_restart_engines_in_the_same_order() throws IOException {
         write(TOPOLOGY.replace(
                 "{ version = \"27.5\" }", "{\n  version  = \"27.5\"\n  log_opts = { max-size = \"5m\" }\n}"));
 
@@ -108,7 +108,7 @@ class UpgradesTest {
         Left changed = skep.type("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(plan.out())
-                .contains("engine.worker[\\\"foxtrot\\\"], which restarts: drained before, checked after");
+                .contains("engine.worker[\\\"foxtrot\\\"], which restarts (the node is drained first and checked afterward)");
         assertThat(changed.err()).isEmpty();
         assertThat(restarted).containsExactly("foxtrot", "delta", "echo", "golf", "bravo", "charlie", "alpha");
         assertThat(belowFloor).isEmpty();
@@ -116,7 +116,7 @@ class UpgradesTest {
     }
 
     @Test
-    void a_change_of_the_swarm_itself_waits_until_every_node_is_back() throws IOException {
+    void updates_swarm_settings_only_after_every_node_is_back() throws IOException {
         write(TOPOLOGY.replace("27.5", "28.5").replace("swarm {\n", "swarm {\n  task_history_limit = 7\n"));
 
         Left upgraded = skep.type("apply", "-auto-approve", "-parallelism=1");
@@ -124,15 +124,15 @@ class UpgradesTest {
         assertThat(upgraded.err()).isEmpty();
         assertThat(upgraded.out())
                 .containsSubsequence(
-                        "Check bravo with its restarted engine: done",
-                        "Drain charlie for its engine: done",
-                        "Change the swarm's settings: done");
+                        "Check bravo after its engine restart: done",
+                        "Drain charlie before its engine restarts: done",
+                        "Update the swarm's settings: done");
         assertThat(belowFloor).isEmpty();
         assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
     @Test
-    void a_canary_that_breaks_stops_the_upgrade_at_one_node_and_the_next_apply_goes_on() throws IOException {
+    void a_failed_canary_stops_the_upgrade_and_the_next_apply_resumes_it() throws IOException {
         write(TOPOLOGY.replace("27.5", "28.5"));
         broken.add("foxtrot");
 
@@ -152,7 +152,7 @@ class UpgradesTest {
     }
 
     @Test
-    void a_service_that_no_other_node_can_run_stops_the_upgrade_however_often_it_is_tried() throws IOException {
+    void a_service_that_no_other_node_can_run_stops_every_upgrade_attempt() throws IOException {
         write(TOPOLOGY.replace("27.5", "28.5").replace("observe = ", "surge = \"none\"\n    observe = "));
         context.swarms().forEach(swarm -> swarm.lacks(image(swarm)));
 
@@ -160,7 +160,7 @@ class UpgradesTest {
         Left again = skep.type("apply", "-auto-approve");
 
         assertThat(stopped.exit()).isNotZero();
-        assertThat(stopped.out() + stopped.err()).contains("service web runs 6 of 7 tasks", "Nothing more is upgraded");
+        assertThat(stopped.out() + stopped.err()).contains("service web runs 6 of 7 tasks", "The upgrade has stopped");
         assertThat(again.exit()).isNotZero();
         assertThat(restarted).isEmpty();
         assertThat(availabilities().stream().filter("drain"::equals)).hasSize(1);
@@ -172,38 +172,38 @@ class UpgradesTest {
     }
 
     @Test
-    void a_canary_that_is_no_host_is_refused_at_its_line() throws IOException {
+    void refuses_an_unknown_canary_with_its_location() throws IOException {
         write(TOPOLOGY.replace("[\"foxtrot\"]", "[\"zulu\"]"));
 
         Left plan = skep.type("plan");
 
         assertThat(plan.exit()).isEqualTo(8);
-        assertThat(plan.err()).contains("No such canary", "\"zulu\"", "main.hcl:");
+        assertThat(plan.err()).contains("Unknown canary host", "\"zulu\"", "main.hcl:");
     }
 
     @Test
-    void a_batch_of_no_worker_is_refused_at_its_line() throws IOException {
+    void rejects_a_batch_size_of_zero_with_its_location() throws IOException {
         write(TOPOLOGY.replace("batch   = 2", "batch   = 0"));
 
         Left validated = skep.type("validate");
 
         assertThat(validated.exit()).isEqualTo(1);
-        assertThat(validated.err() + validated.out()).contains("upgrade.batch is 0", "main.hcl line 19");
+        assertThat(validated.err() + validated.out()).contains("upgrade.batch must be between 1 and 10000, but it is 0", "main.hcl line 19");
     }
 
     @Test
-    void a_version_known_to_be_bad_is_warned_of_at_its_line() throws IOException {
+    void warns_about_a_version_with_a_known_issue() throws IOException {
         write(TOPOLOGY.replace("27.5", "28.2"));
 
         Left validated = skep.type("validate");
 
         assertThat(validated.exit()).isZero();
         assertThat(validated.out() + validated.err())
-                .contains("Engine version known to be bad", "main.hcl line 2", "28.3.0", "github.com/moby/moby");
+                .contains("Engine version has a known issue", "main.hcl line 2", "28.3.0", "github.com/moby/moby");
     }
 
     @Test
-    void how_upgrades_go_is_no_change_of_the_swarm() throws IOException {
+    void changing_the_upgrade_policy_plans_no_changes() throws IOException {
         write(TOPOLOGY.replace("batch   = 2", "batch   = 3"));
 
         assertThat(skep.type("plan").out()).contains("No changes.");
@@ -230,7 +230,10 @@ class UpgradesTest {
         Files.writeString(directory.resolve("main.hcl"), text);
     }
 
-    /** Notices restarts and whether fewer tasks run than are asked for; engines of some hosts do not start. */
+    /**
+     * Records engine restarts and every moment when fewer tasks run than desired. Fails the engine restart on broken
+     * hosts.
+     */
     private final class Watched implements Fate {
 
         @Override

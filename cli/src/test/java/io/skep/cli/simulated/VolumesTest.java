@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Cluster volumes as they are written, with the service that mounts them. */
+/** Tests a cluster volume together with the service that mounts it. */
 class VolumesTest {
 
     private static final String SHOP = """
@@ -40,7 +40,7 @@ class VolumesTest {
     private Path directory;
 
     @Test
-    void a_volume_comes_before_the_service_that_mounts_it_and_goes_after_it() throws IOException {
+    void creates_a_volume_before_its_service_and_destroys_it_afterward() throws IOException {
         SimulatedSkep here = new SimulatedSkep(directory, new FakePace());
         Files.writeString(directory.resolve("main.hcl"), SHOP);
 

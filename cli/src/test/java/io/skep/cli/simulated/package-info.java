@@ -1,4 +1,7 @@
-/** The whole of skep on simulated fleets: every kill, random faults, and the guarantees after every run. */
+/**
+ * End-to-end tests of skep on simulated fleets. They kill the process at every possible point, inject random faults,
+ * and check the invariants after every run.
+ */
 @NullMarked
 package io.skep.cli.simulated;
 
