@@ -17,24 +17,24 @@ class ArgumentNormalizerTest {
         "-json, --json",
         "-help, --help"
     })
-    void a_long_option_may_have_one_dash(String typed, String expected) {
+    void accepts_a_long_option_with_one_dash(String typed, String expected) {
         assertThat(ArgumentNormalizer.normalize(List.of(typed))).containsExactly(expected);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"--auto-approve", "-h", "-h=1", "-", "--", "-1", "-10", "plan", "replicas=3", "a-b", ""})
-    void everything_else_stays_as_it_is(String typed) {
+    void leaves_other_arguments_unchanged(String typed) {
         assertThat(ArgumentNormalizer.normalize(List.of(typed))).containsExactly(typed);
     }
 
     @Test
-    void nothing_is_changed_after_two_lone_dashes() {
+    void leaves_arguments_after_a_double_dash_unchanged() {
         assertThat(ArgumentNormalizer.normalize(List.of("show", "-json", "--", "-odd-file")))
                 .containsExactly("show", "--json", "--", "-odd-file");
     }
 
     @Test
-    void an_option_keeps_its_separate_value() {
+    void leaves_the_separate_value_of_an_option_unchanged() {
         assertThat(ArgumentNormalizer.normalize(List.of("apply", "-var", "ssh_key=-k")))
                 .containsExactly("apply", "--var", "ssh_key=-k");
     }

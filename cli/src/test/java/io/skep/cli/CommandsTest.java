@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every command and every way it can end, typed as a user types it, on a fleet in memory. */
+/** Runs the core commands from the command line against an in-memory fleet, and checks their output and exit codes. */
 class CommandsTest {
     private static final String TWO = """
             skep { name = "shop" }
@@ -35,7 +35,7 @@ class CommandsTest {
     }
 
     @Test
-    void validate_counts_what_a_good_topology_asks_for() {
+    void validate_counts_the_resources_of_a_valid_topology() {
         Left left = here.type("validate");
 
         assertThat(left.exit()).isZero();
@@ -43,7 +43,7 @@ class CommandsTest {
     }
 
     @Test
-    void validate_shows_every_mistake_with_its_line_and_looks_at_nothing() {
+    void validate_reports_every_error_with_its_line_and_creates_no_state() {
         here.write("main.hcl", "thing \"a\" {\n  colour = \"red\"\n}\nthing \"b\" { from = thing.c.id }\n");
 
         Left left = here.type("validate");
@@ -57,7 +57,7 @@ class CommandsTest {
     }
 
     @Test
-    void validate_tells_programs_the_same() {
+    void validate_reports_errors_as_json() {
         here.write("main.hcl", "thing \"a\" {\n  colour = \"red\"\n}\n");
 
         Left left = here.type("validate", "-json");
@@ -69,7 +69,7 @@ class CommandsTest {
     }
 
     @Test
-    void validate_finds_a_circle_of_needs() {
+    void validate_reports_a_dependency_cycle() {
         here.write("main.hcl", "thing \"a\" { depends_on = [thing.b] }\nthing \"b\" { depends_on = [thing.a] }\n");
 
         Left left = here.type("validate");
@@ -79,16 +79,16 @@ class CommandsTest {
     }
 
     @Test
-    void plan_shows_what_apply_would_do_and_does_nothing() {
+    void plan_shows_the_changes_without_applying_them() {
         Left left = here.type("plan");
 
         assertThat(left.exit()).isZero();
         assertThat(left.out()).isEqualTo("""
-                        Looked at 2 resources in 0.0s.
-                        The signs in this plan:
+                        Refreshed 2 resources in 0.0s.
+                        Resource actions are indicated with the following symbols:
                            + create
 
-                        skep will do this:
+                        skep will perform the following actions:
 
                         Others
 
@@ -108,14 +108,14 @@ class CommandsTest {
                         Changes to outputs:
                           + first = (known after apply)
 
-                        To do this, type:
+                        To perform these actions, run:
                           skep -chdir=HERE apply
                         """);
         assertThat(here.fleet.operations()).isEmpty();
     }
 
     @Test
-    void plan_tells_scripts_whether_there_are_changes() {
+    void plan_with_detailed_exitcode_reports_whether_there_are_changes() {
         assertThat(here.type("plan", "-detailed-exitcode").exit()).isEqualTo(2);
         here.type("apply", "-auto-approve");
 
@@ -123,20 +123,20 @@ class CommandsTest {
 
         assertThat(left.exit()).isZero();
         assertThat(left.out())
-                .isEqualTo("Looked at 2 resources in 0.0s.\nNo changes. The cluster matches the topology.\n");
+                .isEqualTo("Refreshed 2 resources in 0.0s.\nNo changes. The cluster matches the topology.\n");
     }
 
     @Test
-    void apply_does_what_it_showed_once_somebody_says_yes() {
+    void apply_performs_the_plan_after_approval() {
         Left left = here.answering("yes\n", "apply");
 
         assertThat(left.exit()).isZero();
         assertThat(here.fleet.operations()).containsExactly("make thing.a", "dress thing.a", "make thing.b", "dress thing.b");
         assertThat(left.out())
-                .contains("Shall skep do this? Only \"yes\" means yes.")
+                .contains("Perform these actions? Type \"yes\" to confirm.")
                 .contains("thing.a: Make thing.a ...\nthing.a: Make thing.a: done after 0.0s\n")
                 .endsWith("""
-                        Apply complete in 0.0s: 2 added, 0 changed, 0 destroyed.
+                        Apply complete! Resources: 2 added, 0 changed, 0 destroyed. Took 0.0s.
 
                         Outputs:
 
@@ -145,16 +145,16 @@ class CommandsTest {
     }
 
     @Test
-    void any_other_answer_means_no() {
+    void any_answer_other_than_yes_cancels_the_apply() {
         Left left = here.answering("y\n", "apply");
 
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.out()).endsWith("Nothing was done.\n");
+        assertThat(left.out()).endsWith("Canceled. Nothing was changed.\n");
         assertThat(here.fleet.operations()).isEmpty();
     }
 
     @Test
-    void apply_without_anybody_to_ask_says_what_to_type() {
+    void apply_without_input_suggests_auto_approve() {
         for (Left left : new Left[] {here.type("apply"), here.answering("yes\n", "apply", "-input=false")}) {
             assertThat(left.exit()).isEqualTo(1);
             assertThat(left.err()).contains("-auto-approve");
@@ -163,10 +163,10 @@ class CommandsTest {
     }
 
     @Test
-    void a_saved_plan_is_done_without_asking_and_without_its_topology() throws IOException {
+    void a_saved_plan_is_applied_without_approval_or_topology_files() throws IOException {
         Left plan = here.type("plan", "-out=p.plan");
         assertThat(plan.out())
-                .endsWith("The plan is saved. To do exactly this, type:\n  skep -chdir=HERE apply p.plan\n");
+                .endsWith("Saved the plan. To perform exactly these actions, run:\n  skep -chdir=HERE apply p.plan\n");
         Files.delete(here.file("main.hcl"));
 
         Left left = here.type("apply", "p.plan");
@@ -187,7 +187,7 @@ class CommandsTest {
     }
 
     @Test
-    void a_step_that_fails_leaves_the_rest_done_and_says_how_to_go_on() {
+    void a_failed_step_keeps_completed_steps_and_shows_how_to_resume() {
         here.fleet.fail("make thing.b", 1);
 
         Left left = here.type("apply", "-auto-approve");
@@ -196,8 +196,8 @@ class CommandsTest {
         assertThat(left.out())
                 .contains("thing.b: Make thing.b: failed after 0.0s\n  fleet: make thing.b was refused\n")
                 .endsWith("""
-                        Failed after 0.0s: of the steps, 2 done, 1 failed, 1 not begun.
-                        What is done is recorded. To go on from there, type:
+                        Failed after 0.0s. Steps: 2 completed, 1 failed, 1 not started.
+                        Completed steps are in the state. To resume, run:
                           skep -chdir=HERE apply
                         """);
         assertThat(here.type("apply", "-auto-approve").exit()).isZero();
@@ -205,17 +205,17 @@ class CommandsTest {
     }
 
     @Test
-    void a_plan_that_would_break_a_promise_has_an_exit_code_of_its_own() {
+    void a_plan_that_violates_an_invariant_exits_with_8() {
         here.write("main.hcl", "thing \"square\" {}\n");
 
         Left left = here.type("plan");
 
         assertThat(left.exit()).isEqualTo(8);
-        assertThat(left.err()).contains("Error: A promise would be broken\n\nthing.square is a square.");
+        assertThat(left.err()).contains("Error: An invariant would be violated\n\nthing.square is a square.");
     }
 
     @Test
-    void the_lock_of_another_run_is_respected_unless_renounced() throws InterruptedException {
+    void the_lock_of_another_run_is_respected_unless_locking_is_disabled() throws InterruptedException {
         here.type("plan");
         var store = new LocalStateStore(
                 here.file(".skep"),
@@ -231,7 +231,7 @@ class CommandsTest {
     }
 
     @Test
-    void drift_is_shown_and_put_back_and_not_looked_for_when_the_state_is_believed() {
+    void drift_is_shown_and_reverted_but_not_detected_without_refresh() {
         here.type("apply", "-auto-approve");
         here.fleet.changeExternally("thing.a", "color", Values.text("green"));
 
@@ -244,18 +244,18 @@ class CommandsTest {
     }
 
     @Test
-    void targets_plan_only_themselves_and_what_they_need() {
+    void target_plans_only_the_targets_and_their_dependencies() {
         assertThat(here.type("plan", "-target", "thing.a").out()).contains("Plan: 1 to add");
         assertThat(here.type("plan", "-target=thing.b").out()).contains("Plan: 2 to add");
 
         Left left = here.type("plan", "-target=thing.x");
 
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("Neither the topology nor the state has a resource thing.x.");
+        assertThat(left.err()).contains("No resource in the topology or the state matches thing.x.");
     }
 
     @Test
-    void variables_are_given_in_the_order_in_which_they_are_typed() {
+    void the_last_variable_on_the_command_line_wins() {
         here.write("main.hcl", "variable \"c\" {\n  type = string\n}\nthing \"a\" { color = var.c }\n")
                 .write("file.skepvars", "c = \"filed\"\n");
 
@@ -271,7 +271,7 @@ class CommandsTest {
     }
 
     @Test
-    void a_secret_reaches_the_fleet_and_nothing_else() throws IOException {
+    void a_secret_reaches_the_fleet_but_no_output_or_file() throws IOException {
         here.write("main.hcl", """
                 variable "p" {
                   type      = string
@@ -301,7 +301,7 @@ class CommandsTest {
     }
 
     @Test
-    void a_saved_plan_with_secrets_asks_for_them_again() {
+    void a_saved_plan_requires_its_sensitive_variables_again() {
         here.write("main.hcl", """
                 variable "p" {
                   type      = string
@@ -319,24 +319,24 @@ class CommandsTest {
     }
 
     @Test
-    void destroy_asks_and_takes_everything_down() {
+    void destroy_removes_everything_after_approval() {
         here.type("apply", "-auto-approve");
 
         Left left = here.answering("yes\n", "destroy");
 
         assertThat(left.exit()).isZero();
         assertThat(left.out())
-                .contains("Shall skep destroy all of this?")
+                .contains("Destroy all of these resources?")
                 .contains("Plan: 0 to add, 0 to change, 2 to destroy.")
-                .endsWith("Destroy complete in 0.0s: 0 added, 0 changed, 2 destroyed.\n");
+                .endsWith("Destroy complete! Resources: 0 added, 0 changed, 2 destroyed. Took 0.0s.\n");
         assertThat(here.fleet.objects()).isEmpty();
         assertThat(here.type("state", "list").out()).isEmpty();
         assertThat(here.type("destroy").out()).contains("No changes.");
     }
 
     @Test
-    void show_tells_what_is_recorded() {
-        assertThat(here.type("show").out()).isEqualTo("Nothing was applied here yet.\n");
+    void show_prints_the_state() {
+        assertThat(here.type("show").out()).isEqualTo("No state exists yet.\n");
         here.type("apply", "-auto-approve");
 
         assertThat(here.type("show").out()).isEqualTo("""
@@ -366,7 +366,7 @@ class CommandsTest {
     }
 
     @Test
-    void show_of_a_saved_plan_is_what_plan_showed() {
+    void show_prints_a_saved_plan_as_plan_did() {
         String planned = here.type("plan", "-out=p.plan").out();
 
         String shown = here.type("show", "p.plan").out();
@@ -380,7 +380,7 @@ class CommandsTest {
     }
 
     @Test
-    void output_prints_one_or_all() {
+    void output_prints_one_output_or_all() {
         here.type("apply", "-auto-approve");
 
         assertThat(here.type("output").out()).isEqualTo("first = \"id1\"\n");
@@ -394,7 +394,7 @@ class CommandsTest {
     }
 
     @Test
-    void state_lists_and_shows() {
+    void state_lists_and_shows_resources() {
         here.type("apply", "-auto-approve");
 
         assertThat(here.type("state", "list").out()).isEqualTo("thing.a\nthing.b\n");
@@ -408,7 +408,7 @@ class CommandsTest {
     }
 
     @Test
-    void programs_get_the_whole_apply_as_json_lines() {
+    void apply_with_json_streams_json_lines() {
         Left left = here.type("apply", "-auto-approve", "-json");
 
         assertThat(left.exit()).isZero();
@@ -422,7 +422,7 @@ class CommandsTest {
     }
 
     @Test
-    void programs_get_the_actions_of_a_saved_plan_and_what_becomes_of_outputs() {
+    void json_includes_output_changes_and_the_actions_of_a_saved_plan() {
         assertThat(here.type("plan", "-out=p.plan", "-json").out())
                 .contains("\"outputs\":{\"first\":{\"sensitive\":false,\"action\":\"create\"}}");
 
@@ -434,7 +434,7 @@ class CommandsTest {
     }
 
     @Test
-    void programs_get_errors_as_diagnostics() {
+    void json_reports_errors_as_diagnostics() {
         here.type("plan", "-out=p.plan");
         here.type("apply", "-auto-approve");
 
@@ -447,7 +447,7 @@ class CommandsTest {
     }
 
     @Test
-    void mistyped_words_are_answered_with_the_right_ones() {
+    void suggests_corrections_for_mistyped_commands_and_flags() {
         assertThat(here.type("aply").err()).contains("Did you mean \"apply\"?");
         assertThat(here.type("apply", "-auto-aprove").err()).contains("--auto-approve");
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script for shells. */
+/** Tests the shell completion script. */
 class CompletionTest {
     private static final String TWO = """
             skep { name = "shop" }
@@ -28,7 +28,7 @@ class CompletionTest {
     }
 
     @Test
-    void the_script_knows_every_command_and_is_good_bash() throws Exception {
+    void the_script_lists_every_command_and_is_valid_bash() throws Exception {
         String script = here.type("completion").out();
 
         assertThat(script).contains(Subcommands.names());

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Expressions typed one by one. */
+/** Tests {@code skep console}, which evaluates one expression per line of input. */
 class ConsoleTest {
     private static final String TWO = """
             skep { name = "shop" }
@@ -31,7 +31,7 @@ class ConsoleTest {
     }
 
     @Test
-    void expressions_are_answered_line_by_line() {
+    void evaluates_expressions_line_by_line() {
         Left left = here.answering("1 + 2 * 3\nthing.b.color\n\nupper(\"a\")\nexit\n9\n", "console");
 
         assertThat(left.exit()).isZero();
@@ -56,7 +56,7 @@ class ConsoleTest {
     }
 
     @Test
-    void what_is_recorded_takes_the_place_of_what_is_known_after_apply() {
+    void resolves_unknown_values_from_the_state_after_apply() {
         assertThat(here.answering("thing.a.id\n", "console").out()).isEqualTo("(known after apply)\n");
         here.type("apply", "-auto-approve");
 
@@ -64,7 +64,7 @@ class ConsoleTest {
     }
 
     @Test
-    void a_mistake_is_told_and_the_next_line_is_still_answered() {
+    void reports_an_error_and_continues_with_the_next_line() {
         Left left = here.answering("thing.c.id\n1 +\n2\n", "console");
 
         assertThat(left.exit()).isEqualTo(1);
@@ -73,7 +73,7 @@ class ConsoleTest {
     }
 
     @Test
-    void a_secret_is_not_shown() {
+    void hides_sensitive_values() {
         here.write("main.hcl", "variable \"p\" { sensitive = true }\n");
         here.environment("SKEP_VAR_p", "hunter2");
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Text from a topology, a host or the command line cannot act on the terminal. */
+/** Checks that text from a topology, a host or the command line cannot send control sequences to the terminal. */
 class ControlCharactersTest {
 
     private static final String TOPOLOGY = """
@@ -37,7 +37,7 @@ class ControlCharactersTest {
     }
 
     @Test
-    void commands_spell_control_characters_out() {
+    void commands_escape_control_characters() {
         assertEscaped("plan");
         assertEscaped("plan", "-tree");
         assertEscaped("graph");
@@ -53,7 +53,7 @@ class ControlCharactersTest {
     }
 
     @Test
-    void data_stays_exact() {
+    void raw_and_json_output_preserve_the_exact_value() {
         here.type("apply", "-auto-approve");
 
         assertThat(here.type("output", "-raw", "text").out()).isEqualTo("\u001b[2J\nx");
@@ -64,7 +64,7 @@ class ControlCharactersTest {
     }
 
     @Test
-    void a_colored_terminal_gets_colors_and_nothing_else() {
+    void a_color_terminal_receives_only_color_sequences() {
         StringWriter text = new StringWriter();
 
         new EscapingWriter(new PrintWriter(text), () -> true)

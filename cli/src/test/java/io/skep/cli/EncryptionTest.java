@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** States and plans that nobody can read without the key, as a user types it. */
+/** Tests the encryption of states and saved plans from the command line. */
 class EncryptionTest {
     private static final String ONE = "skep { name = \"shop\" }\nthing \"a\" { color = \"canary\" }\n";
     private static final String KEY = "SKEP_STATE_PASSPHRASE";
@@ -26,7 +26,7 @@ class EncryptionTest {
         here = new Playground(directory).write("main.hcl", ONE);
     }
 
-    /** What is in the files that skep keeps, all together. */
+    /** Returns the concatenated content of all files in {@code .skep}. */
     private String kept() {
         try (Stream<Path> files = Files.walk(here.file(".skep"))) {
             StringBuilder all = new StringBuilder();
@@ -45,7 +45,7 @@ class EncryptionTest {
     }
 
     @Test
-    void with_a_passphrase_in_the_environment_state_journal_and_plan_are_sealed() throws Exception {
+    void a_passphrase_in_the_environment_encrypts_state_journal_and_plan() throws Exception {
         here.environment(KEY, "correct horse battery");
 
         succeeded(here.type("plan", "-out=saved.plan"));
@@ -62,7 +62,7 @@ class EncryptionTest {
     }
 
     @Test
-    void without_the_key_or_with_another_one_nothing_is_planned() {
+    void plan_fails_with_a_missing_or_wrong_key() {
         here.environment(KEY, "correct horse battery");
         succeeded(here.type("apply", "-auto-approve"));
 
@@ -74,11 +74,11 @@ class EncryptionTest {
         assertThat(without.exit()).isEqualTo(1);
         assertThat(without.err()).contains("is encrypted").contains(KEY);
         assertThat(wrong.exit()).isEqualTo(1);
-        assertThat(wrong.err()).contains("No key given here opens").doesNotContain("horse");
+        assertThat(wrong.err()).contains("No configured key decrypts").doesNotContain("horse");
     }
 
     @Test
-    void a_state_in_clear_is_refused_until_it_is_sealed_and_then_all_its_generations_are() {
+    void a_plaintext_state_is_refused_until_rekey_encrypts_all_generations() {
         succeeded(here.type("apply", "-auto-approve"));
         assertThat(kept()).contains("canary");
         here.environment(KEY, "correct horse battery");
@@ -89,14 +89,14 @@ class EncryptionTest {
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("is not encrypted").contains("skep state rekey");
         succeeded(rekeyed);
-        assertThat(rekeyed.out()).contains("are encrypted").contains("serial is 2");
+        assertThat(rekeyed.out()).contains("are now encrypted").contains("serial is 2");
         assertThat(kept()).doesNotContain("canary");
         assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
         assertThat(here.type("state", "generations").out()).contains("complete");
     }
 
     @Test
-    void a_key_is_replaced_with_the_old_one_as_fallback() {
+    void a_key_is_rotated_with_the_old_key_as_fallback() {
         String block = """
                 skep {
                   name = "shop"
@@ -135,13 +135,13 @@ class EncryptionTest {
     }
 
     @Test
-    void a_saved_plan_of_another_key_is_refused_and_one_in_clear_too() {
+    void refuses_a_saved_plan_that_is_unencrypted_or_uses_another_key() {
         succeeded(here.type("plan", "-out=clear.plan"));
         here.environment(KEY, "correct horse battery");
 
         assertThat(here.type("apply", "clear.plan").err())
                 .contains("clear.plan is not encrypted")
-                .contains("Run plan again");
+                .contains("Run `skep plan` again");
         here.environment(KEY, "");
         succeeded(here.type("apply", "clear.plan"));
         here.environment(KEY, "correct horse battery");
@@ -150,23 +150,23 @@ class EncryptionTest {
 
         succeeded(here.type("plan", "-out=saved.plan"));
         here.environment(KEY, "wrong horse battery");
-        assertThat(here.type("apply", "saved.plan").err()).contains("No key given here opens");
-        assertThat(here.type("show").err()).contains("No key given here opens");
+        assertThat(here.type("apply", "saved.plan").err()).contains("No configured key decrypts");
+        assertThat(here.type("show").err()).contains("No configured key decrypts");
     }
 
     @Test
-    void what_is_wrong_with_the_block_is_told_with_its_place() {
+    void reports_errors_in_the_state_block() {
         for (List<String> each : List.of(
-                List.of("encryption { passphrase = \"in the file for all\" }", "must not stand in a file"),
+                List.of("encryption { passphrase = \"in the file for all\" }", "must not be written in a topology file"),
                 List.of("encryption { passphrase = local.x }", "local"),
                 List.of("encryption { passphrases = \"x\" }", "Did you mean \"passphrase\"?"),
-                List.of("encryption { program = [] }", "list of words"),
-                List.of("encryption {\n enforced = true\n }", "no key is given"),
-                List.of("postgres {}", "needs: url"),
-                List.of("postgres { url = \"postgres://bee:CANARY@db/skep\" }", "no password"),
+                List.of("encryption { program = [] }", "list of non-sensitive strings"),
+                List.of("encryption {\n enforced = true\n }", "no key is configured"),
+                List.of("postgres {}", "missing required attributes: url"),
+                List.of("postgres { url = \"postgres://bee:CANARY@db/skep\" }", "must not contain a user or password"),
                 List.of("postgress { url = \"postgres://db/skep\" }", "Did you mean \"postgres\"?"),
                 List.of("s3 {\n bucket = \"b\"\n regions = \"x\"\n }", "Did you mean \"region\"?"),
-                List.of("http { address = \"file:///etc\" }", "must be an address"))) {
+                List.of("http { address = \"file:///etc\" }", "must be a URL"))) {
             here.write("main.hcl", "locals { x = 1 }\nskep {\n state {\n" + each.get(0) + "\n }\n}\nthing \"a\" {}\n");
 
             Left left = here.type("plan");
@@ -177,7 +177,7 @@ class EncryptionTest {
     }
 
     @Test
-    void a_state_that_was_not_migrated_is_not_taken_for_none() {
+    void an_unmigrated_state_is_not_treated_as_empty() {
         succeeded(here.type("apply", "-auto-approve"));
         here.write(
                 "main.hcl",

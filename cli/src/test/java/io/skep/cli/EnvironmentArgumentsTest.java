@@ -14,25 +14,25 @@ class EnvironmentArgumentsTest {
     }
 
     @Test
-    void words_come_right_after_the_command_so_that_typed_ones_count() {
+    void inserts_arguments_after_the_command_so_that_explicit_ones_win() {
         assertThat(with("-no-color", "-parallelism=3", "--chdir", "there", "plan", "--parallelism=5"))
                 .containsExactly("--chdir", "there", "plan", "--no-color", "--parallelism=3", "--parallelism=5");
     }
 
     @Test
-    void words_of_one_command_are_for_that_only() {
+    void command_specific_arguments_apply_only_to_that_command() {
         assertThat(with("", "-concise", "apply")).containsExactly("apply");
         assertThat(with("-no-color", "", "-version")).containsExactly("-version");
     }
 
     @Test
-    void quotes_hold_a_word_together() {
+    void quotes_keep_an_argument_together() {
         assertThat(with("", "  -var='name=two words' -var \"a=$1\" ", "plan"))
                 .containsExactly("plan", "--var=name=two words", "--var", "a=$1");
     }
 
     @Test
-    void a_command_does_as_the_environment_says_unless_typed_otherwise(@TempDir Path directory) {
+    void a_command_uses_arguments_from_the_environment_unless_overridden(@TempDir Path directory) {
         Playground here = new Playground(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
         here.environment("SKEP_CLI_ARGS_plan", "-detailed-exitcode -parallelism=3");
 

@@ -30,17 +30,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every example's plan of an empty world is the one it shows in {@code expected.plan}. After a change that is meant,
- * run this with {@code -Dskep.examples=write} and read what differs before you commit it.
+ * Checks that planning each example from an empty state produces its {@code expected.plan}. After an intended change,
+ * run this test with {@code -Dskep.examples=write} and review the diff before you commit it.
  */
 class ExamplesTest {
     private static final Path EXAMPLES =
             Path.of(System.getProperty("skep.home")).resolve("examples");
 
-    /** Those whose drivers lie on libraries of clouds, which only an installed skep has. */
+    /** Examples whose drivers depend on cloud SDKs, which only an installed skep has. */
     private static final Set<String> ON_LIBRARIES = Set.of("aws", "google", "jclouds");
 
-    /** What an example leaves to its user. */
+    /** Variables that the examples require the user to set. */
     private static final Map<String, String> ENVIRONMENT = Map.of("SKEP_VAR_ssh_from", "[\"198.51.100.7/32\"]");
 
     static List<Path> examples() throws IOException {
@@ -61,7 +61,7 @@ class ExamplesTest {
     }
 
     @Test
-    void there_are_examples() throws IOException {
+    void finds_the_examples() throws IOException {
         assertThat(examples())
                 .extracting(each -> each.getFileName().toString())
                 .contains("docker-full-stack", "quickstart", "shop", "simulated");
@@ -69,7 +69,7 @@ class ExamplesTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void an_example_plans_what_it_says(Path example) throws IOException {
+    void an_example_produces_its_expected_plan(Path example) throws IOException {
         String text = PlanView.render(planOfNothingYet(example), new TreeMap<>(), AnsiStyle.PLAIN);
         Path expected = example.resolve("expected.plan");
         if (System.getProperty("skep.examples", "").equals("write")) {
@@ -82,9 +82,9 @@ class ExamplesTest {
 
     @Tag("lab")
     @ParameterizedTest
-    @MethodSource("examplesOnLibraries")
-    void an_example_in_a_cloud_plans_what_it_says_without_an_account_there(Path example) throws IOException {
-        an_example_plans_what_it_says(example);
+    @MethodSource("sdkExamples")
+    void a_cloud_example_produces_its_expected_plan_without_credentials(Path example) throws IOException {
+        an_example_produces_its_expected_plan(example);
     }
 
     static List<Path> testedExamples() throws IOException {

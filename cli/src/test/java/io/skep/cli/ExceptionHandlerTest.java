@@ -19,7 +19,7 @@ class ExceptionHandlerTest {
     private final StringWriter err = new StringWriter();
 
     @Test
-    void a_failure_that_the_user_can_mend_is_told_in_its_own_words_only() {
+    void a_user_error_prints_only_its_message() {
         assertThat(run(new UserError("no such file: a.hcl"))).isEqualTo(ExitCode.FAILED.number());
         assertThat(err.toString().strip()).isEqualTo("Error: no such file: a.hcl");
     }
@@ -33,9 +33,9 @@ class ExceptionHandlerTest {
     }
 
     @Test
-    void a_fault_of_skep_itself_says_so_and_shows_where() {
+    void an_unexpected_exception_is_reported_as_a_bug_with_its_stack_trace() {
         assertThat(run(new IllegalStateException("odd"))).isEqualTo(ExitCode.BUG.number());
-        assertThat(err.toString()).contains("fault in skep", "IllegalStateException: odd", "at io.skep.cli");
+        assertThat(err.toString()).contains("bug in skep", "IllegalStateException: odd", "at io.skep.cli");
     }
 
     private int run(Exception failure) {

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every number that docs/reference/exit-codes.md lists, brought about as a user would meet it; interruption is in {@link SignalsTest}. */
+/**
+ * Triggers each exit code in docs/reference/exit-codes.md the way a user would. {@link SignalsTest} covers
+ * interruption.
+ */
 class ExitCodesTest {
     private Playground here;
 
@@ -40,7 +43,7 @@ class ExitCodesTest {
     }
 
     @Test
-    void zero_one_and_two() {
+    void exits_with_0_on_success_1_on_error_and_2_on_changes() {
         assertThat(here.type("plan").exit()).isZero();
         assertThat(here.type("plan", "-detailed-exitcode").exit()).isEqualTo(2);
         assertThat(here.type("plan", "-no-such-option").exit()).isEqualTo(1);
@@ -48,7 +51,7 @@ class ExitCodesTest {
     }
 
     @Test
-    void four_is_a_state_locked_by_another() throws InterruptedException {
+    void exits_with_4_when_the_state_is_locked() throws InterruptedException {
         here.type("apply", "-auto-approve");
         try (StateLock _ = here.lock()) {
             Left left = here.type("apply", "-auto-approve");
@@ -58,7 +61,7 @@ class ExitCodesTest {
     }
 
     @Test
-    void five_is_a_stale_plan() {
+    void exits_with_5_for_a_stale_plan() {
         here.type("plan", "-out=p");
         here.type("apply", "-auto-approve");
         here.fleet.changeExternally("thing.a", "color", Values.text("green"));
@@ -67,36 +70,36 @@ class ExitCodesTest {
     }
 
     @Test
-    void six_is_a_partial_apply() {
+    void exits_with_6_after_a_partial_apply() {
         here.fleet.fail("dress thing.a", 1);
 
         assertThat(here.type("apply", "-auto-approve").exit()).isEqualTo(6);
     }
 
     @Test
-    void eight_is_a_broken_promise() {
+    void exits_with_8_when_an_invariant_would_be_violated() {
         here.write("main.hcl", "thing \"square\" {}\n");
 
         assertThat(here.type("plan").exit()).isEqualTo(8);
     }
 
     @Test
-    void seventy_is_a_fault_even_where_it_is_an_error_of_the_machine() {
+    void exits_with_70_for_a_jvm_error() {
         StringWriter err = new StringWriter();
 
         int exit = ExceptionHandler.reportBug(new StackOverflowError("deep"), new PrintWriter(err));
 
         assertThat(exit).isEqualTo(70);
-        assertThat(err.toString()).contains("fault in skep", "StackOverflowError: deep");
+        assertThat(err.toString()).contains("bug in skep", "StackOverflowError: deep");
     }
 
     @Test
-    void an_error_that_picocli_lets_through_is_a_fault_too() {
+    void exits_with_70_for_an_error_that_picocli_does_not_catch() {
         here.dieOf(new NoClassDefFoundError("Screen"));
 
         Left left = here.type("plan");
 
         assertThat(left.exit()).isEqualTo(70);
-        assertThat(left.err()).contains("fault in skep", "NoClassDefFoundError: Screen");
+        assertThat(left.err()).contains("bug in skep", "NoClassDefFoundError: Screen");
     }
 }

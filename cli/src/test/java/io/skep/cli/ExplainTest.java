@@ -9,19 +9,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code skep explain}, typed as a user types it, with the blocks there really are. */
+/** Runs {@code skep explain} from the command line against the real block types. */
 class ExplainTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
     @Test
-    void without_a_word_it_lists_the_blocks() {
+    void lists_the_blocks_without_an_argument() {
         assertThat(type("explain")).isZero();
         assertThat(out.toString()).contains("host, engine,", "service", "stack", "skep explain host");
     }
 
     @Test
-    void a_block_shows_its_fields_and_the_way_to_its_inner_blocks() {
+    void shows_the_fields_of_a_block_and_the_commands_for_its_nested_blocks() {
         assertThat(type("explain", "service")).isZero();
         assertThat(out.toString())
                 .containsPattern("image +string +required")
@@ -29,7 +29,7 @@ class ExplainTest {
     }
 
     @Test
-    void a_field_shows_all_that_is_known_of_it() {
+    void shows_the_details_of_a_field() {
         assertThat(type("explain", "service.update.parallelism")).isZero();
         assertThat(out.toString())
                 .startsWith("service.update.parallelism: whole number\n")
@@ -37,7 +37,7 @@ class ExplainTest {
     }
 
     @Test
-    void a_driver_is_named_by_its_label() {
+    void selects_a_driver_by_its_label() {
         assertThat(type("explain", "host.driver")).isZero();
         assertThat(out.toString()).contains("generic", "lab", "skep explain host.driver.");
         assertThat(type("explain", "host.driver.generic")).isZero();
@@ -46,12 +46,12 @@ class ExplainTest {
 
     @ParameterizedTest
     @CsvSource({
-        "servce, There is no \"servce\" in a topology. Did you mean \"service\"?",
-        "service.imge, There is no \"imge\" in service. Did you mean \"image\"?",
-        "service.image.tag, There is no \"image\" in service.",
-        "host.driver.labb, There is no \"labb\" in host.driver. Did you mean \"lab\"?"
+        "servce, \"servce\" is not a block or field in a topology. Did you mean \"service\"?",
+        "service.imge, \"imge\" is not a block or field in service. Did you mean \"image\"?",
+        "service.image.tag, \"image\" is not a block or field in service.",
+        "host.driver.labb, \"labb\" is not a block or field in host.driver. Did you mean \"lab\"?"
     })
-    void what_there_is_not_is_answered_with_the_nearest(String path, String message) {
+    void rejects_an_unknown_name_and_suggests_the_closest(String path, String message) {
         assertThat(type("explain", path)).isEqualTo(1);
         assertThat(err.toString()).contains(message);
     }

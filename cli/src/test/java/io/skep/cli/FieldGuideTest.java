@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference/fields.md says of every field what the code says. {@code -Dskep.docs=write} writes it anew. */
+/**
+ * Checks that docs/reference/fields.md matches the schemas in the code. {@code -Dskep.docs=write} regenerates the page.
+ */
 class FieldGuideTest {
 
     private static final String HEAD = """
@@ -29,7 +31,7 @@ class FieldGuideTest {
             """;
 
     @Test
-    void the_guide_says_what_the_code_says() throws IOException {
+    void the_field_reference_matches_the_schemas() throws IOException {
         Path guide = Path.of("..", "docs", "reference", "fields.md");
         String told = told(Components.real().blocks());
         if ("write".equals(System.getProperty("skep.docs"))) {
@@ -54,7 +56,7 @@ class FieldGuideTest {
         return text.toString();
     }
 
-    /** What is in a host's block is long enough for tables of its own. */
+    /** Appends the host's attributes, then a separate table for each unlabeled nested block, because those are long. */
     private static void host(StringBuilder text, Schema schema) {
         table(text, "host", FieldDescription.of(new Schema(schema.attributes(), List.of())));
         for (Nested inner : schema.blocks()) {

@@ -27,7 +27,7 @@ class FmtCommandTest {
     }
 
     @Test
-    void the_files_of_the_folder_are_laid_out_and_those_that_changed_are_listed() throws IOException {
+    void formats_the_files_in_the_directory_and_lists_those_that_changed() throws IOException {
         write("main.hcl", UGLY);
         write("neat.hcl", NEAT);
         write("skep.skepvars", UGLY);
@@ -46,7 +46,7 @@ class FmtCommandTest {
     }
 
     @Test
-    void recursive_goes_into_folders_but_not_into_hidden_ones() throws IOException {
+    void recursive_formats_subdirectories_except_hidden_ones() throws IOException {
         write("sub/deep/main.hcl", UGLY);
         write(".skep/main.hcl", UGLY);
 
@@ -55,7 +55,7 @@ class FmtCommandTest {
     }
 
     @Test
-    void check_writes_nothing_and_ends_with_three() throws IOException {
+    void check_writes_nothing_and_exits_with_3() throws IOException {
         write("main.hcl", UGLY);
 
         Playground.Left left = playground.type("fmt", "-check");
@@ -68,7 +68,7 @@ class FmtCommandTest {
     }
 
     @Test
-    void diff_shows_the_change_and_list_false_no_names() throws IOException {
+    void diff_shows_the_change_and_list_false_omits_file_names() throws IOException {
         write("main.hcl", UGLY);
 
         Playground.Left left = playground.type("fmt", "-diff", "-list=false", "-write=false");
@@ -86,7 +86,7 @@ class FmtCommandTest {
     }
 
     @Test
-    void standard_input_goes_to_standard_output() {
+    void formats_standard_input_to_standard_output() {
         assertThat(playground.answering(UGLY, "fmt", "-")).isEqualTo(new Playground.Left(0, NEAT, ""));
         assertThat(playground.answering(UGLY, "fmt", "-check", "-")).isEqualTo(new Playground.Left(3, "", ""));
         assertThat(playground.answering(NEAT, "fmt", "-check", "-")).isEqualTo(new Playground.Left(0, "", ""));
@@ -94,7 +94,7 @@ class FmtCommandTest {
     }
 
     @Test
-    void a_file_with_a_syntax_error_stays_and_the_others_are_laid_out() throws IOException {
+    void skips_a_file_with_a_syntax_error_and_formats_the_others() throws IOException {
         write("a.hcl", "a  = \n");
         write("b.hcl", UGLY);
 
@@ -109,7 +109,7 @@ class FmtCommandTest {
     }
 
     @Test
-    void the_lines_of_a_file_of_variables_are_not_shown() throws IOException {
+    void does_not_show_the_lines_of_a_variable_file() throws IOException {
         write("skep.skepvars", "password = \"hunter2\n");
 
         Playground.Left left = playground.type("fmt");
@@ -119,13 +119,13 @@ class FmtCommandTest {
     }
 
     @Test
-    void an_object_of_variables_is_json_and_stays() throws IOException {
+    void accepts_a_json_variable_file_as_it_is() throws IOException {
         write("skep.skepvars", "{\"a\":1}");
         assertThat(playground.type("fmt", "-check").exit()).isZero();
     }
 
     @Test
-    void mode_and_symbolic_link_stay_and_nothing_is_left_behind() throws IOException {
+    void preserves_permissions_and_symbolic_links_and_leaves_no_temporary_file() throws IOException {
         write("real/main.hcl", UGLY);
         Files.setPosixFilePermissions(directory.resolve("real/main.hcl"), PosixFilePermissions.fromString("rw-r-----"));
         Files.createSymbolicLink(directory.resolve("link.hcl"), Path.of("real/main.hcl"));
@@ -140,14 +140,14 @@ class FmtCommandTest {
     }
 
     @Test
-    void what_cannot_be_laid_out_is_told() throws IOException {
+    void reports_targets_that_cannot_be_formatted() throws IOException {
         write("topology.json", "{}");
         Files.write(directory.resolve("latin.hcl"), new byte[] {'a', '=', '"', (byte) 0xE9, '"'});
 
-        assertThat(playground.type("fmt", "missing.hcl").err()).contains("no file or folder HERE/missing.hcl");
-        assertThat(playground.type("fmt", "topology.json").err()).contains("Only *.hcl and *.skepvars");
-        assertThat(playground.type("fmt", "latin.hcl").err()).contains("latin.hcl is no UTF-8 text");
-        assertThat(playground.type("fmt", "-", "main.hcl").err()).contains("given alone");
+        assertThat(playground.type("fmt", "missing.hcl").err()).contains("No file or directory exists at HERE/missing.hcl");
+        assertThat(playground.type("fmt", "topology.json").err()).contains("only *.hcl and *.skepvars");
+        assertThat(playground.type("fmt", "latin.hcl").err()).contains("latin.hcl is not valid UTF-8 text");
+        assertThat(playground.type("fmt", "-", "main.hcl").err()).contains("cannot be combined with other files");
     }
 
     @Test
@@ -167,7 +167,7 @@ class FmtCommandTest {
     }
 
     @Test
-    void a_byte_order_mark_goes() throws IOException {
+    void removes_a_byte_order_mark() throws IOException {
         write("main.hcl", "\uFEFFa = 1\n");
         assertThat(playground.type("fmt", "-check").exit()).isEqualTo(3);
         assertThat(playground.type("fmt", "-diff").out()).contains("-\uFEFFa = 1\n+a = 1\n");

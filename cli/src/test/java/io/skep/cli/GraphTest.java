@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What needs what, as pictures. */
+/** Tests {@code skep graph}, which renders the dependency graph. */
 class GraphTest {
     private static final String TWO = """
             skep { name = "shop" }
@@ -28,7 +28,7 @@ class GraphTest {
     }
 
     @Test
-    void the_topology_is_drawn_in_dot() {
+    void renders_the_topology_as_dot() {
         assertThat(here.type("graph").out()).isEqualTo("""
                 digraph skep {
                   rankdir = "LR";
@@ -41,7 +41,7 @@ class GraphTest {
     }
 
     @Test
-    void the_topology_is_drawn_in_mermaid() {
+    void renders_the_topology_as_mermaid() {
         here.write(
                 "main.hcl", "thing \"a\" {\n  for_each = toset([\"x\"])\n}\nthing \"b\" { depends_on = [thing.a] }\n");
 
@@ -54,7 +54,7 @@ class GraphTest {
     }
 
     @Test
-    void the_picture_has_every_box_and_arrow_inside_its_frame() {
+    void the_svg_has_every_node_and_edge_and_valid_dimensions() {
         String svg = here.type("graph", "-type=svg").out();
 
         assertThat(svg).startsWith("<svg xmlns=").endsWith("</svg>\n");
@@ -63,7 +63,7 @@ class GraphTest {
     }
 
     @Test
-    void the_steps_of_a_saved_plan_are_drawn() {
+    void renders_the_steps_of_a_saved_plan() {
         here.type("plan", "-out=saved");
 
         String dot = here.type("graph", "-plan=saved").out();
@@ -72,7 +72,7 @@ class GraphTest {
     }
 
     @Test
-    void a_topology_with_an_error_is_not_drawn() {
+    void does_not_render_an_invalid_topology() {
         here.write("main.hcl", "thing \"a\" { colour = 1 }\n");
 
         Left left = here.type("graph");

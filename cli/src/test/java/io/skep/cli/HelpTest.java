@@ -54,7 +54,7 @@ class HelpTest {
 
     /** {@code -Dskep.docs=write} regenerates the page. */
     @Test
-    void the_command_reference_is_the_help() throws IOException {
+    void the_command_reference_matches_the_help() throws IOException {
         String reference = descendants(skep())
                 .map(command -> {
                     String name = command.getCommandSpec().qualifiedName();
@@ -79,7 +79,9 @@ class HelpTest {
                 .isEqualTo(reference);
     }
 
-    /** {@code skep machine} has docker-machine's parser and help. */
+    /**
+     * Returns all subcommands, recursively, except {@code skep machine}, which uses docker-machine's parser and help.
+     */
     private static Stream<CommandLine> descendants(CommandLine command) {
         return command.getSubcommands().values().stream()
                 .filter(child -> !child.getCommandName().equals("machine"))

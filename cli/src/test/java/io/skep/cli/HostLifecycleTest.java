@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A host block is several resources: what its lifecycle says finds the one that it is about, and they move together. */
+/**
+ * A host block declares several resources. Checks that each lifecycle setting applies to the right one, and that they
+ * move together.
+ */
 class HostLifecycleTest {
 
     private static Directives directions(String hcl) {
@@ -26,7 +29,7 @@ class HostLifecycleTest {
     }
 
     @Test
-    void what_is_ignored_is_ignored_where_it_is_written() {
+    void lifecycle_settings_apply_to_the_resource_they_concern() {
         Directives directions = directions("""
                 host "h" {
                   driver "generic" { address = "10.0.0.1" }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a lifecycle block and a check block say, and what comes of it. */
+/** Tests the effect of {@code lifecycle} and {@code check} blocks on plan and apply. */
 class LifecycleBlocksTest {
     private Playground here;
 
@@ -28,7 +28,7 @@ class LifecycleBlocksTest {
     }
 
     @Test
-    void what_must_not_be_destroyed_is_not() {
+    void prevent_destroy_blocks_destruction_and_replacement() {
         String guarded = """
                 variable "safe" { default = true }
                 thing "a" {
@@ -41,8 +41,8 @@ class LifecycleBlocksTest {
 
         Left destroy = here.type("destroy", "-auto-approve");
         assertThat(destroy.exit()).isEqualTo(1);
-        assertThat(destroy.err()).contains("Must not be destroyed", "thing.a", "main.hcl:4:3");
-        assertThat(applied(guarded.replace("small", "large")).err()).contains("Must not be destroyed");
+        assertThat(destroy.err()).contains("Resource cannot be destroyed", "thing.a", "main.hcl:4:3");
+        assertThat(applied(guarded.replace("small", "large")).err()).contains("Resource cannot be destroyed");
         assertThat(here.fleet.objects()).hasSize(2);
 
         assertThat(here.type("destroy", "-auto-approve", "-exclude=thing.a").exit())
@@ -54,7 +54,7 @@ class LifecycleBlocksTest {
     }
 
     @Test
-    void what_is_ignored_stays_as_it_is_while_the_rest_is_changed() {
+    void ignore_changes_keeps_the_listed_attributes_and_updates_the_rest() {
         String topology = """
                 thing "a" {
                   color = "red"
@@ -78,7 +78,7 @@ class LifecycleBlocksTest {
     }
 
     @Test
-    void all_may_be_ignored() {
+    void ignore_changes_all_ignores_every_attribute() {
         String topology = "thing \"a\" {\n  color = \"red\"\n  lifecycle { ignore_changes = all }\n}\n";
         applied(topology);
 
@@ -89,7 +89,7 @@ class LifecycleBlocksTest {
     }
 
     @Test
-    void an_attribute_that_nobody_knows_cannot_be_ignored() {
+    void ignore_changes_rejects_an_unknown_attribute() {
         Left left = applied("thing \"a\" {\n  lifecycle { ignore_changes = [colour] }\n}\n");
 
         assertThat(left.exit()).isEqualTo(1);
@@ -97,7 +97,7 @@ class LifecycleBlocksTest {
     }
 
     @Test
-    void a_change_elsewhere_makes_it_anew() {
+    void replace_triggered_by_replaces_a_resource_when_its_trigger_changes() {
         String topology = """
                 thing "a" {
                   color = "red"
@@ -125,7 +125,7 @@ class LifecycleBlocksTest {
     }
 
     @Test
-    void a_condition_that_is_known_to_fail_stops_the_plan() {
+    void a_condition_that_fails_at_plan_time_stops_the_plan() {
         Left left = applied("""
                 thing "a" {
                   color = "red"
@@ -149,7 +149,7 @@ class LifecycleBlocksTest {
     }
 
     @Test
-    void a_condition_known_only_after_apply_stops_what_comes_after_it() {
+    void a_postcondition_that_fails_during_apply_stops_dependents() {
         String topology = """
                 thing "a" {
                   lifecycle {
@@ -173,7 +173,7 @@ class LifecycleBlocksTest {
     }
 
     @Test
-    void a_precondition_known_only_after_apply_is_judged_before_anything_is_done() {
+    void a_deferred_precondition_is_checked_before_its_resource_is_created() {
         Left left = applied("""
                 thing "a" {}
                 thing "b" {
@@ -192,7 +192,7 @@ class LifecycleBlocksTest {
     }
 
     @Test
-    void a_check_that_fails_is_said_and_stops_nothing() {
+    void a_failed_check_is_reported_but_stops_nothing() {
         String topology = """
                 thing "a" {}
                 check "now" {
@@ -224,7 +224,7 @@ class LifecycleBlocksTest {
     }
 
     @Test
-    void two_of_one_name_cannot_be_at_once() {
+    void create_before_destroy_is_refused_when_the_name_stays_the_same() {
         String topology = "thing \"a\" {\n  size = \"small\"\n  lifecycle { create_before_destroy = true }\n}\n";
         applied(topology);
 
@@ -232,11 +232,11 @@ class LifecycleBlocksTest {
 
         assertThat(left.exit()).isEqualTo(1);
         assertThat(left.err())
-                .contains("Cannot be created before it is destroyed", "the fleet has only one\nthing called thing.a");
+                .contains("Cannot create before destroy", "the fleet has only one\nthing called thing.a");
     }
 
     @Test
-    void two_of_different_names_can_be_at_once() {
+    void create_before_destroy_creates_the_replacement_first_when_the_name_changes() {
         String topology = """
                 thing "a" {
                   name = "one"
@@ -248,7 +248,7 @@ class LifecycleBlocksTest {
         here.write("main.hcl", topology.replace("one", "two"));
 
         Left plan = here.type("plan", "-out=p");
-        assertThat(plan.out()).contains(" +/- create anew and destroy", "# thing.a must be replaced", "1 to change");
+        assertThat(plan.out()).contains(" +/- create replacement and then destroy", "# thing.a must be replaced", "1 to change");
         assertThat(here.type("show", "-json", "p").out()).contains("\"actions\":[\"create\",\"delete\"]");
         assertThat(here.type("apply", "p").exit()).isZero();
 

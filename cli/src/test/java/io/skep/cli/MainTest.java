@@ -17,14 +17,14 @@ class MainTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"version", "-version", "--version"})
-    void the_version_is_told_however_it_is_asked_for(String typed) {
+    void prints_the_version_for_the_command_and_both_flags(String typed) {
         assertThat(run(typed)).isEqualTo(ExitCode.SUCCESS);
         assertThat(out.toString()).startsWith("skep v").contains(", Java 25").doesNotContain("${");
         assertThat(err.toString()).isEmpty();
     }
 
     @Test
-    void the_version_command_says_the_same_after_a_global_option() {
+    void the_version_command_works_after_a_global_option() {
         assertThat(run("-chdir=/tmp", "version")).isEqualTo(ExitCode.SUCCESS);
         assertThat(out.toString().strip()).isEqualTo(SkepVersion.text());
     }
@@ -37,7 +37,7 @@ class MainTest {
     }
 
     @Test
-    void help_may_be_typed_as_a_command() {
+    void help_also_works_as_a_command() {
         assertThat(run("help")).isEqualTo(ExitCode.SUCCESS);
         assertThat(out.toString()).contains(Subcommands.names());
         assertThat(run("help", "plan")).isEqualTo(ExitCode.SUCCESS);
@@ -45,25 +45,25 @@ class MainTest {
     }
 
     @Test
-    void nothing_typed_shows_the_help_and_is_a_usage_error() {
+    void no_arguments_show_the_help_and_are_a_usage_error() {
         assertThat(run()).isEqualTo(ExitCode.FAILED);
         assertThat(err.toString()).contains("COMMAND").contains(Subcommands.names());
     }
 
     @Test
-    void an_unknown_command_is_answered_with_the_nearest_known_one() {
+    void an_unknown_command_suggests_the_closest_one() {
         assertThat(run("-chdir", "/tmp", "vresion")).isEqualTo(ExitCode.FAILED);
         assertThat(err.toString()).contains("no command \"vresion\"", "Did you mean \"version\"?", "skep --help");
     }
 
     @Test
-    void an_unknown_option_is_answered_with_the_way_to_the_help_of_that_command() {
+    void an_unknown_option_points_to_the_help_of_the_command() {
         assertThat(run("version", "-vebrose")).isEqualTo(ExitCode.FAILED);
         assertThat(err.toString()).contains("--vebrose", "skep version --help");
     }
 
-    private ExitCode run(String... typed) {
-        int number = Main.run(List.of(typed), new PrintWriter(out, true), new PrintWriter(err, true));
+    private ExitCode run(String... args) {
+        int number = Main.run(List.of(args), new PrintWriter(out, true), new PrintWriter(err, true));
         return List.of(ExitCode.values()).stream()
                 .filter(each -> each.number() == number)
                 .findFirst()

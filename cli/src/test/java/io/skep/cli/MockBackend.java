@@ -55,7 +55,7 @@ final class MockBackend implements AutoCloseable {
         objects.clear();
     }
 
-    /** Answers 503 while the condition holds. */
+    /** Makes the server respond with 503 while the condition holds. */
     synchronized void downWhile(BooleanSupplier condition) {
         down = condition;
     }

@@ -17,14 +17,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Who tries the example of a cloud before having credentials for it gets the whole plan, and at apply is told what to type. In processes of their
- * own, because drivers read the environment.
+ * Checks that a cloud example produces its full plan without credentials, and that apply then says how to provide them.
+ * skep runs in a separate process because drivers read the environment.
  */
 class NoCredentialsTest {
 
     private static final Path EXAMPLES = Path.of(System.getProperty("skep.home"), "examples");
 
-    /** The variables by which clouds know who asks. */
+    /** Matches the environment variables that hold cloud credentials. */
     private static final Pattern CREDENTIALS =
             Pattern.compile("(AWS|AZURE|CLOUDSDK|CLOUDSTACK|DIGITALOCEAN|GCLOUD|GOOGLE|LINODE|OS)_.*");
 
@@ -37,9 +37,9 @@ class NoCredentialsTest {
     @CsvSource({
         "digitalocean, export DIGITALOCEAN_TOKEN=...",
         "openstack, . openrc.sh",
-        "plugin, There is no docker-machine-driver-linode on the PATH; install it"
+        "plugin, Cannot find docker-machine-driver-linode on the PATH. Install the plugin"
     })
-    void an_example_is_planned_and_apply_says_what_is_missing(String example, String told) throws Exception {
+    void plan_succeeds_and_apply_reports_what_is_missing(String example, String told) throws Exception {
         Files.copy(EXAMPLES.resolve(example).resolve("main.hcl"), directory.resolve("main.hcl"));
 
         Left plan = type("plan");
@@ -54,12 +54,12 @@ class NoCredentialsTest {
     @Tag("lab")
     @ParameterizedTest
     @CsvSource({
-        "aws, Type: aws configure",
-        "google, Type: gcloud auth application-default login",
-        "jclouds, type: export CLOUDSTACK_KEY=..."
+        "aws, Run `aws configure`",
+        "google, Run `gcloud auth application-default login`",
+        "jclouds, Run `export CLOUDSTACK_KEY=...`"
     })
-    void so_is_one_whose_driver_is_loaded_from_the_installation(String example, String told) throws Exception {
-        an_example_is_planned_and_apply_says_what_is_missing(example, told);
+    void plan_succeeds_and_apply_reports_what_is_missing_with_an_installed_driver(String example, String told) throws Exception {
+        plan_succeeds_and_apply_reports_what_is_missing(example, told);
     }
 
     private static String countsOf(String example) throws IOException {
@@ -74,7 +74,7 @@ class NoCredentialsTest {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dskep.installation=" + System.getProperty("skep.installation"),
-                // Logins are kept below it.
+                // Cloud CLIs store credentials under the home directory.
                 "-Duser.home=" + directory,
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -88,7 +88,7 @@ class NoCredentialsTest {
         return new Left(process.waitFor(), text);
     }
 
-    /** Nobody has logged in here, and the machine has no role in a cloud. */
+    /** Returns an environment with no stored credentials and no instance role. */
     private Map<String, String> nobody() {
         String none = directory.resolve("none").toString();
         return Map.of(

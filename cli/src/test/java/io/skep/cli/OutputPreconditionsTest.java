@@ -30,7 +30,7 @@ class OutputPreconditionsTest {
     }
 
     @Test
-    void what_does_not_hold_stops_the_plan() {
+    void a_failed_precondition_stops_the_plan() {
         asking("1 > 2");
 
         Left left = here.type("plan");
@@ -40,7 +40,7 @@ class OutputPreconditionsTest {
     }
 
     @Test
-    void what_holds_is_silent() {
+    void a_satisfied_precondition_reports_nothing() {
         asking("1 < 2");
 
         assertThat(here.type("apply", "-auto-approve").err()).isEmpty();
@@ -48,7 +48,7 @@ class OutputPreconditionsTest {
     }
 
     @Test
-    void what_is_known_only_after_apply_is_told_then_and_stops_the_next_plan() {
+    void a_deferred_precondition_is_reported_after_apply_and_stops_the_next_plan() {
         asking("thing.a.id == \"never\"");
 
         Left applied = here.type("apply", "-auto-approve");

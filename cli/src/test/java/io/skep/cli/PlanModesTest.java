@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The kinds of plan one may ask for, and the options that narrow one. */
+/** Tests the planning modes and the options that limit a plan to some resources. */
 class PlanModesTest {
     private static final String FOUR = """
             skep { name = "shop" }
@@ -41,7 +41,7 @@ class PlanModesTest {
     }
 
     @Test
-    void a_star_in_a_target_stands_for_any_text() {
+    void a_wildcard_in_a_target_matches_any_text() {
         assertThat(here.type("plan", "-target=thing.w*").out()).contains("Plan: 2 to add");
         assertThat(here.type("plan", "-target=thing.web[\"e*\"]").out()).contains("Plan: 1 to add");
         assertThat(here.type("plan", "-target=thing.web", "-target=thing.a").out())
@@ -50,7 +50,7 @@ class PlanModesTest {
     }
 
     @Test
-    void what_is_excluded_is_left_out_with_all_that_needs_it() {
+    void exclude_omits_a_resource_and_its_dependents() {
         assertThat(here.type("plan", "-exclude=thing.a").out()).contains("Plan: 2 to add");
         here.type("apply", "-auto-approve", "-exclude=thing.web[\"*\"]");
         assertThat(here.fleet.objects()).extracting(each -> each.address()).containsExactly("thing.a", "thing.b");
@@ -61,7 +61,7 @@ class PlanModesTest {
     }
 
     @Test
-    void what_is_excluded_keeps_what_it_stands_on() {
+    void destroy_with_exclude_keeps_the_dependencies_of_the_excluded_resource() {
         here.type("apply", "-auto-approve");
 
         here.type("destroy", "-auto-approve", "-exclude=thing.b");
@@ -70,29 +70,29 @@ class PlanModesTest {
     }
 
     @Test
-    void a_target_and_an_exclusion_contradict_each_other() {
+    void target_and_exclude_are_mutually_exclusive() {
         Left left = here.type("plan", "-target=thing.a", "-exclude=thing.b");
 
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("Both target and exclude");
+        assertThat(left.err()).contains("Incompatible -target and -exclude options");
     }
 
     @Test
-    void what_is_to_be_replaced_is_made_anew_with_what_needs_it() {
+    void replace_recreates_a_resource_and_its_dependents() {
         here.type("apply", "-auto-approve");
         Map<String, String> before = ids();
 
         Left left = here.type("plan", "-replace=thing.a", "-out=p");
 
         assertThat(left.out())
-                .contains("# thing.a must be replaced\n  # (because -replace asks for it)\n")
+                .contains("# thing.a must be replaced\n  # (because it was requested with -replace)\n")
                 .contains("Plan: 2 to add, 0 to change, 2 to destroy.");
         assertThat(here.type("show", "-json", "p").out()).contains("\"action_reason\":\"replace_by_request\"");
         assertThat(here.type("plan", "-replace=thing.a", "-json").out()).contains("\"reason\":\"requested\"");
         assertThat(here.type("apply", "p").exit()).isZero();
         assertThat(ids().keySet()).isEqualTo(before.keySet());
         before.forEach((address, id) -> assertThat(id.equals(ids().get(address)))
-                .as("%s is the one it was", address)
+                .as("%s keeps its ID", address)
                 .isEqualTo(address.startsWith("thing.web")));
         nothingIsLeftToDo();
     }
@@ -106,9 +106,9 @@ class PlanModesTest {
             thing "web" {; for_each = toset(["eu"]); color = "grey"; }  | delete_because_each_key
             thing "web" {; for_each = toset(["za"]); color = "grey"; }  | delete_because_each_key
             """)
-    void programs_are_told_why_an_instance_goes(String left, String reason) {
+    void json_gives_the_reason_for_deleting_an_instance(String block, String reason) {
         here.type("apply", "-auto-approve");
-        here.write("main.hcl", FOUR.substring(0, FOUR.indexOf("thing \"web\"")) + left.replace(';', '\n') + "\n");
+        here.write("main.hcl", FOUR.substring(0, FOUR.indexOf("thing \"web\"")) + block.replace(';', '\n') + "\n");
 
         List<String> deletions = here.type("plan", "-json")
                 .out()
@@ -120,7 +120,7 @@ class PlanModesTest {
     }
 
     @Test
-    void programs_are_told_that_an_instance_goes_because_fewer_are_counted() {
+    void json_gives_a_lower_count_as_the_reason_for_a_deletion() {
         String counted = "thing \"web\" {\n  count = %d\n  color = \"grey\"\n}\n";
         here.write("main.hcl", counted.formatted(11)).type("apply", "-auto-approve");
 
@@ -134,17 +134,17 @@ class PlanModesTest {
     }
 
     @Test
-    void what_is_replaced_must_be_there_and_not_left_out() {
-        assertThat(here.type("plan", "-replace=thing.x").err()).contains("Unknown replace");
+    void rejects_invalid_replace_and_refresh_only_options() {
+        assertThat(here.type("plan", "-replace=thing.x").err()).contains("Invalid -replace address");
         assertThat(here.type("plan", "-replace=thing.b", "-target=thing.a").err())
-                .contains("Replaced and left out");
-        assertThat(here.type("plan", "-replace=thing.b", "-destroy").err()).contains("Replace and nothing made");
-        assertThat(here.type("plan", "-refresh-only", "-destroy").err()).contains("give one of them");
-        assertThat(here.type("plan", "-refresh-only", "-refresh=false").err()).contains("Refresh only, and no refresh");
+                .contains("Resource to replace is not in the plan");
+        assertThat(here.type("plan", "-replace=thing.b", "-destroy").err()).contains("Incompatible -replace option");
+        assertThat(here.type("plan", "-refresh-only", "-destroy").err()).contains("-refresh-only and -destroy are mutually exclusive");
+        assertThat(here.type("plan", "-refresh-only", "-refresh=false").err()).contains("Incompatible refresh options");
     }
 
     @Test
-    void a_refresh_records_what_was_seen_and_changes_nothing() {
+    void refresh_only_updates_the_state_and_changes_no_resource() {
         here.type("apply", "-auto-approve");
         here.fleet.changeExternally("thing.a", "color", Values.text("green"));
         here.fleet.deleteExternally("thing.web[\"eu\"]");
@@ -156,7 +156,7 @@ class PlanModesTest {
         assertThat(plan.out())
                 .contains("# thing.a has changed", "~ color = \"red\" -> \"green\"")
                 .contains("# thing.web[\"eu\"] has been deleted")
-                .contains("This plan changes nothing.");
+                .contains("This is a refresh-only plan, so no resources will change.");
         assertThat(here.type("apply", "p").exit()).isZero();
         assertThat(here.fleet.operations()).hasSize(acts);
         assertThat(here.type("state", "list").out()).doesNotContain("eu");
@@ -170,7 +170,7 @@ class PlanModesTest {
     }
 
     @Test
-    void a_refresh_does_not_take_what_cannot_be_reached_for_gone() {
+    void refresh_only_keeps_an_unreachable_resource_in_the_state() {
         here.type("apply", "-auto-approve");
         here.fleet.setReachable("thing.a", false);
 
@@ -180,7 +180,7 @@ class PlanModesTest {
     }
 
     @Test
-    void a_plan_that_believed_the_record_is_refused_where_the_record_is_wrong() {
+    void a_plan_without_refresh_is_refused_if_the_resource_has_drifted() {
         here.type("apply", "-auto-approve");
         here.write("main.hcl", FOUR.replace("red", "pink"));
         here.fleet.changeExternally("thing.a", "color", Values.text("green"));
@@ -194,7 +194,7 @@ class PlanModesTest {
     }
 
     @Test
-    void a_plan_that_believed_the_record_is_done_where_the_record_is_right() {
+    void a_plan_without_refresh_is_applied_if_the_state_is_accurate() {
         here.type("apply", "-auto-approve");
         here.write("main.hcl", FOUR.replace("red", "pink"));
         here.type("plan", "-refresh=false", "-out=p");
@@ -205,7 +205,7 @@ class PlanModesTest {
     }
 
     @Test
-    void believing_the_record_never_destroys_what_cannot_be_reached() {
+    void destroy_without_refresh_is_refused_if_a_resource_is_unreachable() {
         here.type("apply", "-auto-approve");
         here.fleet.setReachable("thing.b", false);
 
@@ -216,11 +216,11 @@ class PlanModesTest {
     }
 
     @Test
-    void a_plan_without_expected_changes_ends_with_two() {
+    void expect_no_changes_exits_with_2_if_there_are_changes() {
         assertThat(here.type("plan", "-expect-no-changes").exit()).isEqualTo(2);
         Left apply = here.type("apply", "-expect-no-changes", "-auto-approve");
         assertThat(apply.exit()).isEqualTo(2);
-        assertThat(apply.out()).contains("Nothing was done.");
+        assertThat(apply.out()).contains("Nothing was changed.");
         assertThat(here.fleet.objects()).isEmpty();
         here.type("apply", "-auto-approve");
 
@@ -228,7 +228,7 @@ class PlanModesTest {
     }
 
     @Test
-    void what_to_type_next_repeats_what_was_typed_but_no_secret() {
+    void the_suggested_command_repeats_the_options_but_no_secret() {
         here.write("main.hcl", FOUR + """
                 variable "open" { type = string }
                 variable "key" {
@@ -250,7 +250,7 @@ class PlanModesTest {
     }
 
     @Test
-    void a_saved_plan_repeats_the_variables_it_needs() {
+    void the_suggested_command_for_a_saved_plan_includes_the_variables_it_needs() {
         here.write("main.hcl", FOUR + "variable \"key\" {\n  type = string\n  sensitive = true\n}\n");
 
         assertThat(here.type("plan", "-var=key=CANARY", "-out=p").out()).contains("apply -var=key=... p\n");

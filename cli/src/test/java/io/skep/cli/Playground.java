@@ -36,10 +36,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A folder to type commands in, a fleet in memory that they act on, and one block, {@code thing}. */
+/**
+ * Runs skep commands in process, in one directory, against an in-memory fleet. The only resource block type is {@code
+ * thing}. In captured output, the directory's path is replaced with {@code HERE}.
+ */
 final class Playground {
 
-    /** What a command line left. */
+    /** The exit code and captured output of a command. */
     record Left(int exit, String out, String err) {}
 
     final FakeFleet fleet = new FakeFleet();
@@ -69,12 +72,12 @@ final class Playground {
         environment.put(name, value);
     }
 
-    /** Types a command with nobody at the keyboard. */
+    /** Runs a command with empty standard input. */
     Left type(String... words) {
         return answering("", words);
     }
 
-    /** Types a command, and this into its standard input. */
+    /** Runs a command with the given standard input. */
     Left answering(String input, String... words) {
         return answering(input.getBytes(StandardCharsets.UTF_8), words);
     }
@@ -100,12 +103,12 @@ final class Playground {
         return text.toString().replace(directory.toString(), "HERE");
     }
 
-    /** Another run's lock on the state. */
+    /** Acquires the state lock, as another run would. */
     StateLock lock() throws InterruptedException {
         return new LocalStateStore(directory.resolve(".skep"), components().types(), pace).lock("apply", Duration.ZERO);
     }
 
-    /** From now on every command dies of this. */
+    /** Makes every later command throw the given error. */
     void dieOf(Error error) {
         death = Optional.of(error);
     }
@@ -164,7 +167,7 @@ final class Playground {
         }
     }
 
-    /** A rule that refuses anything named square. */
+    /** A rule that rejects any resource named {@code square}. */
     private record NoSquares() implements OrderRule {
         @Override
         public String name() {
@@ -175,7 +178,7 @@ final class Playground {
         public List<Diagnostic> apply(StepGraph graph, PlanContext planned) {
             return planned.desiredAddresses("thing").stream()
                     .filter(address -> address.name().equals("square"))
-                    .map(address -> Diagnostic.error("A promise would be broken", address + " is a square."))
+                    .map(address -> Diagnostic.error("An invariant would be violated", address + " is a square."))
                     .toList();
         }
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rules of the user's own on plans. */
+/** Tests user-defined {@code policy} blocks, which are evaluated against each plan. */
 class PoliciesTest {
     private static final String TWO = """
             skep { name = "shop" }
@@ -36,14 +36,14 @@ class PoliciesTest {
             """;
 
     @Test
-    void a_plan_that_keeps_the_rules_is_made() {
+    void a_plan_that_satisfies_the_policies_is_applied() {
         here.write("policy.hcl", NOTHING_GOES);
 
         assertThat(here.type("apply", "-auto-approve").exit()).isZero();
     }
 
     @Test
-    void a_plan_that_breaks_a_rule_is_refused_and_nothing_is_done() {
+    void a_plan_that_violates_a_policy_is_refused_and_changes_nothing() {
         here.type("apply", "-auto-approve");
         here.write("policy.hcl", NOTHING_GOES).write("main.hcl", "skep { name = \"shop\" }\n");
 
@@ -57,7 +57,7 @@ class PoliciesTest {
     }
 
     @Test
-    void an_advisory_rule_only_warns() {
+    void an_advisory_policy_only_warns() {
         here.write("policy.hcl", """
                 policy "few" {
                   condition     = length(plan.resource_changes) < 2
@@ -70,14 +70,14 @@ class PoliciesTest {
 
         assertThat(left.exit()).isZero();
         assertThat(left.out())
-                .contains("Policy \"few\" is broken")
+                .contains("Policy \"few\" is violated")
                 .contains("on policy.hcl line 2, in policy \"few\":\n   2:   condition     = length(")
                 .contains("Many.")
                 .contains("2 to add");
     }
 
     @Test
-    void a_rule_that_cannot_be_asked_is_an_error() {
+    void a_policy_that_cannot_be_evaluated_is_an_error() {
         here.write("policy.hcl", "policy \"odd\" {\n  condition = plan.nothing\n  error_message = \"x\"\n}\n");
 
         Left left = here.type("plan");

@@ -23,8 +23,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The driver of docs/drivers/custom-drivers.md: hosts are machines that stand in a rack. Each has a file with the line that {@code ssh-keyscan} prints of it, in
- * the folder {@code free}, or in {@code taken} under the name of who has it.
+ * The example driver of docs/drivers/custom-drivers.md, which allocates hosts from the machines in a rack.
+ *
+ * <p>Each machine is a file that holds its {@code ssh-keyscan} line. The file is in the directory {@code free}, or in
+ * {@code taken} under the name of its owner.
  */
 public class RackDriver implements Driver {
 
@@ -36,9 +38,9 @@ public class RackDriver implements Driver {
     @Override
     public Schema settings() {
         return Schema.of(
-                Attribute.required("folder", new Type.Text(), "The folder of the rack.")
+                Attribute.required("folder", new Type.Text(), "The directory that represents the rack.")
                         .replacing(),
-                Attribute.required("key", new Type.Text(), "Private key file with which one logs in as root."));
+                Attribute.required("key", new Type.Text(), "The private key file for logging in as root."));
     }
 
     @Override
@@ -50,7 +52,7 @@ public class RackDriver implements Driver {
             }
             if (whose.startsWith(nameOf(tag) + "@")) {
                 throw new ForeignHost(
-                        "Somebody else has taken a machine under this name: " + machine + "; name this host otherwise");
+                        "Another owner has allocated a machine under this name: " + machine + ". Rename this host.");
             }
         }
         return Optional.empty();
@@ -71,7 +73,7 @@ public class RackDriver implements Driver {
         throw new RemoteException("No machine is free in " + rack(site), false);
     }
 
-    /** Gives the machine back as it is; one for strangers would be wiped first. */
+    /** Releases the machine as it is. A driver for machines shared with untrusted users would wipe it first. */
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException {
         for (Path machine : machines(site, "taken")) {
@@ -81,7 +83,11 @@ public class RackDriver implements Driver {
         }
     }
 
-    /** The one act that changes anything, and it is done or not done; false where somebody else was faster. */
+    /**
+     * Moves a machine's file atomically. This is the only operation that changes anything.
+     *
+     * @return false if another process moved the file first
+     */
     boolean moved(Path from, Path to) throws RemoteException {
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
@@ -93,7 +99,7 @@ public class RackDriver implements Driver {
         }
     }
 
-    /** By which it is found again, without any record. */
+    /** Returns the file name that identifies the host's machine, so that it can be found without a state. */
     private static String mark(HostTag tag) {
         return nameOf(tag) + "@" + tag.owner().lineage();
     }
@@ -110,7 +116,7 @@ public class RackDriver implements Driver {
         try (Stream<Path> files = Files.list(rack(site).resolve(state))) {
             return files.sorted().toList();
         } catch (IOException unreadable) {
-            // Never "not there": the host would be made a second time.
+            // Never report "not found" here: skep would create the host a second time.
             throw new RemoteException("Cannot read the rack: " + unreadable.getMessage(), true, unreadable);
         }
     }
@@ -126,7 +132,7 @@ public class RackDriver implements Driver {
         return new Found(line[0], true, Optional.of(endpoint), Optional.empty(), Entries.NONE);
     }
 
-    /** Address and public host key. */
+    /** Returns the machine's address and public host key. */
     private static String[] line(Path machine) throws RemoteException {
         try {
             return Files.readString(machine).strip().split(" ", 2);

@@ -15,11 +15,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 
-/** The driver that docs/drivers/custom-drivers.md shows keeps the contract; this is what such a test looks like. */
+/**
+ * Runs the driver contract against the example driver of docs/drivers/custom-drivers.md. Use it as a template for
+ * testing a custom driver.
+ */
 class RackDriverTest extends DriverContract {
 
     @BeforeEach
-    void three_machines_are_free() throws IOException {
+    void createFreeMachines() throws IOException {
         Files.createDirectories(rack("taken"));
         Files.createDirectories(rack("free"));
         for (String address : List.of("10.0.0.1", "10.0.0.2", "10.0.0.3")) {

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hosts behind others, from the topology to what ssh is told. Nothing is connected to: an adopted host is believed. */
+/**
+ * Tests jump hosts, from the topology to the generated ssh configuration. No connection is opened, because skep adopts
+ * a {@code generic} host without contacting it.
+ */
 class ReachedHostsTest {
 
     private static final String KEY =
@@ -79,7 +82,7 @@ class ReachedHostsTest {
     }
 
     @Test
-    void ssh_is_told_the_way_to_every_host() throws Exception {
+    void the_ssh_config_has_the_route_to_every_host() throws Exception {
         assertThat(type("apply", "-auto-approve")).as(err + "\n" + out).isZero();
 
         assertThat(ofSsh("inner"))
@@ -112,7 +115,7 @@ class ReachedHostsTest {
     }
 
     @Test
-    void no_secret_of_the_way_is_written_anywhere_and_the_next_plan_is_empty() throws Exception {
+    void a_jump_password_is_never_written_and_the_next_plan_is_empty() throws Exception {
         assertThat(type("plan", "-out=saved.plan")).as(err.toString()).isZero();
         assertThat(type("apply", "-auto-approve")).as(err.toString()).isZero();
         assertThat(type("plan", "-detailed-exitcode")).as(out.toString()).isZero();
@@ -128,7 +131,7 @@ class ReachedHostsTest {
     }
 
     @Test
-    void a_jump_that_is_taken_out_is_gone_from_the_way() throws Exception {
+    void a_removed_jump_disappears_from_the_ssh_config() throws Exception {
         assertThat(type("apply", "-auto-approve")).isZero();
         topology(TOPOLOGY.replace("jump { host = host.gate }", ""));
 
@@ -139,17 +142,17 @@ class ReachedHostsTest {
     }
 
     @Test
-    void wrong_jumps_are_told_with_their_place() throws Exception {
+    void an_invalid_jump_is_reported_with_its_location() throws Exception {
         topology(TOPOLOGY.replace("jump { host = host.gate }", "jump { user = \"ann\" }"));
 
         assertThat(type("validate")).isEqualTo(1);
         assertThat(err.toString() + out)
-                .contains("host.inner: jump: neither host nor address is given")
+                .contains("host.inner: jump: neither host nor address is set")
                 .contains("on main.hcl line 13, in host \"inner\"");
     }
 
     @Test
-    void a_plan_shows_and_keeps_what_the_ssh_configuration_says() throws Exception {
+    void a_plan_shows_and_stores_the_settings_from_an_ssh_config() throws Exception {
         Files.writeString(
                 directory.resolve("config"), "Host web\n  HostName 10.0.0.7\n  User ann\n  ProxyJump 192.0.2.1\n");
         topology(
@@ -162,20 +165,20 @@ class ReachedHostsTest {
 
         Files.writeString(directory.resolve("config"), "Host web\n  HostName 10.0.0.7\n  User bob\n");
         assertThat(type("plan", "-detailed-exitcode"))
-                .as("what the file says now is a change")
+                .as("editing the ssh config causes a change")
                 .isEqualTo(2);
     }
 
     @Test
-    void ssh_is_started_with_that_and_its_exit_code_is_ours() throws Exception {
+    void skep_ssh_runs_ssh_with_the_generated_config_and_returns_its_exit_code() throws Exception {
         assertThat(type("apply", "-auto-approve")).isZero();
         Path bin = Files.createDirectories(directory.resolve("bin"));
         Path ssh = Files.writeString(
-                bin.resolve("ssh"), "#!/bin/sh\nprintf '%s\\n' \"$@\" > " + directory.resolve("told") + "\nexit 7\n");
+                bin.resolve("ssh"), "#!/bin/sh\nprintf '%s\\n' \"$@\" > " + directory.resolve("arguments") + "\nexit 7\n");
         assertThat(ssh.toFile().setExecutable(true)).isTrue();
 
         assertThat(type("ssh", "10.0.0.3", "--", "docker", "node", "ls", "-q")).isEqualTo(7);
-        assertThat(Files.readAllLines(directory.resolve("told")))
+        assertThat(Files.readAllLines(directory.resolve("arguments")))
                 .containsExactly(
                         "-F",
                         directory.resolve(".skep/ssh_config").toString(),
@@ -186,10 +189,10 @@ class ReachedHostsTest {
                         "ls",
                         "-q");
         assertThat(type("ssh", "host.gate")).isEqualTo(7);
-        assertThat(Files.readAllLines(directory.resolve("told"))).endsWith("gate");
+        assertThat(Files.readAllLines(directory.resolve("arguments"))).endsWith("gate");
 
         assertThat(type("ssh", "gatte")).isEqualTo(1);
-        assertThat(err.toString()).contains("There is no host gatte. Did you mean gate?");
+        assertThat(err.toString()).contains("Host gatte is not in the state. Did you mean gate?");
         Files.delete(ssh);
         assertThat(type("ssh", "gate")).isEqualTo(1);
         assertThat(err.toString()).contains("apt-get install openssh-client");
@@ -213,7 +216,7 @@ class ReachedHostsTest {
         return Main.run(all, context);
     }
 
-    /** What the system's ssh makes of the file that was written. */
+    /** Returns the settings that the system's ssh resolves for a host from the generated configuration. */
     private Map<String, String> ofSsh(String host) throws IOException, InterruptedException {
         Process process;
         try {
@@ -226,7 +229,7 @@ class ReachedHostsTest {
                     .redirectErrorStream(true)
                     .start();
         } catch (IOException missing) {
-            throw new AssertionError("this test asks ssh; to get it type: apt-get install openssh-client", missing);
+            throw new AssertionError("This test requires ssh. To install it, run `apt-get install openssh-client`.", missing);
         }
         process.getOutputStream().close();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Moving, letting go of and taking up what is there, without touching it. */
+/** Tests moving, forgetting and importing existing resources without changing them. */
 class RefactoringTest {
     private Playground here;
 
@@ -30,7 +30,7 @@ class RefactoringTest {
     }
 
     @Test
-    void what_is_moved_is_not_touched() {
+    void a_moved_resource_is_not_changed() {
         applied("thing \"a\" { name = \"one\" }\nthing \"b\" { from = thing.a.id }\n");
         int acts = here.fleet.operations().size();
         here.write("main.hcl", """
@@ -63,7 +63,7 @@ class RefactoringTest {
     }
 
     @Test
-    void numbers_become_keys() {
+    void count_indexes_can_be_moved_to_for_each_keys() {
         applied("thing \"a\" {\n  count = 2\n  name = \"n${count.index}\"\n}\n");
 
         Left left = applied("""
@@ -86,7 +86,7 @@ class RefactoringTest {
     }
 
     @Test
-    void a_whole_block_moves_with_all_its_instances_and_may_be_changed_at_once() {
+    void a_block_moves_with_all_its_instances_and_can_change_in_the_same_plan() {
         applied("thing \"a\" {\n  for_each = toset([\"x\", \"y\"])\n  name = each.key\n}\n");
 
         here.write("main.hcl", """
@@ -109,38 +109,38 @@ class RefactoringTest {
     }
 
     @Test
-    void moves_that_contradict_each_other_are_errors() {
+    void conflicting_moves_are_errors() {
         applied("thing \"a\" { name = \"one\" }\nthing \"b\" { name = \"two\" }\n");
         String move = "moved {\n  from = thing.%s\n  to = thing.%s\n}\n";
 
         assertThat(applied("thing \"b\" { name = \"two\" }\n" + move.formatted("a", "b"))
                         .err())
-                .contains("Moved to where something is already");
+                .contains("Move destination already exists");
         assertThat(applied("thing \"a\" { name = \"one\" }\n" + move.formatted("a", "c"))
                         .err())
-                .contains("Moved and still asked for");
+                .contains("Moved resource is still declared");
         assertThat(applied(move.formatted("a", "c") + move.formatted("a", "d")).err())
-                .contains("Moved twice");
+                .contains("Ambiguous moved blocks");
         assertThat(applied(move.formatted("a", "c") + move.formatted("b", "c")).err())
-                .contains("Moved twice");
+                .contains("Ambiguous moved blocks");
         assertThat(applied(move.formatted("a", "c") + move.formatted("c", "a")).err())
-                .contains("Moved in a circle");
+                .contains("Cycle in moved blocks");
         assertThat(applied(move.formatted("a", "a")).err()).contains("to itself");
         assertThat(here.fleet.objects()).hasSize(2);
     }
 
     @Test
-    void what_is_called_by_its_address_cannot_be_moved() {
+    void a_resource_named_after_its_address_cannot_be_moved() {
         applied("thing \"a\" {}\n");
 
         Left left = applied("thing \"b\" {}\nmoved {\n  from = thing.a\n  to = thing.b\n}\n");
 
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("the fleet calls it by\nits address");
+        assertThat(left.err()).contains("the fleet calls it\nby its address");
     }
 
     @Test
-    void what_is_removed_without_destroying_is_left_as_it_is() {
+    void removed_with_destroy_false_forgets_a_resource_without_destroying_it() {
         applied("thing \"a\" {}\nthing \"b\" {}\n");
         here.write("main.hcl", "thing \"b\" {}\nremoved {\n  from = thing.a\n  lifecycle { destroy = false }\n}\n");
 
@@ -153,11 +153,11 @@ class RefactoringTest {
         assertThat(here.type("state", "list").out()).isEqualTo("thing.b\n");
         nothingIsLeftToDo();
         assertThat(applied("thing \"b\" {}\nremoved {\n  from = thing.b\n}\n").err())
-                .contains("Removed and still asked for");
+                .contains("Removed resource is still declared");
     }
 
     @Test
-    void what_is_there_already_is_imported_and_then_changed() {
+    void an_existing_resource_is_imported_and_then_updated() {
         here.fleet.find("k1", "thing.a", Entries.NONE.with("color", Values.text("red")));
         here.fleet.find("k2", "thing.b", Entries.NONE.with("color", Values.text("red")));
         here.write("main.hcl", """
@@ -188,7 +188,7 @@ class RefactoringTest {
     }
 
     @Test
-    void several_are_imported_by_their_keys() {
+    void import_supports_for_each() {
         here.fleet.find("k1", "thing.a[\"x\"]", Entries.NONE);
         here.fleet.find("k2", "thing.a[\"y\"]", Entries.NONE);
 
@@ -209,21 +209,21 @@ class RefactoringTest {
     }
 
     @Test
-    void what_is_not_there_or_belongs_to_others_cannot_be_imported() {
+    void a_missing_foreign_or_undeclared_resource_cannot_be_imported() {
         here.fleet.addForeign("thing.a", Entries.NONE);
         String topology = "thing \"a\" {}\nimport {\n  to = thing.a\n  id = \"foreign\"\n}\n";
 
         Left foreign = applied(topology);
         assertThat(foreign.exit()).isEqualTo(1);
-        assertThat(foreign.err()).contains("Cannot be imported", "it belongs to somebody");
+        assertThat(foreign.err()).contains("Cannot import resource", "it belongs to somebody");
         assertThat(applied(topology.replace("thing \"a\"", "thing \"b\"").replace("thing.a", "thing.b"))
                         .err())
                 .contains("there is no such thing");
-        assertThat(applied(topology.replace("thing.a", "thing.c")).err()).contains("Imported and not asked for");
+        assertThat(applied(topology.replace("thing.a", "thing.c")).err()).contains("Import target is not declared");
     }
 
     @Test
-    void the_import_command_records_what_is_there_and_changes_nothing() {
+    void the_import_command_adds_a_resource_to_the_state_without_changing_it() {
         here.fleet.find("k1", "thing.a", Entries.NONE.with("color", Values.text("green")));
         here.write("main.hcl", "thing \"a\" { color = \"red\" }\nthing \"b\" {}\n");
 

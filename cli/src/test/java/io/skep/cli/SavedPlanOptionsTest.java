@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What may be typed together with a saved plan. */
+/** Tests which options {@code skep apply} accepts together with a saved plan. */
 class SavedPlanOptionsTest {
     @Test
     void options_that_a_saved_plan_would_ignore_are_refused(@TempDir Path directory) {
@@ -18,13 +18,13 @@ class SavedPlanOptionsTest {
         Left destroying = here.type("apply", "-destroy", "saved");
 
         assertThat(targeted.exit()).isEqualTo(1);
-        assertThat(targeted.err()).contains("-forget-unreachable and -destroy cannot be given with it");
+        assertThat(targeted.err()).contains("-forget-unreachable and -destroy cannot be used with a saved plan");
         assertThat(destroying.exit()).isEqualTo(1);
         assertThat(here.fleet.operations()).isEmpty();
     }
 
     @Test
-    void a_saved_destroy_plan_says_destroyed(@TempDir Path directory) {
+    void applying_a_saved_destroy_plan_reports_destroy_complete(@TempDir Path directory) {
         Playground here = new Playground(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
         here.type("apply", "-auto-approve");
         here.type("plan", "-destroy", "-out=saved");

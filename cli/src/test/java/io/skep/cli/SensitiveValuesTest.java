@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is secret goes through plan, saved plan, apply and diagnostics, and shows up in none of them. */
+/**
+ * Checks that sensitive values pass through plan, saved plan, apply and diagnostics without appearing in any of them.
+ */
 class SensitiveValuesTest {
     private Playground here;
 
@@ -39,7 +41,7 @@ class SensitiveValuesTest {
     }
 
     @Test
-    void what_is_wrong_with_variables_given_to_a_saved_plan_is_told_and_the_plan_is_done() {
+    void unknown_variables_for_a_saved_plan_are_warnings_and_the_plan_is_applied() {
         here.write("main.hcl", """
                 variable "pw" { sensitive = true }
                 thing "a" { color = var.pw }
@@ -55,12 +57,12 @@ class SensitiveValuesTest {
                 .contains("Warning: Unknown variable")
                 .contains("There is no variable named \"pq\".")
                 .contains("skep.skepvars line 2")
-                .contains("There is no variable named \"pv\", given with -var.");
+                .contains("There is no variable named \"pv\", but -var sets it.");
         assertThat(left.toString()).doesNotContain("hunter");
     }
 
     @Test
-    void a_saved_plan_without_secrets_asks_for_no_variables() {
+    void a_saved_plan_without_secrets_reads_no_variables() {
         here.write("main.hcl", "thing \"a\" { color = \"red\" }\n");
         assertThat(here.type("plan", "-out=saved").exit()).isZero();
         here.write("skep.skepvars", "pw = ");
@@ -72,7 +74,7 @@ class SensitiveValuesTest {
     }
 
     @Test
-    void a_secret_from_a_file_is_in_nothing_that_is_kept_however_it_is_used() throws IOException {
+    void a_secret_from_a_file_is_never_stored_however_it_is_used() throws IOException {
         here.write("secret.key", "CANARY-4711");
         here.write("note.tftpl", "token=${token}");
         here.environment("SKEP_VAR_pw", "CANARY-0815");
@@ -131,7 +133,7 @@ class SensitiveValuesTest {
                 "[for x in [\"CANARY\"] : sensitive(x)][0]",
                 "\"${upper(sensitive(lower(local.text)))}\"",
             })
-    void what_stands_in_the_topology_cannot_be_made_a_secret(String color) {
+    void a_value_written_in_the_topology_cannot_be_made_sensitive(String color) {
         here.write("main.hcl", """
                 variable "open" { default = "CANARY" }
                 locals {
@@ -148,7 +150,7 @@ class SensitiveValuesTest {
     }
 
     @Test
-    void a_sensitive_output_that_stays_the_same_is_no_change() {
+    void an_unchanged_sensitive_output_is_not_a_change() {
         here.environment("SKEP_VAR_pw", "hunter2");
         here.write("main.hcl", """
                 variable "pw" {
@@ -169,7 +171,7 @@ class SensitiveValuesTest {
     }
 
     @Test
-    void a_program_that_asks_for_a_sensitive_output_gets_no_null_but_the_way_to_it() {
+    void raw_or_json_output_of_a_sensitive_value_fails_and_explains_how_to_get_it() {
         here.environment("SKEP_VAR_pw", "hunter2");
         here.write("main.hcl", """
                 variable "pw" { sensitive = true }
@@ -190,7 +192,7 @@ class SensitiveValuesTest {
     }
 
     @Test
-    void a_diagnostic_never_quotes_a_file_of_values() {
+    void a_diagnostic_never_quotes_a_variable_file() {
         here.write("skep.skepvars", "pw = \"hunter2\"\nports = [\"hunter3\"]\n");
         here.write("main.hcl", """
                 variable "pw" {

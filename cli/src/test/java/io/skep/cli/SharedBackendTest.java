@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Several checkouts of one topology that share a backend. */
+/** Tests several checkouts of one topology that share a backend. */
 class SharedBackendTest {
 
     private static final String THING = "thing \"a\" { color = \"canary-red\" }\n";
@@ -71,7 +71,7 @@ class SharedBackendTest {
         run(bob, "workspace", "select", "staging");
         assertThat(run(bob, "state", "list")).isEqualTo("thing.a\n");
         run(bob, "workspace", "select", "default");
-        assertThat(bob.type("workspace", "delete", "staging").err()).contains("still records 1");
+        assertThat(bob.type("workspace", "delete", "staging").err()).contains("still has 1 resources in its state");
         run(bob, "workspace", "delete", "-force", "staging");
 
         assertThat(backend.paths()).noneMatch(path -> path.contains("staging"));
@@ -183,7 +183,7 @@ class SharedBackendTest {
             assertThat(destroy.exit()).isEqualTo(1);
             assertThat(destroy.err()).contains("host.alpha", "recover -lineage=");
 
-            assertThat(skep.type("recover", "-auto-approve").out()).contains("adopted: host.alpha");
+            assertThat(skep.type("recover", "-auto-approve").out()).contains("imported: host.alpha");
             assertThat(skep.type("destroy", "-auto-approve").exit()).isZero();
             assertThat(context.names()).isEmpty();
         }
@@ -191,7 +191,7 @@ class SharedBackendTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http", "s3"})
-    void rekey_leaves_no_clear_text(String type) throws IOException {
+    void rekey_leaves_no_plaintext(String type) throws IOException {
         Playground ann = checkout("ann", topology(NAME, type));
         run(ann, "apply", "-auto-approve");
         assertThat(backend.content()).contains("canary-red");
@@ -205,7 +205,7 @@ class SharedBackendTest {
 
     @ParameterizedTest
     @CsvSource({"'', 1", "'\"plan\"', 1", "canary-red, 6", "'\"complete\"', 6"})
-    void an_outage_ends_with_6_once_something_has_changed(String storedBeforeOutage, int exit) throws IOException {
+    void an_outage_exits_with_6_once_something_has_changed(String storedBeforeOutage, int exit) throws IOException {
         Playground ann = checkout("ann", topology(NAME, "http"));
         backend.downWhile(() -> backend.content().contains(storedBeforeOutage));
 
@@ -215,7 +215,7 @@ class SharedBackendTest {
     }
 
     @Test
-    void a_lock_that_is_broken_during_an_apply_ends_with_6() throws IOException {
+    void losing_the_lock_during_an_apply_exits_with_6() throws IOException {
         Playground ann = checkout("ann", topology(NAME, "s3"));
         backend.downWhile(() -> {
             if (backend.content().contains("canary-red")) {
@@ -227,6 +227,6 @@ class SharedBackendTest {
         Left left = ann.type("apply", "-auto-approve");
 
         assertThat(left.exit()).isEqualTo(6);
-        assertThat(left.err()).contains("took the lock", "already made changes");
+        assertThat(left.err()).contains("lost the lock", "already made changes");
     }
 }

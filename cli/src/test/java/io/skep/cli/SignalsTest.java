@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Ctrl-C and SIGTERM do to an apply, tried on a process of its own. */
+/** Tests the effect of Ctrl-C and SIGTERM on an apply that runs in a separate process. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SignalsTest {
     @TempDir
@@ -30,23 +30,23 @@ class SignalsTest {
     private BufferedReader output;
 
     @AfterEach
-    void nothing_keeps_running() {
+    void killProcess() {
         skep.destroyForcibly();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"INT", "TERM"})
-    void a_signal_lets_running_steps_end_and_begins_no_other(String signal) throws IOException, InterruptedException {
+    void a_signal_lets_running_steps_finish_and_starts_no_new_ones(String signal) throws IOException, InterruptedException {
         apply("nap \"a\" { millis = 1500 }\nnap \"b\" {\n  millis     = 1\n  depends_on = [nap.a]\n}\n");
         waitFor("nap.a: Take nap.a ...");
 
         send(signal);
 
         assertThat(rest())
-                .contains("Stopping. The running step is finished first")
+                .contains("Stopping. Waiting for 1 running step to finish.")
                 .contains("nap.a: Take nap.a: done")
                 .doesNotContain("nap.b: Take")
-                .contains("of the steps, 1 done, 0 failed, 1 not begun.");
+                .contains("Steps: 1 completed, 0 failed, 1 not started.");
         assertThat(skep.waitFor()).isEqualTo(ExitCode.INTERRUPTED.number());
 
         start("apply", "-auto-approve");
@@ -55,7 +55,7 @@ class SignalsTest {
     }
 
     @Test
-    void a_second_signal_breaks_running_steps_off() throws IOException, InterruptedException {
+    void a_second_signal_aborts_running_steps() throws IOException, InterruptedException {
         apply("nap \"a\" { millis = 3600000 }\n");
         waitFor("nap.a: Take nap.a ...");
 
@@ -63,7 +63,7 @@ class SignalsTest {
         waitFor("Stopping.");
         send("INT");
 
-        assertThat(rest()).contains("To go on from there, type:");
+        assertThat(rest()).contains("To resume, run:");
         assertThat(skep.waitFor()).isEqualTo(ExitCode.INTERRUPTED.number());
         start("state", "list");
         assertThat(rest()).isEqualTo("nap.a");
@@ -76,7 +76,7 @@ class SignalsTest {
 
     private void start(String... words) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                // A shell that runs the tests in the background has SIGINT ignored, and what is ignored is inherited.
+                // A shell ignores SIGINT for tests that run in the background, and child processes inherit that.
                 "env",
                 "--default-signal=INT,TERM",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -102,7 +102,7 @@ class SignalsTest {
         while (line != null && !line.startsWith(begin)) {
             line = output.readLine();
         }
-        assertThat(line).as("the line that begins with " + begin).isNotNull();
+        assertThat(line).as("a line that starts with " + begin).isNotNull();
     }
 
     private String rest() {

@@ -30,7 +30,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A skep of its own process, for tests that send it signals: it knows one block, {@code nap}, which takes its time. */
+/**
+ * A skep entry point for tests that send signals to a separate process. Its only block type, {@code nap}, sleeps during
+ * apply.
+ */
 final class SlowApply {
     private SlowApply() {}
 
@@ -42,7 +45,7 @@ final class SlowApply {
                 new CommandContext(System.in, out, out, Map.of(), _ -> Terminal.NONE, Pace.real(), () -> components)));
     }
 
-    /** Sleeps so many milliseconds. */
+    /** A step that sleeps for the given number of milliseconds. */
     record TakeNap(Address address, long millis) implements Step {
         @Override
         public Address target() {
@@ -69,7 +72,7 @@ final class SlowApply {
 
         @Override
         public Schema schema() {
-            return Schema.of(Attribute.required("millis", new Type.Number(true), "How long it takes."));
+            return Schema.of(Attribute.required("millis", new Type.Number(true), "How long to sleep, in milliseconds."));
         }
 
         @Override

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is recorded, seen and mended by hand. */
+/** Tests the commands that inspect, modify, unlock and recover the state. */
 class StateCommandsTest {
     @TempDir
     Path directory;
@@ -38,15 +38,15 @@ class StateCommandsTest {
     }
 
     @Test
-    void something_forgotten_stays_where_it_is_and_is_taken_on_again() {
+    void rm_keeps_the_real_resource_and_the_next_apply_manages_it_again() {
         Left tried = here.type("state", "rm", "-dry-run", "thing.a");
-        assertThat(tried.out()).contains("Would forget thing.a");
+        assertThat(tried.out()).contains("Would remove thing.a");
         assertThat(listed()).isEqualTo("thing.a\nthing.b\n");
 
         Left left = here.type("state", "rm", "thing.a");
 
         assertThat(left.exit()).isZero();
-        assertThat(left.out()).contains("Forgot thing.a\n");
+        assertThat(left.out()).contains("Removed thing.a\n");
         assertThat(listed()).isEqualTo("thing.b\n");
         assertThat(here.fleet.objects()).hasSize(2);
         assertThat(here.type("apply", "-auto-approve").exit()).isZero();
@@ -55,16 +55,16 @@ class StateCommandsTest {
     }
 
     @Test
-    void an_address_that_is_not_recorded_is_an_error_that_suggests_one() {
+    void an_address_that_is_not_in_the_state_is_an_error_with_a_suggestion() {
         Left left = here.type("state", "rm", "thing.aa");
 
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("Nothing is recorded of thing.aa. Did you mean thing.a?");
-        assertThat(here.type("state", "mv", "thing.x1234", "thing.y").err()).contains("skep state list shows all");
+        assertThat(left.err()).contains("thing.aa is not in the state. Did you mean thing.a?");
+        assertThat(here.type("state", "mv", "thing.x1234", "thing.y").err()).contains("Run `skep state list` to see what is");
     }
 
     @Test
-    void something_moved_has_its_new_address_everywhere() {
+    void mv_updates_the_address_throughout_the_state() {
         Left left = here.type("state", "mv", "thing.a", "thing.c");
 
         assertThat(left.out()).contains("Moved thing.a to thing.c\n");
@@ -75,11 +75,11 @@ class StateCommandsTest {
     }
 
     @Test
-    void nothing_is_moved_onto_something_else_or_to_another_kind() {
+    void mv_rejects_an_occupied_or_invalid_address_and_another_kind() {
         assertThat(here.type("state", "mv", "thing.a", "thing.b").err())
-                .contains("Something is recorded under thing.b already");
-        assertThat(here.type("state", "mv", "thing.a", "host.a").err()).contains("A thing cannot become a host");
-        assertThat(here.type("state", "mv", "thing.a", "nonsense").err()).contains("is not an address");
+                .contains("thing.b is already in the state");
+        assertThat(here.type("state", "mv", "thing.a", "host.a").err()).contains("the resource kinds thing and host differ");
+        assertThat(here.type("state", "mv", "thing.a", "nonsense").err()).contains("is not a valid address");
         assertThat(listed()).isEqualTo("thing.a\nthing.b\n");
     }
 
@@ -92,7 +92,7 @@ class StateCommandsTest {
 
         assertThat(listed()).isEqualTo("thing.y[\"1\"]\nthing.y[\"2\"]\n");
         assertThat(here.type("state", "mv", "thing.y", "thing.z[\"1\"]").err())
-                .contains("2 instances cannot all become");
+                .contains("Cannot move 2 instances to the single instance");
         assertThat(here.type("state", "mv", "thing.y[\"1\"]", "thing.z").exit()).isZero();
         assertThat(listed()).isEqualTo("thing.y[\"2\"]\nthing.z\n");
     }
@@ -109,13 +109,13 @@ class StateCommandsTest {
 
         assertThat(listed()).isEqualTo("module.store[\"1\"].thing.x\nmodule.store[\"1\"].thing.y\n");
         assertThat(here.type("state", "mv", "module.none", "module.store").err())
-                .contains("Nothing is recorded in module.none");
+                .contains("The state has no resources in module.none");
         assertThat(here.type("state", "rm", "module.store").exit()).isZero();
         assertThat(listed()).isEmpty();
     }
 
     @Test
-    void what_is_pulled_can_be_pushed_until_something_newer_is_there() {
+    void a_pulled_state_can_be_pushed_unless_the_current_state_is_newer() {
         here.write("pulled.json", here.type("state", "pull").out());
         assertThat(here.type("state", "push", "pulled.json").out()).contains("with 2 resources and serial 2");
 
@@ -123,20 +123,20 @@ class StateCommandsTest {
         Left older = here.type("state", "push", "pulled.json");
 
         assertThat(older.exit()).isEqualTo(1);
-        assertThat(older.err()).contains("it is older: its serial is 1, and the one here is 3", "-force");
+        assertThat(older.err()).contains("its serial 1 is older than the current state's serial 3", "-force");
         assertThat(listed()).isEqualTo("thing.b\n");
         assertThat(here.type("state", "push", "-force", "pulled.json").exit()).isZero();
         assertThat(listed()).isEqualTo("thing.a\nthing.b\n");
     }
 
     @Test
-    void the_document_of_another_state_or_a_damaged_one_is_refused() throws Exception {
+    void push_refuses_another_lineage_and_a_damaged_or_missing_file() throws Exception {
         Path elsewhere = Files.createDirectories(directory.resolve("elsewhere"));
         Playground other = new Playground(elsewhere).write("main.hcl", "thing \"z\" {}\n");
         other.type("apply", "-auto-approve");
         here.write("pulled.json", other.type("state", "pull").out());
 
-        assertThat(here.type("state", "push", "pulled.json").err()).contains("it is of another state: its lineage is");
+        assertThat(here.type("state", "push", "pulled.json").err()).contains("differs from the current state's lineage");
         here.write("pulled.json", here.type("state", "pull").out().replace("red", "rad"));
         assertThat(here.type("state", "push", "pulled.json").err()).contains("pulled.json is damaged");
         assertThat(here.type("state", "push", "none.json").err()).contains("Cannot read none.json");
@@ -144,40 +144,40 @@ class StateCommandsTest {
     }
 
     @Test
-    void every_change_is_a_generation_that_one_can_go_back_to() {
+    void every_change_creates_a_generation_that_can_be_restored() {
         here.type("state", "rm", "thing.a");
 
         assertThat(here.type("state", "generations").out())
-                .contains("0  begun", "1  apply", "2  state rm thing.a", "complete", "1 resources");
+                .contains("0  initial", "1  apply", "2  state rm thing.a", "complete", "1 resources");
         Left left = here.type("recover", "-generation=1", "-auto-approve");
 
         assertThat(left.exit()).isZero();
-        assertThat(left.out()).contains("Took generation 1.", "serial 3");
+        assertThat(left.out()).contains("Using generation 1.", "serial 3");
         assertThat(listed()).isEqualTo("thing.a\nthing.b\n");
         assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
         assertThat(here.type("recover", "-generation=77").err()).contains("There is no generation 77");
     }
 
     @Test
-    void the_lock_is_shown_and_broken_by_its_id_only() throws Exception {
-        assertThat(here.type("lock", "show").out()).isEqualTo("Nobody holds the lock.\n");
-        assertThat(here.type("force-unlock", "-force", "x").err()).contains("Nobody holds the lock");
+    void lock_show_reports_the_lock_and_force_unlock_requires_its_id() throws Exception {
+        assertThat(here.type("lock", "show").out()).isEqualTo("The state is not locked.\n");
+        assertThat(here.type("force-unlock", "-force", "x").err()).contains("is not locked. There is nothing to unlock");
         LocalStateStore store = new LocalStateStore(here.file(".skep"), new ResourceTypes(List.of()), Pace.real());
         try (var _ = store.lock("a test", Duration.ZERO)) {
             String id = store.leases().holder().orElseThrow().record().id();
-            assertThat(here.type("lock", "show").out()).contains("a test", "at work", id);
+            assertThat(here.type("lock", "show").out()).contains("a test", "active", id);
             assertThat(here.type("lock", "show", "-json").out()).contains("\"held\":true", id);
             assertThat(here.type("state", "rm", "thing.a").exit()).isEqualTo(4);
-            assertThat(here.type("force-unlock", "-force", "x").err()).contains("has the id " + id);
-            assertThat(here.answering("no\n", "force-unlock", id).out()).contains("Nothing was done");
-            assertThat(here.type("force-unlock", id).err()).contains("Nobody is there to answer");
-            assertThat(here.answering("yes\n", "force-unlock", id).out()).contains("Broke the lock");
+            assertThat(here.type("force-unlock", "-force", "x").err()).contains("has the ID " + id);
+            assertThat(here.answering("no\n", "force-unlock", id).out()).contains("Canceled. Nothing was changed");
+            assertThat(here.type("force-unlock", id).err()).contains("Cannot ask for confirmation because no input is available");
+            assertThat(here.answering("yes\n", "force-unlock", id).out()).contains("Released the lock");
             assertThat(here.type("state", "rm", "thing.a").exit()).isZero();
         }
     }
 
     @Test
-    void a_whole_state_needs_no_recovery() {
+    void an_intact_state_needs_no_recovery() {
         Left left = here.type("recover");
 
         assertThat(left.exit()).isZero();
@@ -185,7 +185,7 @@ class StateCommandsTest {
     }
 
     @Test
-    void a_damaged_state_is_refused_with_the_command_that_mends_it() throws Exception {
+    void a_damaged_state_is_refused_and_recover_repairs_it() throws Exception {
         damage("state/state-1.json");
         Left refused = here.type("plan");
         assertThat(refused.exit()).isEqualTo(1);
@@ -194,12 +194,12 @@ class StateCommandsTest {
         Left left = here.answering("yes\n", "recover");
 
         assertThat(left.exit()).as(left.err()).isZero();
-        assertThat(left.out()).contains("state-1.json cannot be read", "Took the snapshot state-0.json", "2 resources");
+        assertThat(left.out()).contains("state-1.json: it cannot be read", "Read the snapshot state-0.json", "2 resources");
         assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
     }
 
     @Test
-    void a_lost_state_is_found_again_by_the_marks_in_the_world() throws Exception {
+    void a_lost_state_is_recovered_from_the_labels_of_existing_resources() throws Exception {
         here.write("main.hcl", "thing \"a\" { color = \"red\" }\nthing \"c\" {}\n");
         here.fleet.addForeign("thing.c", Value.Entries.NONE);
         try (var files = Files.walk(here.file(".skep"))) {
@@ -209,8 +209,8 @@ class StateCommandsTest {
         Left tried = here.type("recover", "-dry-run");
         assertThat(tried.exit()).as(tried.err()).isZero();
         assertThat(tried.out())
-                .contains("Found and adopted: thing.a", "Found and adopted: thing.b", "Nothing was written")
-                .contains("thing.c is there and is not ours");
+                .contains("Found and imported: thing.a", "Found and imported: thing.b", "Nothing was written")
+                .contains("thing.c exists but is not managed by this state");
         Left left = here.type("recover", "-auto-approve");
 
         assertThat(left.exit()).as(left.err()).isZero();
@@ -224,18 +224,18 @@ class StateCommandsTest {
     }
 
     @Test
-    void a_state_of_which_nothing_can_be_found_is_not_made_up() throws Exception {
+    void recover_fails_when_no_resource_reveals_the_lineage() throws Exception {
         here.fleet.deleteExternally("thing.a");
         here.fleet.deleteExternally("thing.b");
         Files.delete(here.file(".skep/state/state-1.json"));
         Files.delete(here.file(".skep/state/state-0.json"));
         Files.delete(here.file(".skep/state/journal-1.jsonl"));
 
-        assertThat(here.type("plan").err()).contains("is gone", "skep recover");
+        assertThat(here.type("plan").err()).contains("are missing", "skep recover");
         Left left = here.type("recover");
 
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("the lineage of the lost state is not known", "skep recover -lineage");
+        assertThat(left.err()).contains("The lineage of the lost state is unknown", "skep recover -lineage");
     }
 
     private static void delete(Path file) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Terraform's users type either works or is answered with skep's way. */
+/** Checks that Terraform's commands, flags and variables either work or produce a hint about the skep equivalent. */
 class TerraformHintsTest {
 
     private Playground here;
@@ -35,7 +35,7 @@ class TerraformHintsTest {
         "state replace-provider a b, drivers",
         "destroy -force, -auto-approve"
     })
-    void what_skep_does_not_have_is_answered(String typed, String advice) {
+    void an_unsupported_command_or_flag_gets_a_hint(String typed, String advice) {
         Left left = here.type(typed.split(" ", -1));
 
         assertThat(left.exit()).isEqualTo(1);
@@ -73,7 +73,7 @@ class TerraformHintsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"WORKSPACE", "VAR_size", "CLI_ARGS", "CLI_ARGS_plan"})
-    void an_ignored_environment_variable_is_named_until_its_counterpart_is_set(String name) {
+    void an_ignored_environment_variable_is_reported_until_its_counterpart_is_set(String name) {
         here.environment("TF_" + name, "canary");
         assertThat(here.type("plan").err())
                 .contains("ignores TF_" + name, "SKEP_" + name)
@@ -84,14 +84,14 @@ class TerraformHintsTest {
     }
 
     @Test
-    void a_terraform_block_is_answered() {
+    void a_terraform_block_gets_a_hint() {
         here.write("backend.hcl", "terraform {}\n");
 
         assertThat(here.type("plan").err()).contains("Settings go in skep");
     }
 
     @Test
-    void a_variable_file_that_only_terraform_loads_is_named_until_it_is_passed() {
+    void a_variable_file_that_only_terraform_loads_is_reported_until_it_is_passed() {
         here.write("size.hcl", "variable \"size\" { default = 1 }\n").write("terraform.tfvars", "size = 2\n");
 
         assertThat(here.type("plan").out()).contains("terraform.tfvars", "skep.skepvars");

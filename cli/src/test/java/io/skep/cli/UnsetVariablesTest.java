@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code skep validate} with a variable that has neither a value nor a default. */
+/** Tests {@code skep validate} with a variable that has neither a value nor a default. */
 class UnsetVariablesTest {
 
     private static final String SWARM = """

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The shorter ways to show a plan. */
+/** Tests the compact plan views: {@code -concise}, {@code -tree} and {@code -summary}. */
 class ViewsTest {
     private static final String TWO = """
             skep { name = "shop" }
@@ -41,7 +41,7 @@ class ViewsTest {
     }
 
     @Test
-    void a_tree_shows_what_stands_on_what() {
+    void a_tree_shows_dependencies() {
         assertThat(here.type("plan", "-tree").out()).contains("+ thing.a\n└─ + thing.b\n");
     }
 

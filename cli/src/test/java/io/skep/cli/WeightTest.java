@@ -7,7 +7,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands that should answer at once start no heavy library: one constant in a driver is enough to cost each of them a third more. */
+/**
+ * Checks that commands that should respond immediately load no heavy library. A single constant in a driver is enough
+ * to make each of them a third slower.
+ */
 class WeightTest {
 
     private static final List<String> HEAVY = List.of(
@@ -21,7 +24,7 @@ class WeightTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"version", "validate"})
-    void nothing_heavy_is_loaded(String command) throws Exception {
+    void loads_no_heavy_library(String command) throws Exception {
         String home = System.getProperty("skep.home");
         Process skep = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -11,12 +11,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A module's path names all that stands in it: in options, in {@code moved} and {@code removed}, in the commands of the state. */
+/**
+ * Checks that a module address selects all resources in the module: in options, in {@code moved} and {@code removed}
+ * blocks, and in {@code skep state} commands.
+ */
 class WholeModulesTest {
     private Playground here;
 
     @BeforeEach
-    void a_module_with_two_things(@TempDir Path directory) throws IOException {
+    void writeModuleWithTwoResources(@TempDir Path directory) throws IOException {
         here = new Playground(directory);
         Files.createDirectories(directory.resolve("pair"));
         here.write("pair/main.hcl", """
@@ -60,7 +63,7 @@ class WholeModulesTest {
     }
 
     @Test
-    void options_take_a_module_or_one_of_its_instances_and_none_that_only_begins_alike() {
+    void options_match_a_module_or_an_instance_but_not_a_name_prefix() {
         here.write("main.hcl", counted("x", 2) + single("xy", "other"));
 
         assertThat(here.type("plan", "-target=module.x").out())
@@ -68,13 +71,13 @@ class WholeModulesTest {
                 .doesNotContain("module.xy");
         assertThat(here.type("plan", "-target=module.x[1]").out()).contains("2 to add", "module.x[1].thing.b");
         assertThat(here.type("plan", "-exclude=module.x").out()).contains("2 to add", "module.xy.thing.b");
-        assertThat(here.type("plan", "-target=module.z").err()).contains("Unknown target");
-        assertThat(here.type("plan", "-target=module").err()).contains("Unknown target");
-        assertThat(here.type("plan", "-replace=module.x").err()).contains("Replace a whole module");
+        assertThat(here.type("plan", "-target=module.z").err()).contains("Invalid -target address");
+        assertThat(here.type("plan", "-target=module").err()).contains("Invalid -target address");
+        assertThat(here.type("plan", "-replace=module.x").err()).contains("Cannot replace a module");
     }
 
     @Test
-    void no_address_at_all_names_nothing() {
+    void an_empty_address_matches_nothing() {
         applied("thing \"top\" {}");
 
         assertThat(here.type("state", "rm", "").exit()).isEqualTo(1);
@@ -92,7 +95,7 @@ class WholeModulesTest {
     }
 
     @Test
-    void a_module_becomes_an_instance_of_itself_and_one_becomes_a_module_again() {
+    void a_module_can_be_moved_to_an_instance_and_back() {
         applied(single("x", "n0"));
 
         touchesNothing(counted("x", 1) + moved("module.x", "module.x[0]"));
@@ -103,7 +106,7 @@ class WholeModulesTest {
     }
 
     @Test
-    void a_module_goes_into_another_where_a_move_of_its_own_follows() throws IOException {
+    void a_move_into_another_module_chains_with_that_modules_own_move() throws IOException {
         applied(single("x", "n0"));
         Files.createDirectories(here.file("outer"));
         here.write("outer/main.hcl", single("new", "n0").replace("./", "../") + moved("module.old", "module.new"));
@@ -114,10 +117,10 @@ class WholeModulesTest {
     }
 
     @Test
-    void a_module_is_let_go_of() {
+    void a_removed_block_forgets_a_whole_module() {
         applied(counted("x", 2) + single("xy", "other"));
         String removed = "removed {\n  from = module.x\n  lifecycle { destroy = false }\n}\n";
-        assertThat(applied(counted("x", 2) + removed).err()).contains("Removed and still asked for");
+        assertThat(applied(counted("x", 2) + removed).err()).contains("Removed resource is still declared");
 
         touchesNothing(single("xy", "other") + removed);
 
@@ -125,7 +128,7 @@ class WholeModulesTest {
     }
 
     @Test
-    void what_is_let_go_of_without_keys_is_so_in_all_instances_whatever_another_block_says() throws IOException {
+    void destroy_false_without_keys_covers_all_instances_and_overrides_other_removed_blocks() throws IOException {
         Files.createDirectories(here.file("outer"));
         here.write(
                 "outer/main.hcl",
@@ -142,23 +145,23 @@ class WholeModulesTest {
     }
 
     @Test
-    void instances_cannot_all_be_recorded_as_one() {
+    void state_mv_cannot_move_several_module_instances_to_one() {
         applied(counted("x", 2));
 
-        assertThat(here.type("state", "mv", "module.x", "module.y[0]").err()).contains("cannot all become module.y[0]");
+        assertThat(here.type("state", "mv", "module.x", "module.y[0]").err()).contains("Cannot move all instances of module.x to the single instance module.y[0]");
         assertThat(recorded("module.x")).hasSize(4);
     }
 
     @Test
-    void moves_of_modules_that_cannot_be_are_refused() {
+    void invalid_module_moves_are_refused() {
         applied(single("x", "n0"));
 
         assertThat(applied(single("x", "n0") + moved("module.x", "module.y")).err())
-                .contains("Moved and still asked for");
-        assertThat(applied(moved("module.x", "thing.a")).err()).contains("can become another module only");
+                .contains("Moved resource is still declared");
+        assertThat(applied(moved("module.x", "thing.a")).err()).contains("can be moved only to another module");
         assertThat(applied(moved("module.x", "module.x.module.y")).err()).contains("into itself");
         assertThat(applied(moved("module.x", "module.y.module.a") + moved("module.y", "module.x.module.b"))
                         .err())
-                .contains("Moved in a circle");
+                .contains("Cycle in moved blocks");
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Several clusters from one topology. */
+/** Tests workspaces, which create several clusters from one topology. */
 class WorkspacesTest {
     private static final String TWO = """
             skep { name = "shop" }
@@ -28,9 +28,9 @@ class WorkspacesTest {
     }
 
     @Test
-    void each_workspace_has_a_state_of_its_own() {
+    void each_workspace_has_its_own_state() {
         here.type("apply", "-auto-approve");
-        assertThat(here.type("workspace", "new", "staging").out()).isEqualTo("Now in the workspace \"staging\".\n");
+        assertThat(here.type("workspace", "new", "staging").out()).isEqualTo("Switched to workspace \"staging\".\n");
         assertThat(here.type("state", "list").out()).isEmpty();
         assertThat(here.type("workspace", "list").out()).isEqualTo("  default\n* staging\n");
         assertThat(here.type("workspace", "show").out()).isEqualTo("staging\n");
@@ -41,31 +41,31 @@ class WorkspacesTest {
     }
 
     @Test
-    void the_topology_knows_its_workspace() {
+    void the_topology_can_read_the_workspace_name() {
         here.environment("SKEP_WORKSPACE", "staging");
 
         assertThat(here.answering("skep.workspace\n", "console").out()).isEqualTo("\"staging\"\n");
     }
 
     @Test
-    void a_workspace_in_which_something_is_recorded_is_not_deleted_without_force() {
+    void deleting_a_workspace_with_resources_requires_force() {
         here.type("workspace", "new", "staging");
         here.type("apply", "-auto-approve");
-        assertThat(here.type("workspace", "delete", "staging").err()).contains("is in use");
+        assertThat(here.type("workspace", "delete", "staging").err()).contains("is the current workspace");
         here.type("workspace", "select", "default");
 
         Left refused = here.type("workspace", "delete", "staging");
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains("still records 2 resources");
+        assertThat(refused.err()).contains("still has 2 resources");
         assertThat(here.type("workspace", "delete", "-force", "staging").exit()).isZero();
         assertThat(here.type("workspace", "list").out()).isEqualTo("* default\n");
     }
 
     @Test
-    void a_name_that_is_wrong_or_not_there_is_told() {
-        assertThat(here.type("workspace", "select", "none").err()).contains("There is no workspace \"none\"");
-        assertThat(here.type("workspace", "new", "../up").err()).contains("cannot be the name");
-        assertThat(here.type("workspace", "delete", "default").err()).contains("cannot be deleted");
+    void invalid_workspace_operations_are_reported() {
+        assertThat(here.type("workspace", "select", "none").err()).contains("Workspace \"none\" does not exist");
+        assertThat(here.type("workspace", "new", "../up").err()).contains("is not a valid workspace name");
+        assertThat(here.type("workspace", "delete", "default").err()).contains("\"default\" cannot be deleted");
         assertThat(here.type("workspace", "select", "-or-create", "made").exit())
                 .isZero();
         here.environment("SKEP_WORKSPACE", "other");

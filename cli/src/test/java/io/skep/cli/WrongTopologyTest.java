@@ -14,7 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is wrong in a topology's text is told with its place, whatever the spelling, and nothing is begun. */
+/**
+ * Checks that an error in a topology is reported with its location, in both HCL and YAML, and that nothing is applied.
+ */
 class WrongTopologyTest {
 
     @TempDir
@@ -50,8 +52,8 @@ class WrongTopologyTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("mistakes")
-    void is_told_with_its_place_and_nothing_is_begun(String mistake, String file, String text, List<String> told)
+    @MethodSource("invalidTopologies")
+    void reports_the_error_with_its_location_and_applies_nothing(String mistake, String file, String text, List<String> told)
             throws IOException {
         Files.writeString(directory.resolve(file), text);
 
