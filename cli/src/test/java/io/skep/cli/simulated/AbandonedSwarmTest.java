@@ -10,20 +10,23 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A swarm is recorded and its first node is not, as after a kill between the two, and the next topology does without that host. */
+/**
+ * Tests a state that contains a swarm but not its first node, as after a kill between the two writes, when the next
+ * topology no longer includes that host.
+ */
 class AbandonedSwarmTest {
 
     @TempDir
     private Path directory;
 
     @Test
-    void it_ends_before_its_host_goes_and_another_is_begun() throws IOException {
+    void dissolves_the_swarm_and_initializes_a_new_one_before_destroying_the_old_host() throws IOException {
         SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
         applied(skep, "alpha");
         assertThat(skep.type("state", "rm", "node.alpha").exit()).isZero();
 
         assertThat(applied(skep, "bravo"))
-                .containsSubsequence("End the swarm", "Begin the swarm on bravo", "Destroy host alpha");
+                .containsSubsequence("Dissolve the swarm", "Initialize the swarm on bravo", "Destroy host alpha");
         assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
     }
 

@@ -23,8 +23,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * {@code skep adopt} of a swarm whose marks were taken away, so that it stands as if made by hand: it becomes a topology whose plan takes
- * everything up and changes nothing.
+ * Tests {@code skep adopt} on a swarm whose ownership labels were removed, so that it appears to have been created
+ * manually. The plan of the generated topology must import everything and change nothing.
  */
 class AdoptTest {
 
@@ -130,7 +130,7 @@ class AdoptTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void a_swarm_without_marks() throws Exception {
+    void createUnlabeledSwarm() throws Exception {
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
@@ -146,18 +146,18 @@ class AdoptTest {
     }
 
     @Test
-    void it_becomes_a_topology_that_takes_everything_up_and_changes_nothing() throws IOException {
+    void generates_a_topology_that_imports_everything_and_changes_nothing() throws IOException {
         int before = changes();
 
         String said = must("adopt");
 
         assertThat(said)
-                .contains("Wrote adopted.hcl, changed the hosts in main.hcl.")
+                .contains("Wrote adopted.hcl, updated the hosts in main.hcl.")
                 .contains("swarm (1): cert_expiry, labels, task_history_limit")
                 .contains("node (3): availability, labels, role")
                 .contains("secret (1): unknown")
                 .contains("update.delay, update.order, update.parallelism")
-                .doesNotContain("left as it is");
+                .doesNotContain("left unchanged");
         Left plan = skep.type("plan", "-concise");
         assertThat(plan.err()).isEmpty();
         assertThat(plan.out()).contains("0 to add, 0 to change, 0 to destroy");
@@ -168,7 +168,7 @@ class AdoptTest {
     }
 
     @Test
-    void what_is_written_is_laid_out_and_says_only_what_is_unusual() throws IOException {
+    void generated_files_are_formatted_and_omit_defaults() throws IOException {
         must("adopt");
 
         assertThat(skep.type("fmt", "-check").out()).isEmpty();
@@ -211,7 +211,7 @@ class AdoptTest {
     }
 
     @Test
-    void a_config_that_holds_something_else_than_the_topology_says_is_made_anew_by_the_same_plan() throws IOException {
+    void replaces_a_config_whose_content_differs_from_the_topology_in_the_same_plan() throws IOException {
         must("adopt");
         String text = Files.readString(directory.resolve("adopted.hcl"));
         Files.writeString(directory.resolve("adopted.hcl"), text.replace("and \"more\"", "and less"));
@@ -220,7 +220,7 @@ class AdoptTest {
     }
 
     @Test
-    void what_was_taken_up_is_destroyed_like_anything_else() {
+    void destroys_imported_resources_like_any_other() {
         must("adopt");
         must("apply", "-auto-approve");
 
@@ -230,7 +230,7 @@ class AdoptTest {
     }
 
     @Test
-    void what_the_language_has_no_word_for_is_named() {
+    void reports_fields_that_a_topology_cannot_express() {
         String id = swarm().objects("services").stream()
                 .filter(service ->
                         service.path("Spec").path("Name").asString("").equals("every"))
@@ -246,33 +246,33 @@ class AdoptTest {
                                 .put("Name", "x"));
 
         assertThat(must("adopt"))
-                .contains("Not in the topology, and left as it is:")
-                .contains("service.every: the field TaskTemplate/PluginSpec/Name has no word in the language");
+                .contains("Not added to the topology, and left unchanged:")
+                .contains("service.every: the field TaskTemplate/PluginSpec/Name cannot be expressed in a topology");
     }
 
     @Test
-    void a_topology_that_asks_for_more_than_hosts_is_refused_and_no_file_is_written() throws IOException {
+    void rejects_a_topology_with_more_than_hosts_and_writes_no_file() throws IOException {
         write(WHOLE.replace("variable \"password\"", "variable \"other\"").replace("var.password", "var.other"));
 
         Left left = skep.type("adopt", "-var=other=x");
 
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("adopt writes the swarm of a topology that has hosts only");
+        assertThat(left.err()).contains("`skep adopt` requires a topology that contains only hosts");
         assertThat(directory.resolve("adopted.hcl")).doesNotExist();
     }
 
     @Test
-    void a_file_that_is_there_is_never_written_over() throws IOException {
+    void never_overwrites_an_existing_file() throws IOException {
         Files.writeString(directory.resolve("adopted.hcl"), "# mine\n");
 
         Left left = skep.type("adopt");
 
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("There is a file adopted.hcl already");
+        assertThat(left.err()).contains("File adopted.hcl already exists");
     }
 
     @Test
-    void no_file_is_changed_where_the_topology_cannot_be_written() throws IOException {
+    void changes_no_file_if_the_output_cannot_be_written() throws IOException {
         Left left = skep.type("adopt", "-out=no/such/folder.hcl");
 
         assertThat(left.exit()).isEqualTo(1);
@@ -280,7 +280,7 @@ class AdoptTest {
     }
 
     @Test
-    void hosts_that_somebody_else_wrote_meanwhile_stay() throws IOException {
+    void keeps_a_hosts_file_that_another_process_created_concurrently() throws IOException {
         Path hosts = Files.createSymbolicLink(directory.resolve("hosts.hcl"), Path.of("not-there-yet"));
 
         Left left = skep.type("adopt", "-address=10.0.0.5");
@@ -291,7 +291,7 @@ class AdoptTest {
     }
 
     @Test
-    void hosts_of_one_block_that_are_different_nodes_are_told_apart_first() throws IOException {
+    void rejects_a_host_block_whose_instances_have_different_node_settings() throws IOException {
         write("""
                 skep { name = "shop" }
                 host "one" { driver "simulated" {} }
@@ -311,7 +311,7 @@ class AdoptTest {
         Left left = skep.type("adopt");
 
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("The hosts of host.worker are different nodes");
+        assertThat(left.err()).contains("The instances of host.worker have different node settings");
     }
 
     private void write(String text) throws IOException {

@@ -6,11 +6,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Work of several threads that is waited for. */
+/** Runs tasks concurrently and waits for all of them to finish. */
 final class AllDone {
     private AllDone() {}
 
-    /** Does all of it at once; what fails in one of them fails here. */
+    /** Runs each task on its own virtual thread, waits for all of them, and throws if any of them failed. */
     static void of(List<Callable<Void>> work) throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Future<Void> each : threads.invokeAll(work)) {

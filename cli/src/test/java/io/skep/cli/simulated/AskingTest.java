@@ -15,7 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code skep ps}, {@code logs} and {@code exec}: what is asked of a swarm and its hosts, and what is run there. */
+/**
+ * Tests {@code skep ps}, {@code skep logs} and {@code skep exec}, which query a swarm and run commands on its hosts.
+ */
 class AskingTest {
 
     private static final String TOPOLOGY = """
@@ -50,7 +52,7 @@ class AskingTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void a_swarm() throws IOException {
+    void createSwarm() throws IOException {
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
@@ -59,12 +61,12 @@ class AskingTest {
     }
 
     @Test
-    void all_tasks_are_told_of_with_their_hosts() {
+    void ps_lists_all_tasks_with_their_hosts() {
         Left left = skep.type("ps");
 
         assertThat(left.exit()).as(left.err()).isZero();
         assertThat(left.out())
-                .containsPattern("TASK +HOST +STATE +SINCE +WANTED +IMAGE +ERROR\n")
+                .containsPattern("TASK +HOST +STATE +SINCE +DESIRED +IMAGE +ERROR\n")
                 .containsPattern("every\\.delta +delta +running +running +every:1\n")
                 .containsPattern("web\\.1 +\\w+ +running +running +web:1")
                 .containsPattern("web\\.3 +\\w+ +running");
@@ -72,7 +74,7 @@ class AskingTest {
     }
 
     @Test
-    void services_and_hosts_are_named_in_any_order() {
+    void ps_filters_by_service_and_host_names() {
         assertThat(skep.type("ps", "web", "host.worker[\"echo\"]").out().lines().skip(1))
                 .singleElement()
                 .asString()
@@ -82,11 +84,11 @@ class AskingTest {
                 .allMatch(line -> line.startsWith("every."));
         Left wrong = skep.type("ps", "wbe");
         assertThat(wrong.exit()).isEqualTo(1);
-        assertThat(wrong.err()).contains("No service and no host is called wbe", "Services: every, web", "host.m,");
+        assertThat(wrong.err()).contains("No service or host is named wbe", "Services: every, web", "host.m,");
     }
 
     @Test
-    void what_broke_is_told_while_nothing_runs_in_its_place_and_found_by_its_state() {
+    void ps_shows_a_failed_task_until_it_is_replaced_and_filters_by_state() {
         FakeSwarm swarm = context.swarms().iterator().next();
         swarm.lacks("web:1");
         String service = id(swarm, "services", "web");
@@ -109,7 +111,7 @@ class AskingTest {
     }
 
     @Test
-    void programs_read_tasks_as_json() {
+    void ps_prints_tasks_as_json() {
         Left left = skep.type("ps", "web", "-json");
 
         assertThat(left.exit()).isZero();
@@ -120,7 +122,7 @@ class AskingTest {
     }
 
     @Test
-    void logs_stand_behind_their_tasks() {
+    void logs_prefixes_each_line_with_its_task() {
         FakeSwarm swarm = context.swarms().iterator().next();
         swarm.prints(task(swarm, "web", "delta"), 1, "hello\n");
         swarm.prints(task(swarm, "web", "delta"), 2, "trouble\n");
@@ -138,15 +140,15 @@ class AskingTest {
     }
 
     @Test
-    void wrong_words_for_logs_are_told_at_once() {
-        assertThat(skep.type("logs", "nobody").err()).contains("There is no service nobody", "skep ps");
+    void logs_rejects_invalid_arguments() {
+        assertThat(skep.type("logs", "nobody").err()).contains("Service nobody does not exist", "skep ps");
         assertThat(skep.type("logs", "web", "-since=yesterday").err())
-                .contains("-since=yesterday is no moment", "1h30m", "2026-01-31T12:00:00Z");
+                .contains("Invalid value -since=yesterday", "1h30m", "2026-01-31T12:00:00Z");
         assertThat(skep.type("logs", "web", "-since=1d2h").exit()).isZero();
     }
 
     @Test
-    void a_command_runs_on_several_hosts_and_each_line_tells_its_host() throws Exception {
+    void exec_runs_on_several_hosts_and_prefixes_each_line_with_its_host() throws Exception {
         Left left = skep.type("exec", "-all", "--", "hostname");
         context.cut("echo", Duration.ofHours(1));
         Left failed =
@@ -154,14 +156,14 @@ class AskingTest {
 
         assertThat(left.exit()).as(left.err()).isZero();
         assertThat(left.out().lines()).containsExactlyInAnyOrder("m | m", "delta | delta", "echo | echo");
-        assertThat(left.err()).isEqualTo("Done on 3 of 3 hosts.\n");
+        assertThat(left.err()).isEqualTo("Succeeded on 3 of 3 hosts.\n");
         assertThat(failed.exit()).isEqualTo(1);
         assertThat(failed.out().lines()).containsExactlyInAnyOrder("m | m", "delta | delta");
-        assertThat(failed.err()).contains("Done on 2 of 3 hosts. Not on:\n  echo: echo: connection timed out");
+        assertThat(failed.err()).contains("Succeeded on 2 of 3 hosts. Failed on:\n  echo: echo: connection timed out");
     }
 
     @Test
-    void an_exit_code_is_told_of_for_each_host() {
+    void exec_reports_the_exit_code_of_each_host() {
         Left left = skep.type("exec", "-host=delta", "-json", "--", "no-such-thing");
 
         assertThat(left.exit()).isEqualTo(1);
@@ -172,7 +174,7 @@ class AskingTest {
     }
 
     @Test
-    void a_command_runs_in_the_container_of_one_task() {
+    void exec_runs_in_the_container_of_one_task() {
         for (String host : List.of("m", "delta", "echo")) {
             context.engine(host).containersAnswer(List.of("cat", "/etc/it's"), 3, "one\ntwo\n", "broken\n");
         }
@@ -181,17 +183,17 @@ class AskingTest {
 
         assertThat(left.exit()).isEqualTo(1);
         assertThat(left.out()).isEqualTo("one\ntwo\n");
-        assertThat(left.err()).containsPattern("^In web\\.\\d on delta:\nbroken\nweb\\.\\d on delta: exit code 3\n$");
-        assertThat(skep.type("exec", "-service=wbe", "--", "true").err()).contains("There is no service wbe");
+        assertThat(left.err()).containsPattern("^Running in web\\.\\d on delta:\nbroken\nweb\\.\\d on delta: exit code 3\n$");
+        assertThat(skep.type("exec", "-service=wbe", "--", "true").err()).contains("Service wbe does not exist");
     }
 
     @Test
-    void where_a_command_is_to_run_must_be_said() {
-        assertThat(skep.type("exec", "--", "hostname").err()).contains("Where is it to run?", "-host=HOST");
+    void exec_requires_an_unambiguous_target() {
+        assertThat(skep.type("exec", "--", "hostname").err()).contains("Specify where to run the command", "-host=HOST");
         assertThat(skep.type("exec", "-all", "-host=m", "--", "hostname").exit())
                 .isEqualTo(1);
         assertThat(skep.type("exec", "-all", "-service=web", "--", "true").err())
-                .contains("in one task");
+                .contains("in a single task");
     }
 
     private static String id(FakeSwarm swarm, String kind, String name) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code hardening = "cis"} and {@code skep audit} on the simulated fleet. */
+/** Tests {@code hardening = "cis"} and {@code skep audit} on the simulated fleet. */
 class AuditTest {
 
     @TempDir
@@ -23,7 +23,7 @@ class AuditTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void two_hosts() throws IOException {
+    void createTwoHosts() throws IOException {
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
@@ -46,7 +46,7 @@ class AuditTest {
     }
 
     @Test
-    void a_hardened_host_passes_what_was_set_and_is_told_what_its_topology_says_otherwise() {
+    void a_hardened_host_passes_except_where_the_topology_overrides_a_setting() {
         assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
 
         Left left = skep.type("audit");
@@ -57,7 +57,7 @@ class AuditTest {
         assertThat(hard)
                 .containsPattern("2\\.2 +pass .* icc is false")
                 .containsPattern("2\\.14 +pass ")
-                .containsPattern("2\\.16 +fail .* userland-proxy is true; the topology says so itself");
+                .containsPattern("2\\.16 +fail .* userland-proxy is true; the topology sets this value");
         assertThat(plain)
                 .containsPattern("2\\.2 +fail .* icc is true\\n")
                 .containsPattern("2\\.14 +fail ")
@@ -65,14 +65,14 @@ class AuditTest {
     }
 
     @Test
-    void only_failures_are_shown_where_that_is_asked_for() {
+    void the_failed_flag_shows_only_failures() {
         Left left = skep.type("audit", "-failed");
 
         assertThat(left.out()).contains(" fail ").doesNotContain(" pass  ", "by hand  ");
     }
 
     @Test
-    void a_host_that_is_not_reached_is_an_error() {
+    void an_unreachable_host_is_an_error() {
         context.cut("plain", Duration.ofHours(1));
 
         Left left = skep.type("audit", "-json");

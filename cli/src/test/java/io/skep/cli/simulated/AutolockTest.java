@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No apply leaves a manager behind a lock to which nobody has the key. */
+/** Verifies that an apply never leaves a manager locked without a known unlock key. */
 class AutolockTest {
 
     private static final String ON = "autolock = true";
@@ -32,11 +32,11 @@ class AutolockTest {
     }
 
     @Test
-    void the_only_manager_is_upgraded_only_by_somebody_who_has_its_key() throws Exception {
+    void upgrading_the_only_manager_requires_its_unlock_key() throws Exception {
         applied(1, "27.5", ON);
         write(1, "28.5", ON);
 
-        assertThat(typed(0, "plan")).contains("It comes back locked", "SKEP_UNLOCK_KEY");
+        assertThat(typed(0, "plan")).contains("The manager will be locked after the restart", "SKEP_UNLOCK_KEY");
         assertThat(failed()).contains("SKEP_UNLOCK_KEY is not set").doesNotContain("Drain m");
         give("SWMKEY-1-wrong");
         assertThat(failed()).contains("SKEP_UNLOCK_KEY is not the swarm's key").doesNotContain("Drain m", "SWMKEY");
@@ -51,16 +51,16 @@ class AutolockTest {
         applied(3, "27.5", ON);
 
         assertThat(applied(3, "28.5", "autolock = false"))
-                .containsSubsequence("Unlock m-1", "Unlock m-2", "Unlock m-0", "Change the swarm's settings");
+                .containsSubsequence("Unlock m-1", "Unlock m-2", "Unlock m-0", "Update the swarm's settings");
     }
 
     @Test
-    void managers_of_a_swarm_whose_record_is_lost_are_upgraded_once_it_is_back() throws Exception {
+    void upgrades_managers_only_after_the_swarm_is_back_in_the_state() throws Exception {
         applied(3, "27.5", ON);
         typed(0, "state", "rm", "swarm.cluster", "node.m[0]", "node.m[1]", "node.m[2]");
         write(3, "28.5", ON);
 
-        assertThat(failed()).contains("Managers would be away together");
+        assertThat(failed()).contains("Several managers would be down at once");
         applied(3, "27.5", ON);
         applied(3, "28.5", ON);
     }
@@ -75,26 +75,26 @@ class AutolockTest {
     }
 
     @Test
-    void a_locked_manager_is_opened_before_the_key_is_made_anew() throws Exception {
+    void unlocks_a_locked_manager_before_rotating_the_key() throws Exception {
         applied(3, "27.5", ON);
         reboot("m-1");
 
-        assertThat(applied(3, "27.5", ROTATED)).containsSubsequence("Unlock m-1", "Change the swarm's settings");
+        assertThat(applied(3, "27.5", ROTATED)).containsSubsequence("Unlock m-1", "Update the swarm's settings");
     }
 
     @Test
-    void a_manager_that_missed_a_new_key_is_opened_with_the_former_one() throws Exception {
+    void unlocks_a_manager_that_missed_a_key_rotation_with_the_previous_key() throws Exception {
         applied(3, "27.5", ON);
         String former = swarm().unlockKey();
         missed(ROTATED);
 
-        assertThat(failed()).contains("Put the former one into SKEP_UNLOCK_KEY");
+        assertThat(failed()).contains("Set SKEP_UNLOCK_KEY to the previous key");
         give(former);
         assertThat(applied(3, "27.5", ROTATED)).doesNotContain("Join m-1");
     }
 
     @Test
-    void a_manager_that_missed_the_end_of_autolock_joins_anew() throws Exception {
+    void a_manager_that_was_locked_when_autolock_was_disabled_rejoins() throws Exception {
         applied(3, "27.5", ON);
         missed("autolock = false");
 
@@ -102,7 +102,7 @@ class AutolockTest {
         assertThat(swarm().objects("nodes")).hasSize(3);
     }
 
-    /** The swarm gets other settings while the engine of {@code m-1} is locked. */
+    /** Changes the swarm's settings while the engine on {@code m-1} is locked. */
     private void missed(String settings) throws Exception {
         reboot("m-1");
         write(3, "27.5", settings);
@@ -122,7 +122,7 @@ class AutolockTest {
         return context.swarms().iterator().next();
     }
 
-    /** What an apply says after which nothing is left to do. */
+    /** Applies the topology, asserts that the next plan is empty, and returns the output of the apply. */
     private String applied(int managers, String version, String settings) throws IOException {
         write(managers, version, settings);
         String said = typed(0, "apply", "-auto-approve");

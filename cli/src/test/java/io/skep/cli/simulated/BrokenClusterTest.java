@@ -24,7 +24,7 @@ class BrokenClusterTest {
         Fleet fleet = new Fleet(directory, "");
         fleet.context.stopEngine("w-1");
         assertThat(fleet.exits(1, "doctor")).contains("Error: w-1: its engine is not running");
-        assertThat(fleet.succeeds("status")).contains("The engine of w-1 is not running");
+        assertThat(fleet.succeeds("status")).contains("The engine on w-1 is not running");
         fleet.succeeds("apply", "-auto-approve");
         fleet.succeeds("doctor");
     }
@@ -68,7 +68,7 @@ class BrokenClusterTest {
     }
 
     @Test
-    void nodes_with_one_hostname_go_by_the_names_of_the_topology() throws IOException {
+    void nodes_that_share_a_hostname_are_shown_by_their_topology_names() throws IOException {
         Fleet fleet = new Fleet(directory, "");
         fleet.swarm()
                 .objects("nodes")

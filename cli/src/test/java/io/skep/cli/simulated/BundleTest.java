@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code skep bundle}, and hosts that get their engine from what it made. */
+/** Tests {@code skep bundle} and hosts that install their engine from the resulting bundle. */
 class BundleTest {
 
     private static final String TOPOLOGY = """
@@ -33,7 +33,7 @@ class BundleTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
-    void a_host_and_an_archive_of_an_engine() throws Exception {
+    void createTopologyAndEngineArchive() throws Exception {
         context.close();
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
@@ -48,16 +48,16 @@ class BundleTest {
     }
 
     @Test
-    void a_topology_whose_bundle_is_yet_to_be_made_makes_it_and_then_applies() {
+    void a_topology_with_a_missing_bundle_applies_once_the_bundle_is_created() {
         Left missing = skep.type("plan");
         assertThat(missing.exit()).isEqualTo(1);
-        assertThat(missing.err()).contains("Bundle not usable", "engine.web (main.hcl:3:3)", "there is no file");
+        assertThat(missing.err().replaceAll("\\s+", " ")).contains("Unusable bundle", "engine.web (main.hcl:3:3)", "site.skepbundle does not exist");
 
         Left made = skep.type("bundle", "-archive=docker-28.5.2.tgz");
         assertThat(made.exit()).as(made.err()).isZero();
         assertThat(made.out())
                 .startsWith("packing docker-28.5.2.tgz, 1 MB\n")
-                .endsWith("site.skepbundle, 1 MB: the engine of docker-28.5.2.tgz and 0 images for amd64.\n");
+                .endsWith("site.skepbundle (1 MB): the engine from docker-28.5.2.tgz and 0 images for amd64.\n");
 
         Left applied = skep.type("apply", "-auto-approve");
         assertThat(applied.exit()).as(applied.err()).isZero();
@@ -66,19 +66,19 @@ class BundleTest {
     }
 
     @Test
-    void what_cannot_be_packed_is_told_before_anything_is_written() throws IOException {
-        assertThat(skep.type("bundle").err()).contains("There is nothing to pack", "-archive or -packages");
+    void reports_what_cannot_be_bundled_before_writing_anything() throws IOException {
+        assertThat(skep.type("bundle").err()).contains("There is nothing to bundle", "-archive or -packages");
         assertThat(skep.type("bundle", "-archive=docker-28.5.2.tgz", "-packages")
                         .err())
-                .contains("A bundle has one engine");
+                .contains("a bundle contains only one engine");
 
         Files.writeString(
                 directory.resolve("main.hcl"), "service \"web\" {\n  image = \"web@sha256:" + "ab".repeat(32) + "\"\n}\n");
-        assertThat(skep.type("bundle").err()).contains("service.web (main.hcl:1:1) names its image by a digest");
+        assertThat(skep.type("bundle").err()).contains("service.web (main.hcl:1:1) references image web@sha256:" + "ab".repeat(32) + " by digest");
         assertThat(directory.resolve("site.skepbundle")).doesNotExist();
     }
 
-    /** One whose engine is a program for amd64 by its first bytes. */
+    /** Creates an engine archive whose {@code dockerd} is just the ELF header of an amd64 executable. */
     private void archive() throws Exception {
         byte[] program = {0x7f, 'E', 'L', 'F', 2, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 2, 0, 62, 0};
         Files.write(Files.createDirectories(directory.resolve("docker")).resolve("dockerd"), program);

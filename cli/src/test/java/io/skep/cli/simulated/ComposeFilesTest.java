@@ -11,7 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each of the {@link ComposeKinds} is planned, applied on the simulated fleet and found as it was left. */
+/**
+ * Verifies that each of the {@link ComposeKinds} can be applied on the simulated fleet, and that the next plan is
+ * empty.
+ */
 class ComposeFilesTest {
 
     private static final String HOSTS = """

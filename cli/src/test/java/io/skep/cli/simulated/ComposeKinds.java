@@ -8,18 +8,21 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Compose files of the kinds people publish, one folder each in {@code compose}. A folder's {@code stack.hcl} says the block where it is more than the file. */
+/**
+ * Provides samples of commonly published kinds of Compose files, one per subdirectory of the {@code compose} resource.
+ * A sample has its own {@code stack.hcl} if its {@code stack} block needs more than the Compose file's name.
+ */
 public final class ComposeKinds {
     private ComposeKinds() {}
 
-    /** The names of the folders. */
+    /** Returns the names of the sample directories, sorted. */
     public static List<String> kinds() throws IOException {
         try (Stream<Path> folders = Files.list(all())) {
             return folders.map(Path::getFileName).map(Path::toString).sorted().toList();
         }
     }
 
-    /** Lays the files of one into a topology's folder, with its {@code stack.hcl}. */
+    /** Copies a sample into a topology directory, and writes a default {@code stack.hcl} if the sample has none. */
     public static void lay(String kind, Path directory) throws IOException {
         copy(all().resolve(kind), directory);
         Path block = directory.resolve("stack.hcl");

@@ -5,8 +5,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Scenarios in which much comes together, as it seldom does in {@link Scenario#random}: half of the swarms are autolocked, an apply has up to four
- * differences, the swarm's own settings and what services stand on among them, and kills are counted in writes of the state, since most other events install engines.
+ * Generates scenarios in which many changes coincide, which is rare in {@link Scenario#random}.
+ *
+ * <p>Half of the swarms are autolocked. Each apply has up to four changes, including changes to the swarm's settings
+ * and to the networks and configs that services use. Kill points are counted in state writes, because most other events
+ * belong to engine installation.
  */
 final class Crowded {
 
@@ -14,7 +17,7 @@ final class Crowded {
 
     private Crowded() {}
 
-    /** The scenario of a seed: always the same. */
+    /** Returns the scenario for a seed. The same seed always yields the same scenario. */
     static Scenario scenario(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Shape shape = Shape.random(random);

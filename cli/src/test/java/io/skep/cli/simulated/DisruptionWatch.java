@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Counts the nodes that skep has drained or removed and that the topology still wants. It remembers them from one apply to the next, so that an apply
- * that was killed or failed does not reset the count.
+ * Counts the nodes that skep has drained or removed although the topology still includes them. The count carries over
+ * from one apply to the next, so that a killed or failed apply does not reset it.
  */
 public final class DisruptionWatch {
 
@@ -22,14 +22,20 @@ public final class DisruptionWatch {
         this.context = context;
     }
 
-    /** A process begins. One without a topology, such as {@code skep drain}, does what the operator asked for and is not limited. */
+    /**
+     * Signals the start of a process. A process without a topology, such as {@code skep drain}, acts on the operator's
+     * explicit request and has no limit.
+     */
     public void begin(Optional<Shape> shape) {
         desired = shape;
         serving = active(true);
         out.removeIf(host -> serving.contains(host) || !isWanted(host));
     }
 
-    /** Called after each request. Reports a node that was taken out while the batch was full. */
+    /**
+     * Returns a violation if a node was taken out of service while the batch was already full. Must be called after
+     * each request.
+     */
     public Optional<String> check() {
         int changes = context.swarms().stream().mapToInt(FakeSwarm::changes).sum();
         if (changes == changesChecked) {
@@ -43,7 +49,7 @@ public final class DisruptionWatch {
         int batch = desired.map(shape -> Integer.parseInt(shape.settings().getOrDefault("batch", "1")))
                 .orElse(Integer.MAX_VALUE);
         return !taken.isEmpty() && out.size() > batch
-                ? Optional.of(taken + " was taken out of service, which makes " + out + " with batch = " + batch)
+                ? Optional.of(taken + " went out of service, so " + out + " are now out of service with batch = " + batch)
                 : Optional.empty();
     }
 
@@ -53,7 +59,11 @@ public final class DisruptionWatch {
                 .isPresent();
     }
 
-    /** Hosts whose nodes may take tasks. With {@code working}, only those that are also up, so that taking them out is skep's doing. */
+    /**
+     * Returns the hosts whose nodes have the availability {@code active}.
+     *
+     * @param working whether to include only hosts that are also up, so that any later outage can be attributed to skep
+     */
     private Set<String> active(boolean working) {
         Set<String> hosts = new TreeSet<>();
         for (FakeSwarm swarm : context.swarms()) {

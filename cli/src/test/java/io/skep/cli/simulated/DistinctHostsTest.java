@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two blocks that mean one host. */
+/** Tests two host blocks that refer to the same host. */
 class DistinctHostsTest {
 
     private static final String TOPOLOGY = """
@@ -27,7 +27,7 @@ class DistinctHostsTest {
             """;
 
     @Test
-    void two_hosts_of_one_name_are_refused_before_either_is_made(@TempDir Path directory) throws IOException {
+    void rejects_duplicate_host_names_before_creating_either_host(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         FakePace pace = new FakePace();
         try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND)) {
@@ -35,7 +35,7 @@ class DistinctHostsTest {
 
             assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(8);
             assertThat(left.err().replaceAll("\\s+", " "))
-                    .contains("Two hosts of one name", "host.a and host.b are both named \"web\".");
+                    .contains("Duplicate host name", "host.a and host.b are both named \"web\".");
             assertThat(context.names()).isEmpty();
         }
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code skep doctor} on the simulated fleet. */
+/** Tests {@code skep doctor} on the simulated fleet. */
 class DoctorTest {
 
     @TempDir
@@ -23,7 +23,7 @@ class DoctorTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void two_hosts() throws IOException {
+    void writeTopologyWithTwoHosts() throws IOException {
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
@@ -51,14 +51,14 @@ class DoctorTest {
 
         assertThat(left.exit()).as(left.out() + left.err()).isZero();
         assertThat(left.out())
-                .containsPattern("a +29.0.2\\+dfsg1 +active +6.1.0 +20480 MB +right +1500")
+                .containsPattern("a +29.0.2\\+dfsg1 +active +6.1.0 +20480 MB +ok +1500")
                 .containsPattern("2377/tcp +to a\\nfrom b +open")
                 .containsPattern("7777/udp +to a +to b\\nfrom a +open\\nfrom b +open")
-                .contains("All is well.");
+                .contains("No problems found.");
     }
 
     @Test
-    void a_host_that_is_not_reached_is_an_error() {
+    void an_unreachable_host_is_an_error() {
         skep.type("apply", "-auto-approve");
         context.cut("b", Duration.ofHours(1));
 
@@ -69,7 +69,7 @@ class DoctorTest {
     }
 
     @Test
-    void hosts_that_do_not_exist_yet_are_left_out() {
+    void skips_hosts_that_do_not_exist_yet() {
         Left left = skep.type("doctor");
 
         assertThat(left.exit()).as(left.out() + left.err()).isZero();
@@ -85,6 +85,6 @@ class DoctorTest {
         Left left = skep.type("doctor", "-no-ports");
 
         assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(1);
-        assertThat(left.out()).contains("an apply has not finished with engine.a");
+        assertThat(left.out()).contains("an apply has not finished changing engine.a");
     }
 }

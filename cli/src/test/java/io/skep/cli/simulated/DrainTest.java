@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code skep drain}, {@code activate} and {@code rebalance} on a simulated swarm of one manager and three workers. */
+/**
+ * Tests {@code skep drain}, {@code skep activate} and {@code skep rebalance} on a simulated swarm of one manager and
+ * three workers.
+ */
 class DrainTest {
 
     private static final String TOPOLOGY = """
@@ -69,7 +72,7 @@ class DrainTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
-    void a_swarm() throws IOException {
+    void createSwarm() throws IOException {
         context.close();
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Watched());
@@ -85,31 +88,31 @@ class DrainTest {
     }
 
     @Test
-    void a_drained_host_has_no_task_and_services_that_start_first_never_lack_one() {
+    void drain_moves_all_tasks_and_keeps_start_first_services_at_full_replicas() {
         Left left = skep.type("drain", "delta", "host.worker[\"echo\"]");
 
         assertThat(left.exit()).as(left.out() + left.err()).isZero();
         assertThat(left.out())
                 .contains("Drain delta: done", "Drain echo: done")
-                .contains("delta, echo are drained. The next plan shows it", "activate delta 'host.worker[\"echo\"]'");
+                .contains("delta, echo are drained. The next apply will reactivate drained hosts", "activate delta 'host.worker[\"echo\"]'");
         assertThat(spread()).isEqualTo(Map.of("foxtrot", 6L));
         assertThat(belowFloor).isEmpty();
-        assertThat(skep.type("drain", "delta").out()).contains("delta is drained already. There is nothing to do.");
+        assertThat(skep.type("drain", "delta").out()).contains("delta is already drained. Nothing to do.");
     }
 
     @Test
-    void the_next_plan_says_who_drained_it_and_apply_puts_it_back() throws IOException {
+    void the_next_plan_reports_a_manual_drain_and_apply_reverts_it() throws IOException {
         skep.type("drain", "delta");
 
         Left plan = skep.type("plan");
         Left status = skep.type("status");
         assertThat(onOneLine(plan.out()))
                 .containsPattern("availability += \"drain\" -> \"active\"")
-                .contains("Drained by a command, and not by the topology", "was drained by skep drain at 2")
-                .contains("write availability = \"drain\"")
+                .contains("Manual drain will be reverted", "was drained by `skep drain` at 2")
+                .contains("set availability = \"drain\"")
                 .contains("1 to change");
         assertThat(status.out())
-                .contains("was drained by skep drain at 2", "skep activate 'host.worker[\"delta\"]' has it take");
+                .contains("was drained by `skep drain` at 2", "Run `skep activate 'host.worker[\"delta\"]'` to schedule tasks");
 
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         assertThat(availability("delta")).isEqualTo("active");
@@ -117,7 +120,7 @@ class DrainTest {
     }
 
     @Test
-    void a_drain_that_the_topology_asks_for_too_is_no_change() throws IOException {
+    void a_drain_that_matches_the_topology_is_not_a_change() throws IOException {
         skep.type("drain", "delta");
         write(TOPOLOGY.replace(
                 "role   = \"worker\"",
@@ -125,16 +128,16 @@ class DrainTest {
 
         assertThat(skep.type("plan").out()).contains("No changes.");
         assertThat(skep.type("activate", "delta").out())
-                .contains("delta is taking tasks again. The topology asks for something else for delta");
+                .contains("delta is active again. The topology sets a different availability for delta");
     }
 
     @Test
-    void an_active_host_takes_tasks_again_and_a_rebalance_gives_it_some() {
+    void rebalance_moves_tasks_to_a_reactivated_host() {
         skep.type("drain", "delta");
 
         Left active = skep.type("activate", "delta");
         assertThat(active.exit()).as(active.err()).isZero();
-        assertThat(skep.type("activate", "delta").out()).contains("taking tasks already");
+        assertThat(skep.type("activate", "delta").out()).contains("already active");
         assertThat(skep.type("plan").out()).contains("No changes.");
         assertThat(spread()).isEqualTo(Map.of("echo", 3L, "foxtrot", 3L));
 
@@ -149,17 +152,17 @@ class DrainTest {
 
         Left rebalanced = skep.type("rebalance", "-auto-approve");
         assertThat(rebalanced.exit()).as(rebalanced.err()).isZero();
-        assertThat(rebalanced.out()).contains("Spread the tasks of service web", "Rebalanced: 1 service.");
+        assertThat(rebalanced.out()).contains("Rebalance the tasks of service web", "Rebalanced 1 service.");
         assertThat(spread()).isEqualTo(Map.of("delta", 2L, "echo", 2L, "foxtrot", 2L));
 
         int changes = changes();
-        assertThat(skep.type("rebalance").out()).contains("evenly spread", "nothing to do");
+        assertThat(skep.type("rebalance").out()).contains("evenly distributed", "No changes.");
         assertThat(changes()).isEqualTo(changes);
         assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
     @Test
-    void a_spread_that_the_swarm_insists_on_is_tried_three_times_and_then_left_alone() {
+    void rebalance_gives_up_after_three_attempts_if_the_swarm_keeps_an_uneven_placement() {
         swarm().favours(context.engine("delta").member().nodeId());
         skep.type("drain", "echo");
         skep.type("activate", "echo");
@@ -171,11 +174,11 @@ class DrainTest {
         assertThat(first.exit()).as(first.out() + first.err()).isZero();
         assertThat(spread()).isEqualTo(Map.of("delta", 6L));
         assertThat(second.exit()).isZero();
-        assertThat(second.out()).contains("as the swarm placed it when it was rebalanced last", "nothing to do");
+        assertThat(second.out()).contains("the swarm chose this placement in the last rebalance", "No changes.");
     }
 
     @Test
-    void a_drain_that_would_take_tasks_from_a_service_is_refused_unless_it_is_forced() throws IOException {
+    void refuses_a_drain_that_would_cost_a_service_tasks_unless_forced() throws IOException {
         write(TOPOLOGY + FAST);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         watching = false;
@@ -186,11 +189,11 @@ class DrainTest {
         assertThat(refused.exit()).isEqualTo(8);
         assertThat(onOneLine(refused.err()))
                 .contains(
-                        "service fast needs 2 tasks, and the other nodes take no more than 0",
+                        "service fast needs 2 tasks, but the other nodes can run at most 0",
                         "node.labels.disk==ssd",
                         "-force");
         assertThat(everywhere.exit()).isEqualTo(8);
-        assertThat(everywhere.err()).contains("no other node takes tasks");
+        assertThat(everywhere.err()).contains("no other node accepts tasks");
         assertThat(availability("delta")).isEqualTo("active");
 
         Left forced = skep.type("drain", "delta", "-force");
@@ -199,14 +202,14 @@ class DrainTest {
     }
 
     @Test
-    void a_drain_whose_tasks_find_no_node_after_all_is_taken_back() {
-        // No node has the image, so that what starts elsewhere does not run.
+    void rolls_back_a_drain_whose_replacement_tasks_do_not_start() {
+        // No node can pull the image, so replacement tasks fail to start.
         swarm().lacks(image());
 
         Left refused = skep.type("drain", "delta");
         assertThat(refused.exit()).isEqualTo(6);
         assertThat(refused.out() + refused.err())
-                .contains("the tasks that are to replace its own do not run", "type skep drain again");
+                .contains("the replacements for the node's tasks did not start", "run `skep drain` again");
         assertThat(availability("delta")).isEqualTo("active");
         assertThat(belowFloor).isEmpty();
 
@@ -216,13 +219,13 @@ class DrainTest {
     }
 
     @Test
-    void hosts_and_services_that_are_not_there_are_told_at_once() {
+    void rejects_unknown_hosts_and_services_and_invalid_flags() {
         swarm().makeByHand("services", EngineJson.object().put("Name", "theirs"));
 
-        assertThat(skep.type("drain", "zulu").err()).contains("No host is called zulu", "host.worker[\"echo\"]");
-        assertThat(skep.type("drain", "delta", "-surge=some").err()).contains("none of start-first, all, none");
-        assertThat(skep.type("rebalance", "wbe").err()).contains("There is no service wbe");
-        assertThat(skep.type("rebalance", "theirs").err()).contains("neither made nor took up the service theirs");
+        assertThat(skep.type("drain", "zulu").err()).contains("Host zulu is not in the state", "host.worker[\"echo\"]");
+        assertThat(skep.type("drain", "delta", "-surge=some").err()).contains("expected start-first, all or none");
+        assertThat(skep.type("rebalance", "wbe").err()).contains("Service wbe does not exist");
+        assertThat(skep.type("rebalance", "theirs").err()).contains("Cannot rebalance service theirs because skep does not manage it");
         assertThat(skep.type("drain").exit()).isEqualTo(1);
     }
 
@@ -253,7 +256,7 @@ class DrainTest {
                 .orElseThrow();
     }
 
-    /** How many tasks run on each host. */
+    /** Returns the number of running tasks on each host that has any. */
     private SortedMap<String, Long> spread() {
         TreeMap<String, Long> spread = new TreeMap<>();
         for (String host : List.of("m", "delta", "echo", "foxtrot")) {
@@ -274,7 +277,7 @@ class DrainTest {
         Files.writeString(directory.resolve("main.hcl"), text);
     }
 
-    /** Notices whether fewer tasks run than are asked for. */
+    /** Records every moment at which fewer tasks are running than the service has replicas. */
     private final class Watched implements Fate {
 
         @Override
@@ -289,7 +292,7 @@ class DrainTest {
         }
     }
 
-    /** What was wrapped for people to read. */
+    /** Undoes line wrapping by collapsing all whitespace to single spaces. */
     private static String onOneLine(String text) {
         return text.replaceAll("\\s+", " ");
     }

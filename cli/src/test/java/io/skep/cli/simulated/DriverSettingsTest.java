@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a plan makes of a driver's block, where no cloud is asked. */
+/** Tests how a plan interprets a driver block, without contacting any cloud. */
 class DriverSettingsTest {
     private static final String CLOUD = "driver \"openstack\" { ssh_from = [\"198.51.100.7/32\"]  SETTINGS }";
 
@@ -18,7 +18,7 @@ class DriverSettingsTest {
     private Path directory;
 
     @Test
-    void flags_of_docker_machine_are_settings_in_their_own_units() throws IOException {
+    void accepts_docker_machine_flags_as_settings_in_their_original_units() throws IOException {
         assertThat(plan(
                         "driver \"virtualbox\" { virtualbox-memory = 2048  virtualbox_cpu_count = 2  virtualbox-disk-size = \"5000\" }",
                         ""))
@@ -32,17 +32,17 @@ class DriverSettingsTest {
     }
 
     @Test
-    void a_setting_under_both_its_names_is_refused_at_its_place() throws IOException {
+    void rejects_a_setting_given_under_both_names_and_shows_its_location() throws IOException {
         assertThat(plan("driver \"virtualbox\" { cpus = 1  virtualbox-cpu-count = 2 }", ""))
-                .contains("main.hcl line 2", "are two names of one setting");
+                .contains("main.hcl line 2", "are two names for the same attribute");
     }
 
     @Test
-    void a_data_path_that_the_firewall_would_cut_is_warned_of() throws IOException {
+    void warns_of_a_data_path_port_that_the_firewall_would_block() throws IOException {
         String cloud = CLOUD.replace("SETTINGS", "image = \"debian\"");
-        assertThat(plan(cloud, "data_path_port = 7777")).contains("Overlays may be cut", "open 7777/udp");
+        assertThat(plan(cloud, "data_path_port = 7777")).contains("Overlay network traffic may be blocked", "opens 7777/udp");
         assertThat(plan(cloud, "") + plan("driver \"simulated\" {}", "data_path_port = 7777"))
-                .doesNotContain("Overlays");
+                .doesNotContain("Overlay");
     }
 
     private String plan(String driver, String swarm) throws IOException {

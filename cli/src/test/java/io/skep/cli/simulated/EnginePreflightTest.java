@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An engine change that cannot succeed is refused before any node is drained, or rolled back on the first node. */
+/**
+ * Verifies that an engine change that cannot succeed is refused before any node is drained, or is rolled back on the
+ * first node.
+ */
 class EnginePreflightTest {
 
     private static final String DAEMON = "/etc/docker/daemon.json";
@@ -31,7 +34,7 @@ class EnginePreflightTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void a_manager_and_two_workers() throws IOException {
+    void createManagerAndTwoWorkers() throws IOException {
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Fate() {
             @Override
@@ -50,13 +53,13 @@ class EnginePreflightTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-                    28.99 | ``                                          | there is no Docker Engine 28.99
+                    28.99 | ``                                          | Docker Engine 28.99 is not available
                     27.5  | options = { max-concurent-downloads = 5 }   | any configuration option: max-concurent-downloads
                     28.5  | options = { max-concurent-downloads = 5 }   | Change it to "max-concurrent-downloads"
                     27.5  | options = { log-level = "loud" }            | invalid logging level: loud
                     27.5  | log_opts = { max-size = "ten" }             | invalid size: 'ten'
-                    27.5  | data_root = "/data"                         | keeps its place in a swarm
-                    28.5  | source = "none"                             | keeps skep from installing
+                    27.5  | data_root = "/data"                         | stores its swarm membership
+                    28.5  | source = "none"                             | prevents skep from installing
                     """)
     void a_change_that_must_fail_is_refused(String version, String setting, String reason) throws IOException {
         write(version, setting);
@@ -81,18 +84,18 @@ class EnginePreflightTest {
         write("28.99", "");
         skep.type("plan", "-out=saved");
 
-        assertRefused(skep.type("apply", "saved"), "there is no Docker Engine 28.99");
+        assertRefused(skep.type("apply", "saved"), "Docker Engine 28.99 is not available");
     }
 
     @Test
-    void a_host_is_not_replaced_for_a_version_that_its_packages_lack() throws IOException {
+    void does_not_replace_a_host_for_an_unavailable_version() throws IOException {
         write("28.99", "");
 
-        assertRefused(skep.type("apply", "-auto-approve", "-replace=host.c"), "c: there is no Docker Engine 28.99");
+        assertRefused(skep.type("apply", "-auto-approve", "-replace=host.c"), "c: Docker Engine 28.99 is not available");
     }
 
     @Test
-    void live_restore_in_a_hosts_own_file_is_found_and_the_topology_can_turn_it_off() throws Exception {
+    void detects_live_restore_in_an_existing_daemon_json_and_lets_the_topology_disable_it() throws Exception {
         context.write("c", DAEMON, "{\"live-restore\": true}");
         Left doctor = skep.type("doctor");
         assertThat(doctor.exit()).isNotZero();
@@ -107,7 +110,7 @@ class EnginePreflightTest {
     }
 
     @Test
-    void settings_that_start_no_container_are_rolled_back_on_the_first_node_which_takes_tasks_again()
+    void rolls_back_settings_that_break_containers_and_reactivates_the_first_node()
             throws IOException {
         List<Optional<String>> before =
                 HOSTS.stream().map(host -> context.file(host, DAEMON)).toList();
@@ -116,7 +119,7 @@ class EnginePreflightTest {
         Left left = skep.type("apply", "-auto-approve", "-skip-preflight");
 
         assertThat(left.exit()).as(left.out()).isEqualTo(6);
-        assertThat(left.out() + left.err()).contains("starts no container", "invalid size: 'ten'");
+        assertThat(left.out() + left.err()).contains("cannot start a container", "invalid size: 'ten'");
         assertThat(restarts)
                 .as("one restart with the new settings, one with the old")
                 .hasValue(2);

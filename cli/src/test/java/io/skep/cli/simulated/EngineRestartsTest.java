@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a plan takes for a restart of an engine is what restarts it: the room that drains nodes does not see the one that sets engines. */
+/**
+ * Verifies that a plan predicts an engine restart for exactly the settings that cause one. The two can diverge, because
+ * the module that drains nodes cannot see the module that configures engines.
+ */
 class EngineRestartsTest {
 
     private static final String TOPOLOGY = """
@@ -70,7 +73,7 @@ class EngineRestartsTest {
             assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
 
             assertThat(plan).contains("engine \"bravo\"");
-            assertThat(plan.contains("engine.bravo, which restarts: drained before, checked after"))
+            assertThat(plan.contains("engine.bravo, which restarts (the node is drained first and checked afterward)"))
                     .isEqualTo(restarts);
             assertThat(restarted.get() > 0).isEqualTo(restarts);
         }

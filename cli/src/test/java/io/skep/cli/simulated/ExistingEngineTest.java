@@ -14,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The first plan for an engine that skep did not install shows every restart and every setting that is lost. */
+/**
+ * Verifies that the first plan for an engine that skep did not install shows every restart and every setting that will
+ * be overwritten.
+ */
 class ExistingEngineTest {
 
     private static final String RESTART = "Docker Engine will restart";
@@ -66,7 +69,7 @@ class ExistingEngineTest {
     }
 
     @Test
-    void a_file_that_is_there_without_an_engine_is_read_too() throws IOException {
+    void reads_an_existing_daemon_json_even_if_no_engine_is_installed() throws IOException {
         SimulatedSkep skep = ownersHost("");
         write("engine { insecure_registries = [\"new:5000\"] }");
 
@@ -84,7 +87,7 @@ class ExistingEngineTest {
 
         Left plan = skep.type("plan");
 
-        assertThat(plan.out() + plan.err()).contains(RESTART, "on a restarts for log_driver");
+        assertThat(plan.out() + plan.err()).contains(RESTART, "on a will restart because of log_driver");
     }
 
     private SimulatedSkep ownersHost(String engine) throws IOException {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class FailedRolloutTest {
+/** Tests how skep reports a failed service rollout, and how a plan warns of one that cannot proceed. */ class FailedRolloutTest {
     private static final String TILL = """
         secret "password" { value = sensitive(file("password")) }
         service "till" {
@@ -51,12 +51,12 @@ class FailedRolloutTest {
         mode = "global"  port { target = 80  published = 80  mode = "host" } | true
         mode = "global"  port { target = 80  published = 80 } | false
         """)
-    void a_plan_warns_of_a_start_first_update_without_room(String settings, boolean warns) throws IOException {
+    void a_plan_warns_of_a_start_first_update_without_capacity(String settings, boolean warns) throws IOException {
         Fleet fleet = new Fleet(
                 directory,
                 "service \"web\" { image = \"web:1\"  update { order = \"start-first\" }  " + settings + " }");
         fleet.edit("web:1", "web:2");
-        assertThat(fleet.succeeds("plan").contains("has no room for a new task"))
+        assertThat(fleet.succeeds("plan").contains("has no capacity for a new task"))
                 .isEqualTo(warns);
     }
 }

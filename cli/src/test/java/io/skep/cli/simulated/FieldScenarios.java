@@ -21,8 +21,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every field that may be written of what runs in a swarm is set, changed and taken out again, and each time the next plan
- * is empty. The fields come from the schemas: one that is added is tested, or asks for a sample.
+ * Sets, changes and removes every configurable field of every swarm resource, and verifies after each apply that the
+ * next plan is empty.
+ *
+ * <p>The fields come from the schemas, so a new field is either tested automatically or fails until it is given a
+ * sample.
  */
 public abstract class FieldScenarios {
 
@@ -35,36 +38,42 @@ public abstract class FieldScenarios {
             config "beta" { value = "2" }
             """;
 
-    private static final List<String> MOMENTS = List.of("without", "set", "changed", "taken out");
+    private static final List<String> MOMENTS = List.of("without", "set", "changed", "removed");
 
-    /** What was applied last: one field is taken out, and the next one begins there. */
+    /**
+     * The topology that was applied last. Removing one field yields the starting topology of the next, which need not
+     * be applied again.
+     */
     private String settled = "";
 
-    /** Where the topology is. */
+    /** Returns the directory that holds the topology. */
     protected abstract Path directory();
 
-    /** How time passes. */
+    /** Returns the clock that skep runs with. */
     protected abstract Pace pace();
 
-    /** The block that says where hosts come from. */
+    /** Returns the {@code driver} block for additional hosts. */
     protected abstract String driver();
 
-    /** A topology's name, a manager {@code one} and a worker {@code two}. */
+    /** Returns a topology with a name, a manager {@code one} and a worker {@code two}. */
     protected abstract String fleet();
 
-    /** What every service says. */
+    /** Returns the attributes that every service sets. */
     protected abstract Map<String, String> service();
 
-    /** Whether a resource that there is once has its plain fields tried at the same time, for where each apply is dear. */
+    /**
+     * Returns whether the top-level fields of a node or the swarm are tested together, which saves time where each
+     * apply is slow.
+     */
     protected abstract boolean together();
 
     @Test
-    void of_a_service() throws IOException {
+    void service_fields_converge() throws IOException {
         walk("service", REFERRED, service());
     }
 
     @Test
-    void of_a_network() throws IOException {
+    void network_fields_converge() throws IOException {
         walk("network", """
                 config_network "alpha" { subnet = "10.81.0.0/24" }
                 config_network "beta" { subnet = "10.82.0.0/24" }
@@ -72,17 +81,17 @@ public abstract class FieldScenarios {
     }
 
     @Test
-    void of_a_config_network() throws IOException {
+    void config_network_fields_converge() throws IOException {
         walk("config_network", "", Map.of());
     }
 
     @Test
-    void of_a_config() throws IOException {
+    void config_fields_converge() throws IOException {
         walk("config", "", Map.of("value", "\"old\""));
     }
 
     @Test
-    void of_a_secret() throws IOException {
+    void secret_fields_converge() throws IOException {
         Files.writeString(directory().resolve("one.pem"), "one");
         Files.writeString(directory().resolve("two.pem"), "two");
         Files.writeString(directory().resolve("old.pem"), "old");
@@ -94,7 +103,7 @@ public abstract class FieldScenarios {
         walkNode();
     }
 
-    /** Round by round, on a third host. */
+    /** Tests the fields of a node on a third host, one round at a time. */
     protected final void walkNode() throws IOException {
         for (List<Sample> round : rounds(samples("node", NodeType.BLOCK_SCHEMA))) {
             alone(round, Map.of("role", "\"worker\""), """
@@ -114,7 +123,7 @@ public abstract class FieldScenarios {
         walkSwarm();
     }
 
-    /** Round by round, what a running swarm can change. */
+    /** Tests the fields that can change on a running swarm, one round at a time. */
     protected final void walkSwarm() throws IOException, InterruptedException {
         authority("one");
         authority("two");
@@ -127,7 +136,7 @@ public abstract class FieldScenarios {
     }
 
     @Test
-    void of_the_swarm_where_it_is_fixed_when_that_begins() throws IOException {
+    void rejects_changes_to_swarm_fields_that_are_fixed_at_initialization() throws IOException {
         List<Sample> fixed = samples("swarm", schema("swarm")).stream()
                 .filter(sample -> sample.attribute().replaces())
                 .toList();
@@ -136,14 +145,13 @@ public abstract class FieldScenarios {
         Files.writeString(directory().resolve("main.hcl"), fleet() + "swarm {\n" + all + "}\n");
         settle("set");
         for (Sample sample : fixed) {
-            for (String moment : List.of("changed", "taken out")) {
+            for (String moment : List.of("changed", "removed")) {
                 String other = all.replace(sample.body("set", Map.of()), sample.body(moment, Map.of()));
                 Files.writeString(directory().resolve("main.hcl"), fleet() + "swarm {\n" + other + "}\n");
                 Left refused = skep().type("plan");
                 assertThat(refused.exit()).as(sample.key() + " " + moment).isNotZero();
-                assertThat(refused.out() + refused.err())
-                        .contains("Fixed when the swarm began: "
-                                + sample.attribute().name());
+                assertThat((refused.out() + refused.err()).replaceAll("\\s+", " "))
+                        .contains("These settings are fixed when the swarm is initialized: " + sample.attribute().name());
             }
         }
     }
@@ -152,7 +160,7 @@ public abstract class FieldScenarios {
         return new SimulatedSkep(directory(), pace());
     }
 
-    /** Makes NAME.pem and NAME.key. */
+    /** Generates a self-signed CA as {@code NAME.pem} and {@code NAME.key}. */
     private void authority(String name) throws IOException, InterruptedException {
         String line = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650"
                 + " -subj /CN=NAME -keyout NAME.key -out NAME.pem";
@@ -164,7 +172,7 @@ public abstract class FieldScenarios {
         assertThat(making.waitFor()).as(said).isZero();
     }
 
-    /** Many resources at once, each with one field of its own. */
+    /** Tests all fields of a resource kind at once, with a separate resource for each field. */
     void walk(String kind, String more, Map<String, String> always) throws IOException {
         List<Sample> samples = samples(kind, schema(kind));
         for (String moment : MOMENTS) {
@@ -180,7 +188,10 @@ public abstract class FieldScenarios {
         }
     }
 
-    /** One that makes its resource anew would hide whether the others change where it stands. */
+    /**
+     * Groups the samples into rounds. Fields that force replacement are kept apart, because a replacement would hide
+     * whether the other fields are updated in place.
+     */
     private List<List<Sample>> rounds(List<Sample> samples) {
         return List.copyOf(samples.stream()
                 .collect(Collectors.groupingBy(
@@ -194,7 +205,7 @@ public abstract class FieldScenarios {
                 .values());
     }
 
-    /** One resource that there is once, with the fields of a round. */
+    /** Tests the fields of one round on a single resource. */
     void alone(List<Sample> round, Map<String, String> always, String block) throws IOException {
         Sample sample = round.getFirst();
         String keys = round.stream().map(Sample::key).collect(Collectors.joining(", "));
@@ -218,7 +229,10 @@ public abstract class FieldScenarios {
         }
     }
 
-    /** Applies what is written; the next plan is empty. */
+    /**
+     * Applies the current topology, asserts that the next plan is empty, and returns the output of the apply. Returns
+     * an empty string if the topology has not changed.
+     */
     private String settle(String moment) throws IOException {
         String written = Files.readString(directory().resolve("main.hcl"));
         if (written.equals(settled)) {

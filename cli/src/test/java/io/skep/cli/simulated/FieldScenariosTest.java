@@ -18,9 +18,11 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scenarios of all fields on the simulated fleet, with those that need a plugin or an image which no lab has. */
+/**
+ * Runs the field scenarios on the simulated fleet, including those that need a plugin or an image that no lab provides.
+ */
 class FieldScenariosTest extends FieldScenarios {
-    /** Fields that have one value only. */
+    /** Fields that have only one valid value. */
     private static final Set<String> ONE_VALUE = Set.of("swarm.external_ca.protocol");
 
     @TempDir
@@ -69,12 +71,12 @@ class FieldScenariosTest extends FieldScenarios {
     }
 
     @Test
-    void of_a_volume() throws IOException {
+    void volume_fields_converge() throws IOException {
         walk("volume", REFERRED, Map.of("driver", "\"csi\""));
     }
 
     @Test
-    void of_a_legacy_swarm() throws IOException {
+    void legacy_swarm_fields_converge() throws IOException {
         String body = """
                 host "three" {
                   driver "simulated" {}
@@ -126,10 +128,13 @@ class FieldScenariosTest extends FieldScenarios {
         tried.addAll(Sample.TAKEN_UP);
 
         assertThat(tried).isEqualTo(fields);
-        assertThat(fields).as("fields that are tried and are none any more").containsAll(Sample.named());
+        assertThat(fields).as("fields that have a sample but no longer exist").containsAll(Sample.named());
     }
 
-    /** What may be written; a look finds more of what stands in a host's block. */
+    /**
+     * Returns the schema of the configurable fields. For resources declared inside a host block, the resource's own
+     * schema also includes fields that only a refresh sets.
+     */
     private static Schema written(ResourceType type) {
         return switch (type.kind()) {
             case "node" -> NodeType.BLOCK_SCHEMA;

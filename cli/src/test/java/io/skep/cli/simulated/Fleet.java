@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A simulated manager and two workers, with a topology that a test edits. */
+/** A test fixture with one simulated manager, two workers and a topology that the test can edit. */
 final class Fleet {
     private static final String HOSTS = """
         skep { name = "shop" }
@@ -33,7 +33,7 @@ final class Fleet {
     private final SimulatedSkep skep;
     private final Path file;
 
-    /** Applies the hosts and these further blocks. */
+    /** Writes and applies a topology that consists of the hosts and the given blocks. */
     Fleet(Path directory, String blocks) throws IOException {
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
@@ -51,7 +51,7 @@ final class Fleet {
         return exits(0, arguments);
     }
 
-    /** Returns all output, with line breaks and indentation reduced to single spaces. */
+    /** Runs skep, asserts its exit code, and returns all output with whitespace collapsed to single spaces. */
     String exits(int code, String... arguments) {
         Left left = skep.type(arguments);
         assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(code);

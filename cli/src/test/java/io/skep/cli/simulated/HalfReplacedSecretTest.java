@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A secret whose replacement failed, at whichever request, can still be taken out of the topology. */
+/** Verifies that a secret can be removed from the topology after its replacement failed, whichever request failed. */
 class HalfReplacedSecretTest {
     private static final String HOST = """
             host "m" {
@@ -23,7 +23,7 @@ class HalfReplacedSecretTest {
             }
             """;
 
-    /** Refuses the one request at which the count reaches zero. */
+    /** Fails the single request at which the countdown reaches zero. */
     private record Refusing(AtomicInteger left) implements Fate {
         @Override
         public void before(String place, String act) throws RemoteException {
@@ -40,7 +40,7 @@ class HalfReplacedSecretTest {
     private Path directory;
 
     @Test
-    void neither_the_former_nor_the_new_one_is_left() throws IOException {
+    void removes_both_the_deposed_and_the_new_secret() throws IOException {
         AtomicInteger left = new AtomicInteger();
         FakePace pace = new FakePace();
         try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Refusing(left))) {

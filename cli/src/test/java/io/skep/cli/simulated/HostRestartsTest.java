@@ -27,7 +27,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hosts that a changed setting starts again go through their swarm one after the other, as engines do. */
+/**
+ * Verifies that when a changed setting reboots hosts, skep drains and reboots them one at a time, as it does for engine
+ * restarts.
+ */
 class HostRestartsTest {
 
     private static final String DAEMON = "/etc/docker/daemon.json";
@@ -53,7 +56,7 @@ class HostRestartsTest {
             }
             """;
 
-    /** Simulated machines that start again for another memory, as virtual ones do. */
+    /** A simulated driver whose machines reboot when their memory changes, like virtual machines. */
     private record Resized(Driver machines) implements Driver {
 
         @Override
@@ -63,7 +66,7 @@ class HostRestartsTest {
 
         @Override
         public Schema settings() {
-            return Schema.of(Attribute.optional("memory", new Type.Number(true), "Its memory."));
+            return Schema.of(Attribute.optional("memory", new Type.Number(true), "The amount of memory."));
         }
 
         @Override
@@ -96,7 +99,7 @@ class HostRestartsTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
-    void a_swarm_of_small_hosts() throws IOException {
+    void createSwarmOfSmallHosts() throws IOException {
         Drivers.register(new Resized(new SimulatedDriver()));
         context.close();
         FakePace pace = new FakePace();
@@ -114,11 +117,11 @@ class HostRestartsTest {
     }
 
     @Test
-    void each_is_drained_before_and_back_before_the_next() {
+    void drains_each_host_before_its_reboot_and_reactivates_it_before_the_next() {
         Left plan = skep.type("plan");
         Left resized = skep.type("apply", "-auto-approve", "-parallelism=1");
 
-        assertThat(plan.out()).contains("host.worker[\\\"delta\\\"], which restarts: drained before, checked after");
+        assertThat(plan.out()).contains("host.worker[\\\"delta\\\"], which restarts (the node is drained first and checked afterward)");
         assertThat(resized.err()).isEmpty();
         assertThat(started)
                 .containsExactly(
@@ -141,7 +144,7 @@ class HostRestartsTest {
             Left failed = skep.type("apply", "-auto-approve", "-parallelism=1");
 
             assertThat(failed.exit()).as(failed.out() + failed.err()).isEqualTo(6);
-            assertThat(failed.out() + failed.err()).contains("delta: Docker Engine starts no container");
+            assertThat(failed.out() + failed.err()).contains("delta: Docker Engine cannot start containers");
             assertThat(started).containsExactly("delta while [delta] are drained");
             assertThat(drained()).containsExactly("delta");
         }
@@ -155,13 +158,13 @@ class HostRestartsTest {
     }
 
     @Test
-    void managers_that_nobody_would_wait_for_are_refused_with_what_to_type_instead() {
+    void refuses_to_reboot_managers_without_waiting_for_them_and_suggests_a_command() {
         for (String word : List.of("-target=host.manager", "-refresh=false")) {
             Left refused = skep.type("apply", "-auto-approve", word);
 
             assertThat(refused.exit()).as(word).isNotZero();
             assertThat(refused.err().replaceAll("\\s+", " "))
-                    .contains("Managers would be away together", "-target='node.manager[\"bravo\"]'");
+                    .contains("Several managers would be down at once", "-target='node.manager[\"bravo\"]'");
         }
         assertThat(started).isEmpty();
     }
@@ -179,7 +182,7 @@ class HostRestartsTest {
         Files.writeString(directory.resolve("main.hcl"), topology);
     }
 
-    /** Notes which nodes are drained while a machine is made or changed. */
+    /** Records which nodes are drained whenever a machine is created or changed. */
     private final class Watched implements Fate {
 
         @Override

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Which image a plan says, and apply brings. */
+/** Tests which image a plan resolves and which image an apply deploys. */
 class ImagesTest {
 
     private static final String FLEET = """
@@ -41,7 +41,7 @@ class ImagesTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void a_swarm_is_there() throws IOException {
+    void createSwarm() throws IOException {
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
@@ -51,7 +51,7 @@ class ImagesTest {
     }
 
     @Test
-    void a_saved_plan_says_the_very_image_and_apply_brings_it_though_the_name_moved_on() {
+    void a_saved_plan_pins_the_digest_even_if_the_tag_moves() {
         context.engine("m").registry().stubImage(IMAGE, FIRST, "linux/amd64");
         assertThat(must("plan", "-out", "saved")).contains(IMAGE + "@" + FIRST);
         context.engine("m").registry().stubImage(IMAGE, SECOND, "linux/amd64");
@@ -64,15 +64,15 @@ class ImagesTest {
     }
 
     @Test
-    void an_image_of_no_registry_is_warned_of_and_applied_once() {
+    void warns_of_an_unresolvable_image_and_applies_it_once() {
         context.engine("m").registry().denyImage(IMAGE, "no such image");
 
         String plan = must("plan");
-        assertThat(plan).contains("Image not found out", "service.web (main.hcl:7:", "no such image");
+        assertThat(plan).contains("Cannot resolve image", "service.web (main.hcl:7:", "no such image");
         must("apply", "-auto-approve");
 
         assertThat(running()).isEqualTo(IMAGE);
-        assertThat(must("plan", "-detailed-exitcode")).doesNotContain("Image not found out");
+        assertThat(must("plan", "-detailed-exitcode")).doesNotContain("Cannot resolve image");
     }
 
     @Test
@@ -88,7 +88,7 @@ class ImagesTest {
     }
 
     @Test
-    void an_image_that_no_node_can_run_is_refused_and_only_where_it_is_planned() {
+    void rejects_an_image_that_no_node_can_run_unless_its_service_is_excluded() {
         nodesAreIntels();
         context.engine("m").registry().stubImage(IMAGE, FIRST, "linux/s390x");
 

@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Scenarios that once broke a promise: the files that random runs write, put into {@code src/test/resources/scenarios}. */
+/**
+ * Replays scenarios that once violated an invariant. They are files written by failing random runs and copied to {@code
+ * src/test/resources/scenarios}.
+ */
 class KeptScenariosTest {
 
     static List<Path> scenarios() throws IOException {
@@ -22,7 +25,7 @@ class KeptScenariosTest {
 
     @ParameterizedTest
     @MethodSource("scenarios")
-    void what_was_mended_stays_mended(Path file) throws Exception {
+    void a_saved_scenario_violates_no_invariant(Path file) throws Exception {
         assertThat(Scenario.of(Files.readString(file)).play("kept")).isEmpty();
     }
 }

@@ -8,8 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Somebody who runs an autolocked swarm and reads what skep says: who is asked for the unlock key takes a copy and gives it, and who is told that the
- * only manager is locked opens it with that copy. Unasked they do nothing, so that managers which can unlock each other have to.
+ * Simulates the operator of an autolocked swarm, who acts on skep's messages.
+ *
+ * <p>When skep asks for the unlock key, the operator saves a copy and provides it. When skep reports that the only
+ * manager is locked, the operator unlocks it with that copy. The operator does nothing unprompted, so skep must unlock
+ * managers itself whenever another manager can supply the key.
  */
 public final class KeyKeeper {
 
@@ -20,14 +23,14 @@ public final class KeyKeeper {
         this.context = context;
     }
 
-    /** What is in the environment of skep. */
+    /** Returns the value of a variable in skep's environment. */
     public Optional<String> variable(String name) {
         return copy.filter(_ -> name.equals(Autolock.KEY_VARIABLE));
     }
 
-    /** Does what warnings and errors ask for. */
+    /** Does what the given warnings and errors ask for. */
     public void reads(List<String> said) {
-        if (said.stream().anyMatch(line -> line.contains("type skep swarm unlock"))) {
+        if (said.stream().anyMatch(line -> line.contains("run `skep swarm unlock`"))) {
             copy.ifPresent(key -> lockedAlone().forEach(member -> member.unlock(key)));
         } else if (said.stream().anyMatch(line -> line.contains(Autolock.KEY_VARIABLE))) {
             context.swarms().stream()
@@ -36,7 +39,7 @@ public final class KeyKeeper {
         }
     }
 
-    /** Whether all that a swarm lacks is that its only manager gets the key, of which there is a copy. */
+    /** Returns whether the swarm's only manager is locked and the saved key can unlock it. */
     public boolean canOpen(FakeSwarm swarm) {
         return copy.equals(Optional.of(swarm.unlockKey()))
                 && managers(swarm) == 1

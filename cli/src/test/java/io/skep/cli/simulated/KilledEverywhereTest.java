@@ -13,7 +13,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A process is killed before and after every write of the state and its journal; the next goes on from there. */
+/**
+ * Kills a process before and after every write of the state and the journal, and verifies that the next process resumes
+ * from there.
+ */
 class KilledEverywhereTest {
 
     private static final String SMALL = "alpha=manager bravo=manager charlie=manager delta=worker +web=1 :version=28.5";
@@ -65,10 +68,10 @@ class KilledEverywhereTest {
         }
         AllDone.of(workers);
         assertThat(broken).isEmpty();
-        assertThat(last.get()).as("places to be killed at").isGreaterThan(atLeast);
+        assertThat(last.get()).as("number of kill points").isGreaterThan(atLeast);
     }
 
-    /** Whether the process lived so long that it could be killed there. */
+    /** Runs the scenario with the given kill point, and returns whether the process lived long enough to be killed. */
     private static boolean killed(String which, int at, String name, Queue<String> broken) throws Exception {
         Scenario scenario = at(which, at);
         AtomicBoolean killed = new AtomicBoolean();
@@ -116,7 +119,7 @@ class KilledEverywhereTest {
                     default -> new Operation("destroy", "", -at, "");
                 });
         if (List.of("drain", "activate", "rebalance").contains(which)) {
-            // The same word again, and whoever does not care for it applies.
+            // Repeat the command without a kill. The scenario then ends with an apply, as usual.
             operations.add(operations.getLast().unkilled());
         }
         return new Scenario(operations);

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A legacy swarm from its topology to swarm mode, and one that docker-machine made. */
+/**
+ * Tests a legacy swarm from its creation to its migration to swarm mode, and the import of one that docker-machine
+ * created.
+ */
 class LegacySwarmTest {
 
     private static final String LEGACY = """
@@ -90,7 +93,7 @@ class LegacySwarmTest {
     }
 
     @Test
-    void its_discovery_is_made_of_the_addresses_of_its_own_hosts() {
+    void builds_the_discovery_url_from_the_addresses_of_its_hosts() {
         assertThat(must("apply", "-auto-approve")).contains("Run swarm-agent-master on alpha", "Run swarm-agent on");
 
         String nodes = "nodes://" + context.engine("bravo").address() + ":2376,"
@@ -105,16 +108,16 @@ class LegacySwarmTest {
     }
 
     @Test
-    void status_tells_who_is_what_and_what_the_manager_says() {
+    void status_shows_each_role_and_what_the_manager_reports() {
         must("apply", "-auto-approve");
 
         assertThat(must("status"))
                 .containsPattern("Legacy swarm nodes://\\S+\nHOST +ROLE +CONTAINER +STATE +STRATEGY")
                 .containsPattern("alpha +manager +swarm-agent-master +running +binpack +\\S+:3376 +swarm:1.2.9")
-                .contains("The manager on alpha answers: primary, strategy binpack, 2 engines")
+                .contains("The manager on alpha reports: primary, strategy binpack, 2 engines")
                 .containsPattern("\\S+ +\\S+:2376 +Healthy")
                 .contains("Legacy swarm consul://10.9.9.9:8500/swarm")
-                .contains("All is as it was left.");
+                .contains("No drift.");
         assertThat(must("status", "-json"))
                 .contains("\"legacy_swarm\":[", "\"container\":\"swarm-agent-master\",\"role\":\"manager\"")
                 .contains("\"running\":true,\"ours\":true", "\"pool\":{\"answers\":true,\"role\":\"primary\"");
@@ -122,13 +125,13 @@ class LegacySwarmTest {
         containers("alpha")
                 .updateExternally("swarm-agent-master", each -> ((ObjectNode) each.path("State")).put("Running", false));
         assertThat(must("status"))
-                .contains("legacy_swarm.alpha was changed by somebody else: running")
-                .contains("The container swarm-agent-master on alpha of a legacy swarm does not run.");
+                .contains("legacy_swarm.alpha was changed outside of skep: running")
+                .contains("Legacy swarm container swarm-agent-master on alpha is not running.");
         assertThat(must("status", "-json")).contains("\"pool\":{\"answers\":false,\"why\":");
     }
 
     @Test
-    void what_somebody_removed_is_made_again() {
+    void recreates_a_container_that_was_removed_outside_of_skep() {
         must("apply", "-auto-approve");
         containers("bravo").removeExternally("swarm-agent");
 
@@ -140,7 +143,7 @@ class LegacySwarmTest {
     }
 
     @Test
-    void it_moves_to_swarm_mode_by_a_plan_that_ends_it_first_and_leaves_what_users_run() throws IOException {
+    void migration_to_swarm_mode_removes_the_legacy_swarm_first_and_keeps_user_containers() throws IOException {
         must("apply", "-auto-approve");
         containers("bravo").runExternally("shop", EngineJson.object().put("Image", "shop:1"));
         write(MODERN);
@@ -165,11 +168,11 @@ class LegacySwarmTest {
     }
 
     @Test
-    void killed_in_between_the_move_is_completed_by_the_next_apply() throws IOException {
+    void the_next_apply_completes_a_migration_that_was_killed() throws IOException {
         Path all = directory;
         boolean killed = true;
         int at = 1;
-        // Every act in turn takes half a minute. The step is odd: it comes before acts and after them.
+        // Trying every kill point takes half a minute. The stride is odd, so kills land both before and after actions.
         for (; killed; at += 7) {
             directory = Files.createDirectory(all.resolve("at-" + at));
             Mortal mortal = new Mortal();
@@ -196,11 +199,11 @@ class LegacySwarmTest {
             HOSTS.forEach(host -> assertThat(legacy(host)).as(host).isEmpty());
             assertThat(containers("bravo").findByName("shop")).isPresent();
         }
-        assertThat(at).as("acts to be killed at").isGreaterThan(100);
+        assertThat(at).as("number of kill points").isGreaterThan(100);
     }
 
     @Test
-    void an_engine_that_keeps_the_store_of_those_days_is_told_of_before_anything_is_done() throws IOException {
+    void rejects_an_engine_with_a_cluster_store_before_changing_anything() throws IOException {
         must("apply", "-auto-approve");
         context.engine("alpha").clusterStore("consul://10.9.9.9:8500");
         write(MODERN);
@@ -208,27 +211,27 @@ class LegacySwarmTest {
         Left plan = skep.type("plan");
         assertThat(plan.exit()).isEqualTo(8);
         assertThat(unwrapped(plan.err()))
-                .contains("An engine that cannot be in a swarm")
-                .contains("node.alpha is to be in the swarm", "--cluster-store=consul://10.9.9.9:8500")
+                .contains("Engine is incompatible with swarm mode")
+                .contains("node.alpha is configured as a swarm node", "--cluster-store=consul://10.9.9.9:8500")
                 .contains("10-machine.conf");
 
         write(MODERN.replace("engine {}", "engine { options = { cluster-store = \"consul://10.9.9.9:8500\" } }"));
         assertThat(unwrapped(skep.type("plan").err()))
-                .contains("the options of engine.alpha (main.hcl:10:3) have cluster-store")
-                .contains("Take them out");
+                .contains("the options of engine.alpha (main.hcl:10:3) include cluster-store")
+                .contains("Remove these options");
     }
 
     @Test
-    void one_of_docker_machine_is_found_and_taken_up_without_a_change_and_then_moved() throws IOException {
+    void detects_imports_and_migrates_a_docker_machine_swarm() throws IOException {
         dockerMachine();
 
         Left doctor = skep.type("doctor", "-no-ports");
         assertThat(doctor.exit()).as(doctor.out() + doctor.err()).isZero();
         assertThat(doctor.out())
-                .containsPattern("alpha +manager +swarm-agent-master \\(not ours\\) +running")
+                .containsPattern("alpha +manager +swarm-agent-master \\(unmanaged\\) +running")
                 .contains(
-                        "Warning: alpha: it is in a legacy swarm that skep did not make: swarm-agent-master, swarm-agent.")
-                .contains("Take it up with skep adopt");
+                        "Warning: alpha: the host is in a legacy swarm that skep did not create: " + "swarm-agent-master, swarm-agent.")
+                .contains("Import it with `skep adopt`");
 
         assertThat(must("adopt")).contains("legacy_swarm (1): discovery, image, role");
         assertThat(Files.readString(directory.resolve("main.hcl"))).contains("""
@@ -257,7 +260,7 @@ class LegacySwarmTest {
     }
 
     @Test
-    void a_plan_refuses_to_run_over_it_and_says_how_it_is_taken_up() throws IOException {
+    void a_plan_refuses_to_overwrite_an_unmanaged_swarm_and_suggests_an_import() throws IOException {
         dockerMachine();
         write(BARE.replace("engine {}\n", """
                 engine {}
@@ -274,7 +277,7 @@ class LegacySwarmTest {
     }
 
     @Test
-    void what_is_written_wrongly_is_told_with_its_place() throws IOException {
+    void reports_invalid_configuration_with_its_location() throws IOException {
         write("""
                 skep { name = "old" }
                 host "alpha" {
@@ -296,32 +299,32 @@ class LegacySwarmTest {
                 }
                 """);
         assertThat(unwrapped(skep.type("validate").err()))
-                .contains("main.hcl line 7", "host.alpha has the role agent and is to be no agent.")
-                .contains("main.hcl line 9", "host.alpha has \"--replication\" among its options.")
+                .contains("main.hcl line 7", "host.alpha has role = \"agent\" but also agent = false.")
+                .contains("main.hcl line 9", "host.alpha has the invalid flag \"--replication\" in options.")
                 .contains(
                         "main.hcl line 14",
-                        "host.bravo is to be in a legacy swarm, and nothing says that it has an engine.");
+                        "host.bravo is configured to join a legacy swarm, but has no engine block.");
         write(LEGACY.replace("consul://10.9.9.9:8500/swarm", "117c8d19").replace("binpack", "fill"));
         assertThat(unwrapped(skep.type("validate").err()))
-                .contains("main.hcl line 8", "a discovery such as")
+                .contains("main.hcl line 8", "a discovery URL such as")
                 .contains("main.hcl line 18", "binpack");
     }
 
     @Test
-    void who_comes_into_one_without_certificates_is_warned_and_a_managers_certificate_is_a_clients_too()
+    void warns_of_a_member_without_certificates_and_gives_the_manager_a_peer_certificate()
             throws IOException {
         write(LEGACY.replace("    tls       = false\n", ""));
-        assertThat(must("plan")).contains("An engine that nobody reaches", "legacy_swarm.alpha (main.hcl:14:3)");
+        assertThat(must("plan")).contains("Engine is not configured for remote access", "legacy_swarm.alpha (main.hcl:14:3)");
 
         write(LEGACY.replace("    tls       = false\n", "")
                 .replace("engine {}", "engine {\n    tls { listen = \"0.0.0.0:2376\" }\n  }"));
-        assertThat(must("plan")).doesNotContain("An engine that nobody reaches").containsOnlyOnce("peer");
+        assertThat(must("plan")).doesNotContain("Engine is not configured for remote access").containsOnlyOnce("peer");
         must("apply", "-auto-approve");
         assertThat(command("alpha", "swarm-agent-master")).contains("--tlsverify --tlscacert=/etc/docker/ca.pem");
         nothingToDo();
     }
 
-    /** A host with what docker-machine leaves on it. */
+    /** Creates a host with the containers that docker-machine leaves on a legacy swarm manager. */
     private void dockerMachine() throws IOException {
         write(BARE);
         must("apply", "-auto-approve");
@@ -349,7 +352,7 @@ class LegacySwarmTest {
         return body;
     }
 
-    /** The containers of a legacy swarm on a host. */
+    /** Returns the names of the legacy swarm containers on a host. */
     private List<String> legacy(String host) {
         return containers(host).all().stream()
                 .map(each -> each.path("Name").asString(""))
@@ -367,7 +370,7 @@ class LegacySwarmTest {
                 " ", words.valueStream().map(each -> each.asString("")).toList());
     }
 
-    /** Without the line breaks that fit it to a screen. */
+    /** Undoes line wrapping by collapsing all whitespace to single spaces. */
     private static String unwrapped(String text) {
         return text.replaceAll("\\s+", " ");
     }
@@ -387,13 +390,13 @@ class LegacySwarmTest {
         return left.out() + left.err();
     }
 
-    /** Kills the process that acts when its life is over. */
+    /** Kills the running process when its lifetime ends. */
     private static final class Mortal implements Fate {
         private volatile Life life = Life.whole();
 
         @Override
         public void before(String place, String act) {
-            // A look leaves nothing behind.
+            // A read has no side effects, so it is not a useful kill point.
             if (!act.equals("look")) {
                 life.event();
             }

@@ -1,10 +1,10 @@
 package io.skep.cli.simulated;
 
-/** The life of one simulated process: it ends at a given event, and whatever is tried after that fails too. */
+/** The lifetime of one simulated process. The process is killed at a given event, and every later event fails too. */
 public final class Life {
 
-    /** Stands for {@code kill -9}. */
-    @SuppressWarnings("serial") public // never serialised
+    /** Simulates {@code kill -9}. */
+    @SuppressWarnings("serial") public // never serialized
     static final class Killed extends Error {
         public Killed() {
             super("killed", null, false, false);
@@ -20,22 +20,31 @@ public final class Life {
         this.writesOnly = writesOnly;
     }
 
-    /** One that is never killed. */
+    /** Returns the lifetime of a process that is never killed. */
     public static Life whole() {
         return new Life(Integer.MAX_VALUE, false);
     }
 
-    /** One that ends at its n-th event, counted from 1; a number below 0 counts only those around writes of the state. */
+    /**
+     * Returns a lifetime that ends at the given event, counted from 1. A negative number counts only the events before
+     * and after state writes.
+     */
     public static Life until(int event) {
         return new Life(Math.abs(event), event < 0);
     }
 
-    /** Something happens in the world that a kill may come before or after. */
+    /**
+     * Signals the moment before or after an action on the simulated fleet. Throws {@link Killed} if the lifetime has
+     * ended.
+     */
     public synchronized void event() {
         pass(!writesOnly);
     }
 
-    /** The state or its journal is about to be written, or has been. */
+    /**
+     * Signals the moment before or after a write of the state or the journal. Throws {@link Killed} if the lifetime has
+     * ended.
+     */
     synchronized void write() {
         pass(true);
     }

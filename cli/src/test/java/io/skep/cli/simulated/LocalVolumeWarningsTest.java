@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever separates a service from the data in a local volume says so first. */
+/** Verifies that every operation that separates a service from its data in a local volume warns first. */
 class LocalVolumeWarningsTest {
 
     private static final String TOPOLOGY = """
@@ -38,7 +38,7 @@ class LocalVolumeWarningsTest {
             }
             """;
 
-    /** Both workers have tasks, whichever joined first. */
+    /** Places tasks on both workers, regardless of which joined first. */
     private static final String ON_BOTH_WORKERS = "constraints = [\"node.role==worker\"]\nreplicas = 4";
 
     @TempDir
@@ -48,7 +48,7 @@ class LocalVolumeWarningsTest {
     private SimulatedWorld context;
 
     @BeforeEach
-    void an_empty_fleet() {
+    void createEmptyFleet() {
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
     }
 
@@ -59,7 +59,7 @@ class LocalVolumeWarningsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            constraints = ["node.role==worker"]          | 27.5      | 28.5      | A volume stays behind
+            constraints = ["node.role==worker"]          | 27.5      | 28.5      | Local volume data will be left behind
             constraints = ["node.labels.slot==s0"]       | 27.5      | 28.5      |
             mode = "global"                              | 27.5      | 28.5      |
             constraints = ["node.hostname==w-0"]         | debian-12 | debian-13 | A volume's data may be lost
@@ -91,7 +91,7 @@ class LocalVolumeWarningsTest {
         assertThat(run("apply", "-auto-approve").exit()).isEqualTo(11);
         Files.writeString(directory.resolve("main.hcl"), topology.replace("27.5", "28.5"));
 
-        assertThat(succeed("plan").contains("A volume stays behind")).isEqualTo(warns);
+        assertThat(succeed("plan").contains("Local volume data will be left behind")).isEqualTo(warns);
     }
 
     @ParameterizedTest

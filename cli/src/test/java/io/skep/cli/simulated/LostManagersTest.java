@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a person is told, and may do, when two of three managers are lost. */
+/** Tests what skep reports, and how the user can recover, when two of three managers are lost. */
 class LostManagersTest {
 
     private static final String TOPOLOGY = """
@@ -40,7 +40,7 @@ class LostManagersTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void three_managers() throws IOException {
+    void createThreeManagers() throws IOException {
         pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
@@ -49,53 +49,53 @@ class LostManagersTest {
     }
 
     @Test
-    void managers_that_are_silent_are_told_of_and_nothing_is_planned() {
+    void reports_unreachable_managers_and_plans_nothing() {
         context.cut("m-1", Duration.ofHours(1));
         context.cut("m-2", Duration.ofHours(1));
 
         assertThat(typed(1, "status"))
-                .contains("lost its majority: of its 3 managers only 1 answers (m[0])", "skep swarm recover");
-        assertThat(typed(1, "plan")).contains("lost its majority", "skep swarm recover");
-        assertThat(typed(1, "apply", "-auto-approve")).contains("lost its majority");
+                .contains("lost quorum: only 1 of its 3 managers responds (m[0])", "skep swarm recover");
+        assertThat(typed(1, "plan")).contains("lost quorum", "skep swarm recover");
+        assertThat(typed(1, "apply", "-auto-approve")).contains("lost quorum");
     }
 
     @Test
-    void managers_whose_hosts_are_gone_are_not_made_anew_by_an_ordinary_plan() throws Exception {
+    void an_ordinary_plan_does_not_recreate_managers_whose_hosts_are_missing() throws Exception {
         context.vanish("m-1");
         context.vanish("m-2");
 
-        assertThat(typed(8, "plan")).contains("The swarm has lost its majority", "2 are gone", "skep swarm recover");
-        assertThat(typed(8, "apply", "-auto-approve")).contains("The swarm has lost its majority");
+        assertThat(typed(8, "plan")).contains("The swarm has lost its quorum", "The hosts of 2 of 3 managers are missing", "skep swarm recover");
+        assertThat(typed(8, "apply", "-auto-approve")).contains("The swarm has lost its quorum");
         assertThat(context.names()).containsExactly("m-0");
     }
 
     @Test
-    void a_disaster_is_declared_by_a_flag_and_the_name_of_the_topology() throws Exception {
+    void recovery_requires_the_disaster_flag_and_confirmation() throws Exception {
         context.vanish("m-1");
         context.vanish("m-2");
 
         assertThat(typed(8, "swarm", "recover", "-auto-approve"))
-                .contains("its log ends at index 40 of term 2", "What is lost", "swarm recover -disaster");
+                .contains("its log ends at index 40 of term 2", "will be lost", "swarm recover -disaster");
         assertThat(typed(1, "swarm", "recover", "-disaster")).contains("swarm recover -disaster -auto-approve");
         assertThat(context.swarms()).noneMatch(swarm -> swarm.holds());
     }
 
     @Test
-    void it_goes_on_with_one_manager_and_apply_brings_the_others_back() throws Exception {
+    void recovery_leaves_one_manager_and_apply_restores_the_others() throws Exception {
         context.vanish("m-1");
         context.vanish("m-2");
 
         assertThat(typed(0, "swarm", "recover", "-disaster", "-auto-approve"))
-                .contains("The swarm goes on with one manager", " apply");
+                .contains("The swarm now runs with one manager", " apply");
         assertThat(typed(0, "swarm", "recover", "-disaster", "-auto-approve")).contains("nothing to recover");
         typed(0, "apply", "-auto-approve");
 
-        assertThat(typed(0, "status")).contains("Managers: 3 of 3 reachable", "All is as it was left.");
+        assertThat(typed(0, "status")).contains("Managers: 3 of 3 reachable", "No drift.");
         typed(0, "plan", "-detailed-exitcode");
     }
 
     @Test
-    void what_is_left_of_a_recovery_is_only_removed_where_the_disaster_is_declared() throws Exception {
+    void finishing_an_interrupted_recovery_requires_the_disaster_flag() throws Exception {
         context.vanish("m-1");
         context.vanish("m-2");
         typed(0, "swarm", "recover", "-disaster", "-auto-approve");
@@ -107,21 +107,21 @@ class LostManagersTest {
         });
 
         assertThat(typed(8, "swarm", "recover"))
-                .contains("A recovery was broken off", "ghost (", "swarm recover -disaster");
+                .contains("A recovery was interrupted", "ghost (", "swarm recover -disaster");
         assertThat(swarm.objects("nodes")).hasSize(2);
         typed(0, "swarm", "recover", "-disaster", "-auto-approve");
         assertThat(swarm.objects("nodes")).hasSize(1);
     }
 
     @Test
-    void a_healthy_swarm_has_nothing_to_recover_and_without_a_key_there_is_no_backup() {
+    void a_healthy_swarm_has_nothing_to_recover_and_a_backup_requires_a_passphrase() {
         assertThat(typed(0, "swarm", "recover")).contains("nothing to recover");
         assertThat(typed(1, "swarm", "backup")).contains("SKEP_STATE_PASSPHRASE");
-        assertThat(typed(0, "swarm", "backups")).contains("There are no whole backups.");
+        assertThat(typed(0, "swarm", "backups")).contains("No complete backups found.");
     }
 
     @Test
-    void managers_that_are_all_locked_are_opened_with_the_key_that_was_kept() throws Exception {
+    void unlocks_all_managers_with_the_saved_key() throws Exception {
         Files.writeString(
                 directory.resolve("main.hcl"),
                 TOPOLOGY.replace("data_path_port = 7777", "data_path_port = 7777\n autolock = true"));
@@ -136,7 +136,7 @@ class LostManagersTest {
         assertThat(typed(1, "plan")).contains("is locked", "SKEP_UNLOCK_KEY", "skep swarm unlock");
         assertThat(typed(1, "swarm", "unlock")).contains("is locked, and SKEP_UNLOCK_KEY is not set");
         skep = skep.with(Map.of("SKEP_UNLOCK_KEY", "SWMKEY-1-wrong"));
-        assertThat(typed(1, "swarm", "unlock")).contains("does not open it").doesNotContain("SWMKEY");
+        assertThat(typed(1, "swarm", "unlock")).contains("rejected the unlock key").doesNotContain("SWMKEY");
         skep = skep.with(Map.of("SKEP_UNLOCK_KEY", key));
         assertThat(typed(0, "swarm", "unlock")).contains("is unlocked.").doesNotContain("SWMKEY");
         typed(0, "plan", "-detailed-exitcode");
