@@ -17,7 +17,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A swarm of two real hosts that was made with the docker client alone becomes a topology whose plan is empty; doctor looks it over. */
+/**
+ * Tests {@code skep adopt} and {@code skep doctor} on a two-host swarm that was built with the Docker CLI alone. The
+ * generated topology must have an empty plan.
+ */
 @Tag("slow")
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -65,7 +68,7 @@ class AdoptTest {
     private Path directory = Path.of(".");
 
     @BeforeAll
-    void a_swarm_is_made_by_hand() throws Exception {
+    void createSwarmManually() throws Exception {
         machines = Example.written(MACHINES, "adopt", root);
         machines.skep().must("apply", "-auto-approve");
         directory = Files.createDirectories(root.resolve("taken"));
@@ -105,13 +108,13 @@ class AdoptTest {
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         machines.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void one_managers_address_is_enough_to_write_the_whole_topology() throws Exception {
+    void generates_the_whole_topology_from_one_manager_address() throws Exception {
         String said = taken().must(
                         "adopt",
                         "-address=" + machines.lab().address("alpha"),
@@ -124,7 +127,7 @@ class AdoptTest {
                 .contains("network (4): ", "config (2): base64, value", "secret (1): labels, unknown")
                 .contains("service (5): ")
                 .contains("update.delay", "health.command", "restart.max_attempts", "resources.limits.cpus")
-                .doesNotContain("hunter2", "left as it is");
+                .doesNotContain("hunter2", "left unchanged");
         assertThat(read("hosts.hcl")).contains("host \"alpha\"", "host \"beta\"", "com.example/disk");
         assertThat(read("adopted.hcl")).contains("com.docker.stack.namespace", "unknown = true");
         assertThat(taken().run("fmt", "-check").text()).isEmpty();
@@ -132,7 +135,7 @@ class AdoptTest {
 
     @Test
     @Order(2)
-    void it_is_taken_up_without_a_change_and_then_the_plan_is_empty() throws Exception {
+    void imports_the_swarm_without_changing_it_and_the_next_plan_is_empty() throws Exception {
         List<String> before = machines.lab().objectVersions("alpha");
 
         Finished plan = taken().run("plan", "-concise");
@@ -149,7 +152,7 @@ class AdoptTest {
 
     @Test
     @Order(3)
-    void from_then_on_it_is_changed_by_its_topology() throws Exception {
+    void applies_topology_changes_to_the_adopted_swarm() throws Exception {
         String text = read("adopted.hcl");
         Files.writeString(
                 directory.resolve("adopted.hcl"), text.replace("task_history_limit = 3", "task_history_limit = 4"));
@@ -168,7 +171,7 @@ class AdoptTest {
 
     @Test
     @Order(4)
-    void doctor_names_the_port_that_a_firewall_closes() throws Exception {
+    void doctor_reports_a_port_blocked_by_a_firewall() throws Exception {
         Finished healthy = taken().run("doctor");
         assertThat(healthy.exit()).as(healthy.text()).isZero();
         assertThat(healthy.text()).contains("7946/udp", "4789/udp", "2377/tcp").doesNotContain("BLOCKED");
@@ -178,7 +181,7 @@ class AdoptTest {
         on("beta", "iptables -D INPUT -p udp --dport 7946 -j DROP");
 
         assertThat(closed.exit()).as(closed.text()).isEqualTo(1);
-        assertThat(closed.text()).contains("beta: 7946/udp is not reached from alpha");
+        assertThat(closed.text()).contains("beta: 7946/udp is unreachable from alpha");
         assertThat(closed.text().lines().filter(line -> line.contains("BLOCKED")))
                 .hasSize(1);
     }

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real managers that no other can unlock: the only one, and one that missed the end of the key. Each test goes on where the one before it ended. */
+/**
+ * Tests autolock on real managers that no other manager can unlock: the only manager, and a manager that was offline
+ * when autolock was disabled. Each test continues from the state that the previous one left.
+ */
 @Tag("slow")
 @Tag("recovery")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -44,19 +47,19 @@ class AutolockedSwarmTest {
     private Example example;
 
     @BeforeAll
-    void one_manager_is_there() throws IOException, InterruptedException {
+    void createSingleManager() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "locks", root);
         example.skep().must("apply", "-auto-approve");
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void the_only_manager_is_restarted_only_with_its_key() throws Exception {
+    void restarts_the_only_manager_only_when_the_unlock_key_is_set() throws Exception {
         String key = key();
         example.edit("json-file", "local");
 
@@ -76,7 +79,7 @@ class AutolockedSwarmTest {
 
     @Test
     @Order(2)
-    void a_locked_manager_is_opened_before_the_key_is_made_anew_though_a_wrong_one_is_given() throws Exception {
+    void unlocks_a_manager_before_rotating_the_key_even_if_the_given_key_is_wrong() throws Exception {
         example.edit("[\"one\"]", "[\"one\", \"two\", \"three\"]");
         example.skep().must("apply", "-auto-approve");
         String before = key();
@@ -91,7 +94,7 @@ class AutolockedSwarmTest {
 
     @Test
     @Order(3)
-    void a_manager_that_was_away_while_autolock_ended_joins_anew() throws Exception {
+    void rejoins_a_manager_that_was_offline_when_autolock_was_disabled() throws Exception {
         example.lab().on("two", "systemctl", "stop", "docker.socket", "docker");
         example.lab().on("one", "docker", "swarm", "update", "--autolock=false");
         lock("two", "start");

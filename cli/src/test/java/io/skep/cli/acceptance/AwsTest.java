@@ -24,8 +24,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The life of a swarm on instances of EC2, from {@code RunInstances} to services that have converged and back to nothing. EC2 is an imitation,
- * its instances are real hosts. Each test goes on where the one before it ended.
+ * Tests the lifecycle of a swarm on EC2 instances, from {@code RunInstances} through converged services to destroy. EC2
+ * is emulated, but its instances are real hosts. Each test continues from the state that the previous one left.
  */
 @Tag("slow")
 @Tag("clouds")
@@ -99,7 +99,7 @@ class AwsTest {
     private List<String> before;
 
     @BeforeAll
-    void there_is_a_network_and_nothing_in_it() throws IOException, InterruptedException {
+    void createEmptyVpc() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "ec2", root);
         lab = new Lab("ec2-instances");
         lab.removeAll();
@@ -119,14 +119,14 @@ class AwsTest {
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         lab.removeAll();
         ec2.close();
     }
 
     @Test
     @Order(1)
-    void an_apply_killed_among_its_instances_is_finished_by_the_next() throws Exception {
+    void resumes_an_apply_that_was_killed_while_creating_instances() throws Exception {
         assertThat(skep.must("plan")).contains("host.worker[1] will be created");
         Running killed = skep.start("apply", "-auto-approve");
         while (killed.process().isAlive() && lab.hosts().size() < 3) {
@@ -140,14 +140,14 @@ class AwsTest {
         theGoalIsReached();
         for (String host : HOSTS) {
             assertThat(lab.on("manager-1", "docker", "node", "inspect", host, "--format", "{{.Status.Addr}}"))
-                    .as("nodes talk by their addresses inside the VPC")
+                    .as("nodes communicate over their private VPC addresses")
                     .allMatch(address -> address.startsWith("198.19."));
         }
     }
 
     @Test
     @Order(2)
-    void an_instance_terminated_and_a_tag_changed_by_hand_are_seen_and_put_right() throws Exception {
+    void detects_and_repairs_a_terminated_instance_and_a_changed_tag() throws Exception {
         String manager = ec2.instance("manager-2");
         String worker = ec2.instance("worker-1");
         ec2.ask("CreateTags", "ResourceId.1=" + manager, "Tag.1.Key=team", "Tag.1.Value=nobody");
@@ -169,7 +169,7 @@ class AwsTest {
 
     @Test
     @Order(3)
-    void a_manager_is_replaced_while_the_others_keep_the_majority() throws Exception {
+    void replaces_a_manager_without_losing_quorum() throws Exception {
         String old = ec2.instance("manager-3");
         try (Watch<SortedMap<String, String>> nodes =
                 Watch.every(Duration.ofMillis(300), () -> lab.nodes("manager-1"))) {
@@ -182,11 +182,11 @@ class AwsTest {
 
     @Test
     @Order(4)
-    void a_lost_state_is_found_again_by_the_marks() throws Exception {
+    void recovers_a_lost_state_from_instance_tags() throws Exception {
         Files.move(example.directory().resolve(".skep/state"), root.resolve("lost"));
         Files.deleteIfExists(example.directory().resolve(".skep/state.json"));
 
-        assertThat(skep.must("recover", "-auto-approve")).contains("Found and adopted: host.worker[1]");
+        assertThat(skep.must("recover", "-auto-approve")).contains("Found and imported: host.worker[1]");
         skep.must("apply", "-auto-approve");
 
         theGoalIsReached();

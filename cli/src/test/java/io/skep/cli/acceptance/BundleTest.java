@@ -17,7 +17,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two real hosts without any package source become a swarm with a service, from bundles alone: one by an archive, the other by packages. */
+/**
+ * Tests that two real hosts without any package repository become a swarm with a service, using only bundles. One host
+ * installs its engine from a static archive, and the other from packages.
+ */
 @Tag("slow")
 @Tag("engines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -71,7 +74,7 @@ class BundleTest {
             }
             """;
 
-    /** An archive as Docker packs its programs, from the packages that lab hosts hold ready. */
+    /** Builds an archive in the layout of Docker's static binaries from the packages cached on lab hosts. */
     private static final String ARCHIVE = """
             cd /root
             mkdir all docker
@@ -92,7 +95,7 @@ class BundleTest {
     private Example site = new Example(Path.of("."), "bundle");
 
     @BeforeAll
-    void hosts_without_package_sources_and_what_a_connected_machine_has() throws Exception {
+    void prepareOfflineHostsAndBundleInputs() throws Exception {
         site = Example.written(HOSTS, "bundle", root);
         site.skep().must("apply", "-auto-approve");
         Lab lab = site.lab();
@@ -114,23 +117,23 @@ class BundleTest {
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHostsAndImage() throws InterruptedException {
         site.lab().removeAll();
         site.lab().docker("image", "rm", "-f", IMAGE);
     }
 
     @Test
     @Order(1)
-    void a_bundle_is_made_of_an_archive_and_one_of_packages() throws Exception {
+    void builds_bundles_from_an_archive_and_from_packages() throws Exception {
         assertThat(site.skep().must("bundle", "-out=archive.skepbundle", "-archive=docker.tgz"))
-                .contains("saving " + IMAGE, "the engine of docker.tgz and 1 image for ");
+                .contains("saving " + IMAGE, "the engine from docker.tgz and 1 image for ");
         assertThat(site.skep().must("bundle", "-out=packages.skepbundle", "-packages=packages"))
-                .contains("the engine of docker.io 20.10.", " and 1 image for ");
+                .contains("the engine from docker.io 20.10.", " and 1 image for ");
     }
 
     @Test
     @Order(2)
-    void one_that_was_cut_off_is_refused_before_any_host_is_changed() throws Exception {
+    void rejects_a_truncated_bundle_before_changing_any_host() throws Exception {
         Path whole = site.directory().resolve("packages.skepbundle");
         byte[] bytes = Files.readAllBytes(whole);
         Files.write(whole, Arrays.copyOf(bytes, bytes.length / 2));
@@ -139,9 +142,9 @@ class BundleTest {
         Files.write(whole, bytes);
 
         assertThat(refused.exit()).as(refused.text()).isEqualTo(1);
-        // Where its lines break is up to the length of the folder's name.
+        // Line wrapping depends on the length of the directory name.
         assertThat(refused.text().replaceAll("\\s+", " "))
-                .contains("engine.beta (main.hcl:16:3)", "its end is missing");
+                .contains("engine.beta (main.hcl:16:3)", "or it is truncated");
         for (String host : List.of("alpha", "beta")) {
             assertThat(site.lab().on(host, "sh", "-c", "ls /etc/docker /var/lib/skep 2> /dev/null || true"))
                     .isEmpty();
@@ -150,7 +153,7 @@ class BundleTest {
 
     @Test
     @Order(3)
-    void the_hosts_become_a_swarm_and_run_the_image_with_nothing_but_the_bundles() throws Exception {
+    void creates_a_swarm_and_runs_the_image_from_bundles_alone() throws Exception {
         site.skep().must("apply", "-auto-approve");
 
         Lab lab = site.lab();

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real engine that the plain docker command reaches over TLS, while its certificates end, are mended and made anew. */
+/**
+ * Tests that the Docker CLI reaches a real engine over TLS while its certificates expire, are renewed and are rotated.
+ */
 @Tag("slow")
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -60,19 +62,19 @@ class CertificatesTest {
     private Example example;
 
     @BeforeAll
-    void a_host_is_declared() throws IOException, InterruptedException {
+    void writeTopology() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "certificates", root);
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws IOException, InterruptedException {
+    void stopClientAndRemoveHosts() throws IOException, InterruptedException {
         Files.writeString(example.directory().resolve("stop"), "");
         example.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void a_certificate_that_has_ended_is_told_of_and_mended_by_a_plan() throws Exception {
+    void reports_and_renews_an_expired_certificate() throws Exception {
         example.skep().must("apply", "-auto-approve");
 
         assertThat(docker("version").text()).contains("certificate has expired");
@@ -92,13 +94,13 @@ class CertificatesTest {
 
     @Test
     @Order(2)
-    void keys_are_for_their_owners_alone_and_nobody_gets_in_without_one() throws Exception {
+    void keys_are_readable_only_by_their_owner_and_clients_need_a_certificate() throws Exception {
         assertThat(example.lab().on("one", "stat", "-c", "%a %U", "/etc/docker/server-key.pem"))
                 .containsExactly("400 root");
         Finished nobody =
                 sh("unset DOCKER_CERT_PATH; docker --tls --tlscacert " + files().resolve("ca.pem") + " version");
         assertThat(nobody.exit()).isNotZero();
-        // In TLS 1.3 the client is writing its request already when the engine refuses and hangs up.
+        // In TLS 1.3, the client is already sending its request when the engine rejects it and closes the connection.
         assertThat(nobody.text())
                 .containsAnyOf("certificate required", "bad certificate", "connection reset by peer", "broken pipe");
         Finished plain = sh("unset DOCKER_TLS_VERIFY DOCKER_CERT_PATH; docker version");
@@ -114,7 +116,7 @@ class CertificatesTest {
 
     @Test
     @Order(3)
-    void the_authority_is_made_anew_under_a_client_that_asks_on_and_on_and_none_of_its_requests_is_refused()
+    void rotates_the_ca_without_failing_a_request_of_a_polling_client()
             throws Exception {
         Path stop = example.directory().resolve("stop");
         Running asking = new LocalCommand(
@@ -141,24 +143,24 @@ class CertificatesTest {
         assertThat(told).containsExactly("answered by linux");
         assertThat(authorities(files().resolve("ca.pem"))).isEqualTo(1);
         assertThat(container())
-                .as("a container goes on where the engine can keep it")
+                .as("live-restore keeps the container running")
                 .isEqualTo(started);
         nothingIsLeftToDo();
     }
 
     @Test
     @Order(4)
-    void a_name_that_the_certificate_lacks_is_refused_until_it_is_written_and_a_near_end_is_told() throws Exception {
-        String asking =
+    void adds_a_missing_san_and_reports_an_upcoming_expiry() throws Exception {
+        String verifyHostname =
                 "cd $DOCKER_CERT_PATH; openssl s_client -connect ${DOCKER_HOST#tcp://} -CAfile ca.pem -cert cert.pem -key key.pem -verify_hostname other.example";
-        assertThat(sh(asking).text()).containsIgnoringCase("hostname mismatch");
+        assertThat(sh(verifyHostname).text()).containsIgnoringCase("hostname mismatch");
 
-        // Certificates begin ten minutes early, so that this one is in its last third at once.
+        // Certificates are backdated by ten minutes, so this one is immediately in the last third of its lifetime.
         example.edit("sans   = [\"docker.example\"]", "sans = [\"other.example\"]\nvalid = \"4m\"");
         example.skep().must("apply", "-auto-approve");
 
-        assertThat(sh(asking).text()).contains("Verified peername: other.example");
-        assertThat(example.skep().run("status").text()).contains("The certificate of the engine on one ends on");
+        assertThat(sh(verifyHostname).text()).contains("Verified peername: other.example");
+        assertThat(example.skep().run("status").text()).contains("The certificate of the engine on one expires on");
     }
 
     @Test
@@ -196,7 +198,7 @@ class CertificatesTest {
         return sh("docker '" + String.join("' '", words) + "'");
     }
 
-    /** A line typed in a shell that was told of the engine. */
+    /** Runs a command line in a shell that has evaluated {@code skep env} for the engine. */
     private Finished sh(String line) throws InterruptedException {
         return new LocalCommand(example.directory(), "sh", "-c", "eval \"$(" + skep() + " env -shell=sh one)\"; " + line)
                 .run();

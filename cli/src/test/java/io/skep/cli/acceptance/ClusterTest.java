@@ -16,7 +16,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The settings, keys and certificates of a real swarm of three managers: set, changed, rotated, locked and unlocked. */
+/**
+ * Tests setting, changing and rotating the settings, keys and certificates of a real three-manager swarm, and unlocking
+ * its managers.
+ */
 @Tag("slow")
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -66,18 +69,18 @@ class ClusterTest {
     private Example example;
 
     @BeforeAll
-    void three_managers_are_declared() throws IOException, InterruptedException {
+    void writeTopology() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "cluster", root);
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void a_swarm_begins_with_all_that_is_asked_for() throws Exception {
+    void initializes_the_swarm_with_all_configured_settings() throws Exception {
         example.skep().must("apply", "-auto-approve");
 
         assertThat(swarm())
@@ -91,7 +94,7 @@ class ClusterTest {
 
     @Test
     @Order(2)
-    void settings_change_and_go_and_what_is_fixed_is_refused() throws Exception {
+    void updates_and_removes_settings_and_rejects_changes_to_immutable_ones() throws Exception {
         String tokens = tokens();
         example.edit("task_history_limit             = 3", "task_history_limit             = 0");
         example.edit("max_snapshots                  = 2\n", "");
@@ -110,13 +113,13 @@ class ClusterTest {
         example.edit("data_path_port                 = 7777", "data_path_port                 = 7778");
         Finished refused = example.skep().run("plan");
         assertThat(refused.exit()).isNotZero();
-        assertThat(refused.text()).contains("Fixed when the swarm began: data_path_port", "Put the old value back");
+        assertThat(refused.text()).contains("These settings are fixed when the swarm is initialized: data_path_port", "Restore the previous value");
         example.edit("data_path_port                 = 7778", "data_path_port                 = 7777");
     }
 
     @Test
     @Order(3)
-    void the_root_certificate_is_made_anew_and_then_an_own_one_is_taken() throws Exception {
+    void rotates_the_root_ca_and_then_switches_to_a_custom_one() throws Exception {
         String before = example.skep().must("state", "show", "swarm.cluster");
         example.edit("external_ca { url = \"https://ca.example.org/sign\" }", "");
         example.edit("rotate { join_tokens = 2 }", """
@@ -153,7 +156,7 @@ class ClusterTest {
 
     @Test
     @Order(4)
-    void a_manager_that_started_again_is_locked_and_apply_unlocks_it() throws Exception {
+    void apply_unlocks_a_manager_that_was_locked_by_a_restart() throws Exception {
         String key =
                 example.lab().on("one", "docker", "swarm", "unlock-key", "-q").getFirst();
         example.lab().on("two", "systemctl", "restart", "docker");
@@ -227,7 +230,7 @@ class ClusterTest {
         return java.nio.file.Files.readString(example.directory().resolve(file)).strip();
     }
 
-    /** What the engine of the first manager says of the swarm; no token is in it. */
+    /** Returns the swarm as JSON, as reported by the first manager's engine. It contains no tokens. */
     private String swarm() throws InterruptedException {
         return String.join("", example.lab().on("one", "docker", "info", "--format", "{{json .Swarm.Cluster}}"));
     }

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Secrets and configs on a real engine: handed to tasks, replaced under them, and gone in the end. */
+/**
+ * Tests on a real engine that secrets and configs are delivered to tasks, replaced while the tasks run, and removed.
+ */
 @Tag("slow")
 @Tag("services")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -78,18 +80,18 @@ class ContentsTest {
     private Example example;
 
     @BeforeAll
-    void one_host_is_declared() throws IOException, InterruptedException {
+    void writeTopology() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "contents", root);
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void tasks_get_what_is_asked_for_and_no_file_of_ours_holds_the_secret() throws Exception {
+    void delivers_secrets_and_configs_to_tasks_without_writing_the_secret_to_a_local_file() throws Exception {
         with("canary-one").must("apply", "-auto-approve");
 
         assertThat(inEveryTask("cat /run/secrets/db /www/index.html; stat -c %a /run/secrets/db"))
@@ -101,7 +103,7 @@ class ContentsTest {
 
     @Test
     @Order(2)
-    void a_secret_is_replaced_under_running_tasks_none_of_which_fails_and_the_old_one_goes() throws Exception {
+    void replaces_a_secret_without_failing_a_task_and_removes_the_old_one() throws Exception {
         Finished plan = with("canary-two").run("plan");
         assertThat(plan.text()).contains("secret.db must be replaced", "service.web will be updated in place");
 
@@ -118,7 +120,7 @@ class ContentsTest {
 
     @Test
     @Order(3)
-    void one_that_was_removed_from_the_topology_goes_after_the_service_let_go_of_it() throws Exception {
+    void removes_a_config_after_the_service_stops_using_it() throws Exception {
         example.edit("config \"page\" { value = \"hello\" }\n", "");
         example.edit("""
                   config {
@@ -146,7 +148,10 @@ class ContentsTest {
         return example.skep(Map.of("SKEP_VAR_password", password));
     }
 
-    /** The new tasks are started first, and the swarm does not wait for the old ones. */
+    /**
+     * Runs the command line in every task once the old tasks have stopped. The swarm starts the new tasks first and
+     * does not wait for the old ones to stop.
+     */
     private List<String> onceTheOldTasksHaveStopped(String line) throws InterruptedException {
         List<String> lines = inEveryTask(line);
         for (int second = 0; second < 60 && lines.size() > 3; second++) {
@@ -156,7 +161,7 @@ class ContentsTest {
         return lines;
     }
 
-    /** What a shell line prints in each running task of the service, in one line. */
+    /** Runs a shell command line in each running task of the service, and returns one line of output per task. */
     private List<String> inEveryTask(String line) throws InterruptedException {
         return example.lab()
                 .on(

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The .deb. Only a container installs it with dpkg, so that the test changes nothing on this machine. */
+/**
+ * Tests the .deb package. It is installed with dpkg only inside a container, so the test changes nothing on this
+ * machine.
+ */
 @Tag("slow")
 @Tag("packages")
 class DebianPackageTest extends PackageContract {

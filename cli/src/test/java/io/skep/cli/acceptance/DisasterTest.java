@@ -20,8 +20,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What can happen to a real swarm of three managers: two are lost for good and it goes on from the third; all are lost and it goes on
- * from a backup, on hosts with other addresses, whose tasks read their secret again.
+ * Tests disaster recovery of a real three-manager swarm. First, two managers are permanently lost and the swarm is
+ * recovered from the third. Then all are lost and the swarm is restored from a backup on hosts with different
+ * addresses, where its tasks can read their secret again.
  */
 @Tag("slow")
 @Tag("recovery")
@@ -75,23 +76,23 @@ class DisasterTest {
     private List<String> addresses = List.of();
 
     @BeforeAll
-    void three_managers_and_a_secret_are_declared() throws Exception {
+    void createSwarm() throws Exception {
         example = Example.written(TOPOLOGY, "disaster", root);
         skep().must("apply", "-auto-approve");
         addresses = List.of(address("one"), address("two"), address("three"));
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void a_backup_is_taken_of_a_manager_that_does_not_lead_and_all_of_them_are_back() throws Exception {
+    void backs_up_a_follower_and_all_managers_are_ready_afterward() throws Exception {
         String said = skep().must("swarm", "backup");
 
-        assertThat(said).contains("pack its raft log and start it again: done after", "encrypted and read back");
+        assertThat(said).contains("archive its Raft log and restart it: done after", "encrypted and verified");
         assertThat(example.lab().nodes("one"))
                 .hasSize(3)
                 .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active"));
@@ -103,7 +104,7 @@ class DisasterTest {
 
     @Test
     @Order(2)
-    void two_managers_are_lost_and_it_is_told_and_nothing_ordinary_is_done() throws Exception {
+    void reports_lost_quorum_and_refuses_normal_operations() throws Exception {
         for (String host : List.of("two", "three")) {
             example.lab().docker("rm", "-fv", "disaster-" + host);
         }
@@ -112,23 +113,23 @@ class DisasterTest {
         Finished status = skep().run("status");
         assertThat(status.exit()).isEqualTo(1);
         assertThat(status.text())
-                .contains("lost its majority", "of its 3 managers only 1 answers", "skep swarm recover");
+                .contains("lost quorum", "only 1 of its 3 managers responds", "skep swarm recover");
         Finished plan = skep().run("plan");
         assertThat(plan.exit()).as(plan.text()).isIn(1, 8);
-        assertThat(plan.text()).contains("lost its majority", "swarm recover");
+        assertThat(plan.text()).contains("lost quorum", "swarm recover");
         assertThat(skep().run("apply", "-auto-approve").exit()).isIn(1, 8);
         assertThat(example.lab().hosts()).hasSize(1);
 
         Finished undeclared = skep().run("swarm", "recover", "-auto-approve");
         assertThat(undeclared.exit()).isEqualTo(8);
-        assertThat(undeclared.text()).contains("its log ends at index", "What is lost", "swarm recover -disaster");
+        assertThat(undeclared.text()).contains("its log ends at index", "Changes that the other managers accepted but did not replicate", "swarm recover -disaster");
     }
 
     @Test
     @Order(3)
-    void it_goes_on_from_the_one_that_is_left_and_has_three_managers_again() throws Exception {
+    void recovers_from_the_surviving_manager_and_returns_to_three_managers() throws Exception {
         String said = skep().must("swarm", "recover", "-disaster", "-auto-approve");
-        assertThat(said).contains("The swarm goes on with one manager");
+        assertThat(said).contains("The swarm now runs with one manager");
         assertThat(example.lab().nodes("one")).hasSize(1);
         assertThat(example.lab().on("one", "sh", "-c", "ls -d /var/lib/docker/swarm-before-*"))
                 .hasSize(1);
@@ -148,7 +149,7 @@ class DisasterTest {
 
     @Test
     @Order(4)
-    void all_are_lost_and_it_goes_on_from_the_backup_on_hosts_with_other_addresses() throws Exception {
+    void restores_the_backup_on_hosts_with_different_addresses_after_all_managers_are_lost() throws Exception {
         for (String host : List.of("one", "two", "three")) {
             example.lab().docker("rm", "-fv", "disaster-" + host);
         }
@@ -226,7 +227,7 @@ class DisasterTest {
                 .getFirst();
     }
 
-    /** Where the managers tell each other that they are. */
+    /** Returns the addresses that the managers advertise to each other. */
     private List<String> managerAddresses() throws InterruptedException {
         return example.lab()
                 .on(

@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * EC2 as {@link Moto} imitates it, with a real host for each instance: before an answer comes back, a host has been started for an instance
- * that was run, and removed for one that was terminated. Public addresses are ones that reach these hosts.
+ * An EC2 emulator, based on {@link Moto}, that backs each instance with a real host. Before it sends a response, it
+ * starts a host for a launched instance or removes the host of a terminated one. Public IP addresses are rewritten to
+ * addresses that reach these hosts.
  */
 final class Ec2 implements AutoCloseable {
 
@@ -46,7 +47,7 @@ final class Ec2 implements AutoCloseable {
         this.front = front;
     }
 
-    /** Starts one in which nobody has made anything yet. */
+    /** Starts an emulator in which no resources have been created yet. */
     static Ec2 start(Lab lab) throws IOException, InterruptedException {
         InstanceHosts hosts = new InstanceHosts(lab);
         hosts.makeNetworks();
@@ -58,7 +59,7 @@ final class Ec2 implements AutoCloseable {
         return ec2;
     }
 
-    /** What skep needs in its environment to come here. */
+    /** Returns the environment variables that point skep at this emulator. */
     Map<String, String> environment() {
         return Map.of(
                 "AWS_ENDPOINT_URL",
@@ -69,7 +70,10 @@ final class Ec2 implements AutoCloseable {
                 "test");
     }
 
-    /** Asks for something by hand, past skep, with parameters like {@code InstanceId.1=i-0a}; gives the answer's XML. */
+    /**
+     * Calls an EC2 action directly, bypassing skep, and returns the XML response. Parameters have the form {@code
+     * InstanceId.1=i-0a}.
+     */
     String ask(String action, String... parameters) throws IOException, InterruptedException {
         String request = Stream.concat(Stream.of("Version=2016-11-15", "Action=" + action), Arrays.stream(parameters))
                 .map(each -> each.split("=", 2))
@@ -82,7 +86,7 @@ final class Ec2 implements AutoCloseable {
         return answer.text();
     }
 
-    /** The id of the instance that is a host now. */
+    /** Returns the ID of the running instance of a host. */
     String instance(String host) throws IOException, InterruptedException {
         String found = ask(
                 "DescribeInstances",
@@ -93,7 +97,7 @@ final class Ec2 implements AutoCloseable {
         return only(found, "instanceId");
     }
 
-    /** The ids of all there is and could be left behind. */
+    /** Returns the IDs of all existing resources that a destroy could leak. */
     List<String> things() throws IOException, InterruptedException {
         String instances = ask(
                 "DescribeInstances",
@@ -112,11 +116,11 @@ final class Ec2 implements AutoCloseable {
                 .toList();
     }
 
-    /** The one text that all elements of a name have. */
+    /** Returns the text of the elements with the given name, which must all have the same text. */
     static String only(String xml, String element) {
         List<String> texts = texts(xml, element).stream().distinct().toList();
         if (texts.size() != 1) {
-            throw new IllegalStateException("not one " + element + " but " + texts + " in " + xml);
+            throw new IllegalStateException("expected exactly one " + element + ", but found " + texts + " in " + xml);
         }
         return texts.getFirst();
     }
@@ -150,7 +154,7 @@ final class Ec2 implements AutoCloseable {
                 follow(request, text);
             }
         } catch (AssertionError failed) {
-            // As an answer it is told by skep, and the request is not sent again.
+            // Return the failure as an error response, so that skep reports it and does not retry the request.
             return new Answer(
                     400,
                     "<Response><Errors><Error><Code>NoHost</Code><Message><![CDATA[" + failed.getMessage()
@@ -163,7 +167,7 @@ final class Ec2 implements AutoCloseable {
         return addresses.computeIfAbsent(address, _ -> "198.18.1." + lastAddress.incrementAndGet());
     }
 
-    /** Does with the hosts what was done with the instances. */
+    /** Starts or removes a host to match the instance that the request launched or terminated. */
     private void follow(String request, String answer) throws IOException, InterruptedException {
         switch (parameter(request, "Action")) {
             case "RunInstances" -> {
@@ -188,7 +192,7 @@ final class Ec2 implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("no " + name + " in " + request));
     }
 
-    /** Ends it; its hosts and networks are the lab's to remove. */
+    /** Stops the emulator. The lab removes its hosts and networks. */
     @Override
     public void close() {
         front.stop(0);

@@ -1,9 +1,15 @@
 package io.skep.cli.acceptance;
 
-/** Plugins for the engine of a lab host, under the names that the samples of fields use; in Perl, which every Debian has. */
+/**
+ * Installs stub plugins for the engine of a lab host, under the names that the field samples use. They are written in
+ * Perl, which every Debian system has.
+ */
 final class EnginePlugins {
 
-    /** Answers all that is asked of {@code $server} with {@code $answer}. An engine takes from an answer the fields that it expects. */
+    /**
+     * A Perl loop that responds to every request on {@code $server} with {@code $answer}. The engine reads only the
+     * fields that it expects from a response.
+     */
     private static final String SERVING = """
             while ($client = $server->accept) {
                 $length = 0;
@@ -51,14 +57,17 @@ final class EnginePlugins {
 
     private EnginePlugins() {}
 
-    /** {@code vault}, {@code alpha} and {@code beta}: a swarm asks for a plugin before it takes a secret from it or sends it logs. */
+    /**
+     * Installs {@code vault}, {@code alpha} and {@code beta}. A swarm checks that a plugin exists before it uses it as
+     * a secret or log driver.
+     */
     static void ofSecretsAndLogs(Lab lab, String host) throws InterruptedException {
         lab.on(host, "sh", "-ec", SECRETS_AND_LOGS.replace("SERVING", SERVING));
     }
 
     /**
-     * {@code pools:1} and {@code pools:2}, which give a network 10.99.1.0/24 and 10.99.2.0/24. For addresses a swarm takes only plugins that its
-     * engine manages, so the host must have one.
+     * Installs the IPAM plugins {@code pools:1} and {@code pools:2}, which assign 10.99.1.0/24 and 10.99.2.0/24. A
+     * swarm accepts only managed plugins for IPAM, so the host must already have an engine.
      */
     static void ofAddresses(Lab lab, String host) throws InterruptedException {
         lab.on(host, "sh", "-ec", ADDRESSES.replace("SERVING", SERVING));

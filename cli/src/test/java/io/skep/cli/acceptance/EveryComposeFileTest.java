@@ -20,8 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each of the {@link ComposeKinds} on a real engine, in the place of the one before. Their images cannot be had without a registry, so one more file
- * asks for no tasks: all else is sent, checked by the swarm and read back. Stacks whose tasks run are {@link StackTest}'s.
+ * Applies each of the {@link ComposeKinds} to a real engine, replacing the previous one. Their images are unavailable
+ * without a registry, so an override file scales every service to zero. Everything else is sent, validated by the swarm
+ * and read back. {@link StackTest} covers stacks with running tasks.
  */
 @Tag("slow")
 @Tag("fields")
@@ -42,7 +43,7 @@ class EveryComposeFileTest {
     private static Path directory;
 
     @BeforeAll
-    static void a_host_that_is_to_get_the_newest_engine() throws IOException, InterruptedException {
+    static void createHostWithNewestEngineAvailable() throws IOException, InterruptedException {
         LAB.removeAll();
         Files.writeString(directory.resolve("main.hcl"), HOST);
         must("apply", "-auto-approve", "-target=host.m");
@@ -50,7 +51,7 @@ class EveryComposeFileTest {
     }
 
     @AfterAll
-    static void nothing_is_left() throws InterruptedException {
+    static void removeHosts() throws InterruptedException {
         LAB.removeAll();
     }
 
@@ -85,7 +86,10 @@ class EveryComposeFileTest {
                         .replaceFirst("compose += (\"[^\"]+\"|\\[.*])", "compose = flatten([$1, \"idle.yaml\"])"));
     }
 
-    /** In this process: three hundred starts of another would take longer than the engine does. */
+    /**
+     * Runs skep in this process and expects success. Starting three hundred JVMs would take longer than the engine's
+     * own work.
+     */
     private static String must(String... words) {
         Left left = new SimulatedSkep(directory, Pace.real()).type(words);
         assertThat(left.exit()).as(left.out() + left.err()).isZero();

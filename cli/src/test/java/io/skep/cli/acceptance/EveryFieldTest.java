@@ -17,9 +17,11 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The scenarios of all fields on the newest real engine there is, Debian sid's: what it refuses, drops or spells otherwise shows here. Services have no
- * tasks, but for those whose field is about them; that fields arrive in containers is {@link ServiceFieldsTest}'s.
- * A node and the swarm are there once, so that their fields take many applies one after the other: those two are slow.
+ * Runs the scenarios for all fields against the newest available real engine, from Debian sid, to reveal values that it
+ * rejects, drops or normalizes. Services have no tasks unless the field under test concerns tasks. {@link
+ * ServiceFieldsTest} checks that fields take effect in containers.
+ *
+ * <p>The node and swarm scenarios are slow: there is only one of each, so their fields need many sequential applies.
  */
 @Tag("slow")
 @Tag("fields")
@@ -50,7 +52,7 @@ class EveryFieldTest extends FieldScenarios {
     private String fleet = FLEET;
 
     @BeforeAll
-    static void the_manager_is_to_get_the_newest_engine() throws IOException, InterruptedException {
+    static void createHostsWithNewestEngineAvailable() throws IOException, InterruptedException {
         example = Example.written(FLEET, "every-field", root);
         example.skep().must("apply", "-auto-approve", "-target=host.one", "-target=host.two");
         for (String host : List.of("one", "two")) {
@@ -61,13 +63,13 @@ class EveryFieldTest extends FieldScenarios {
     }
 
     @AfterEach
-    void the_swarm_ends_and_its_hosts_stay() throws IOException, InterruptedException {
+    void destroySwarmAndKeepHosts() throws IOException, InterruptedException {
         Files.writeString(directory().resolve("main.hcl"), FLEET.replaceAll("swarm .*", ""));
         example.skep().must("apply", "-auto-approve");
     }
 
     @AfterAll
-    static void nothing_is_left() throws InterruptedException {
+    static void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
@@ -113,10 +115,8 @@ class EveryFieldTest extends FieldScenarios {
         return Map.of("image", "\"web:1\"", "replicas", "0");
     }
 
-    @BeforeEach
-    void networks_are_led_by_trixies_engine_as_28_5_gives_none_an_ipv6_subnet(TestInfo test) {
-        if (test.getDisplayName().startsWith("of_a_network")) {
-            fleet = FLEET.replace("worker", "manager").replaceFirst("manager", "worker");
+    /** Makes trixie's engine the manager for the network scenario, because 28.5 assigns networks no IPv6 subnet. */ @BeforeEach void useTrixieManagerForNetworks(TestInfo test) {
+        if (test.getDisplayName().startsWith("network_fields_converge")) { fleet = FLEET.replace("worker", "manager").replaceFirst("manager", "worker");
         }
     }
 }

@@ -10,14 +10,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * An example's topology copied into a folder of the test's own, under a name of the test's own, so that nobody else's
- * hosts are touched. Hosts of that name that a broken-off run of the tests has left are removed first. Its text can be changed as a user would with an editor.
+ * A topology copied into a test's own directory under a test-specific name, so that no other hosts are touched. Hosts
+ * with that name that an interrupted test run left behind are removed first. Tests edit the topology's text as a user
+ * would.
  */
 record Example(Path directory, String name) {
 
     private static final Path HOME = Path.of(System.getProperty("skep.home"));
 
-    /** Copies an example, and the scripts that make its images, under {@code root}. */
+    /** Copies an example, and the scripts that build its images, under {@code root}. */
     static Example copied(String example, String name, Path root) throws IOException, InterruptedException {
         Example copy = empty(name, root);
         copy(HOME.resolve("examples").resolve(example), copy.directory());
@@ -25,7 +26,7 @@ record Example(Path directory, String name) {
         return copy;
     }
 
-    /** A topology given as text. */
+    /** Creates a topology from the given text under {@code root}. */
     static Example written(String text, String name, Path root) throws IOException, InterruptedException {
         Example example = empty(name, root);
         example.write(text);
@@ -38,7 +39,7 @@ record Example(Path directory, String name) {
         return new Example(Files.createDirectories(root.resolve(name)), name);
     }
 
-    /** The topology's text. */
+    /** Returns the topology's text. */
     String text() {
         try {
             return Files.readString(directory.resolve("main.hcl"));
@@ -47,16 +48,16 @@ record Example(Path directory, String name) {
         }
     }
 
-    /** Replaces a piece of the topology's text that is there exactly once. */
+    /** Replaces text that must occur exactly once in the topology. */
     void edit(String before, String after) {
         String text = text();
         assertThat(text.split(java.util.regex.Pattern.quote(before), -1))
-                .as("\"%s\" is in the topology once", before)
+                .as("\"%s\" occurs exactly once in the topology", before)
                 .hasSize(2);
         write(text.replace(before, after));
     }
 
-    /** Adds to the end of the topology. */
+    /** Appends text to the topology. */
     void add(String more) {
         write(text() + "\n" + more);
     }
@@ -89,7 +90,9 @@ record Example(Path directory, String name) {
                 .orElseThrow();
     }
 
-    /** Copies what is kept in the repository: neither state nor images that somebody's own run left behind. */
+    /**
+     * Copies the files that are kept in the repository, skipping any state and images left by a developer's own run.
+     */
     private static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> paths = Files.walk(from)) {
             for (Path path : paths.toList()) {

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What can go wrong on hosts: each fault is told with host and cause, and what the other hosts have done is kept. One
- * good host lives through all of it; each test mends what it broke.
+ * Tests host failures. Each failure is reported with its host and cause, and the work done on other hosts is kept. One
+ * healthy host survives all tests, and each test repairs what it broke.
  */
 @Tag("slow")
 @Tag("recovery")
@@ -91,19 +91,19 @@ class FaultsTest {
     private Example example;
 
     @BeforeAll
-    void one_host_is_declared() throws IOException, InterruptedException {
+    void writeTopology() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "faults", root);
         newKey("anykey");
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void an_unreachable_host_is_named_and_the_others_are_made() throws InterruptedException {
+    void reports_an_unreachable_host_and_creates_the_others() throws InterruptedException {
         example.add(UNREACHABLE);
 
         Finished apply = example.skep().run("apply", "-auto-approve");
@@ -116,7 +116,7 @@ class FaultsTest {
 
     @Test
     @Order(2)
-    void a_full_disk_is_named_with_its_host_and_the_others_keep_working() throws InterruptedException {
+    void reports_a_full_disk_with_its_host_and_keeps_the_others_running() throws InterruptedException {
         example.add(FULL);
 
         Finished apply = example.skep().run("apply", "-auto-approve");
@@ -130,7 +130,7 @@ class FaultsTest {
 
     @Test
     @Order(3)
-    void an_image_that_is_nowhere_fails_with_the_tasks_own_words() throws InterruptedException {
+    void reports_a_missing_image_with_the_task_error() throws InterruptedException {
         example.add(NO_SUCH_IMAGE);
 
         Finished apply = example.skep().run("apply", "-auto-approve");
@@ -142,7 +142,7 @@ class FaultsTest {
 
     @Test
     @Order(4)
-    void a_changed_host_key_is_refused_and_both_fingerprints_are_shown() throws InterruptedException {
+    void rejects_a_changed_host_key_and_shows_both_fingerprints() throws InterruptedException {
         Lab lab = example.lab();
         String key = "/etc/ssh/ssh_host_ed25519_key";
         String before = fingerprint(lab, key);
@@ -170,7 +170,7 @@ class FaultsTest {
 
     @Test
     @Order(5)
-    void a_wrong_key_is_refused_by_the_host_and_told() throws IOException, InterruptedException {
+    void reports_an_ssh_key_that_the_host_rejects() throws IOException, InterruptedException {
         newKey("wrong");
         Example other = Example.written(
                 """
@@ -201,7 +201,7 @@ class FaultsTest {
 
     @Test
     @Order(6)
-    void a_blocked_port_is_told_in_the_doctors_words_before_a_host_that_joins_is_touched() throws InterruptedException {
+    void preflight_reports_a_blocked_port_before_changing_the_joining_host() throws InterruptedException {
         String joining = WALLED.replace("{}\n}", "{}\n  engine {}\n  swarm { role = \"worker\" }\n}");
         List<String> rule = List.of("INPUT", "-p", "udp", "--dport", "7946", "-j", "DROP");
         example.add(WALLED);
@@ -214,7 +214,7 @@ class FaultsTest {
         iptables("-D", rule);
         assertThat(apply.exit()).as(apply.text()).isEqualTo(8);
         assertThat(apply.text())
-                .contains("Error: good: 7946/udp is not reached from walled", "iptables -L INPUT", "the reason above")
+                .contains("Error: good: 7946/udp is unreachable from walled", "iptables -L INPUT", "the error above")
                 .doesNotContain("Error: walled");
         assertThat(example.lab().on("walled", "sh", "-c", "command -v dockerd || echo none"))
                 .containsExactly("none");
@@ -229,7 +229,7 @@ class FaultsTest {
 
     @Test
     @Order(7)
-    void destroy_works_after_all_of_it() throws InterruptedException {
+    void destroy_succeeds_after_all_failures() throws InterruptedException {
         example.skep().must("destroy", "-auto-approve");
 
         assertThat(example.lab().hosts()).isEmpty();

@@ -11,15 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a cloud image does at its first start with the cloud-config it is given, as far as skep counts on it: it takes its name, its SSH host key
- * and its users, before anybody can log in.
+ * Emulates the parts of cloud-init's first boot that skep relies on. The host takes its hostname, SSH host key and
+ * users from the cloud-config before it accepts any login.
  */
 record FirstStart(Entries config) {
 
     static FirstStart of(String userData) {
         if (!userData.startsWith("#cloud-config\n")) {
             throw new IllegalArgumentException(
-                    "no cloud-config: " + userData.lines().findFirst());
+                    "the user data is not a cloud-config: " + userData.lines().findFirst());
         }
         Value config =
                 Functions.in(Path.of("/")).find("yamldecode").orElseThrow().call(List.of(Values.text(userData)));
@@ -30,7 +30,11 @@ record FirstStart(Entries config) {
         return text(config, "hostname");
     }
 
-    /** Makes the container of a host that starts so, with more options of {@code docker create}; gives its name. */
+    /**
+     * Creates the container of a host that boots with this cloud-config, and returns its name.
+     *
+     * @param options additional options for {@code docker create}
+     */
     String container(Lab lab, String... options) throws IOException, InterruptedException {
         String name = lab.topology() + "-" + hostname();
         List<String> words = new ArrayList<>(List.of("create", "--name", name, "--hostname", hostname()));
@@ -55,7 +59,7 @@ record FirstStart(Entries config) {
         return name;
     }
 
-    /** Shell lines to be run as root before sshd starts. */
+    /** Returns the shell script that runs as root before sshd starts. */
     private String script() {
         Entries keys = Values.entriesOf(config, "ssh_keys");
         StringBuilder script = new StringBuilder("set -eu\numask 077\nrm -f /etc/ssh/ssh_host_*\n")
@@ -85,6 +89,6 @@ record FirstStart(Entries config) {
 
     private static String text(Entries entries, String key) {
         return Values.textOf(entries, key)
-                .orElseThrow(() -> new IllegalArgumentException("the cloud-config does not tell " + key));
+                .orElseThrow(() -> new IllegalArgumentException("the cloud-config is missing " + key));
     }
 }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The full-stack example on hosts that were there before, two of them with an engine, by changing its variables and
- * nothing else.
+ * Applies the full-stack example to existing hosts, two of which already have an engine, by changing only its
+ * variables.
  */
 @Tag("slow")
 @Tag("hosts")
@@ -40,16 +40,16 @@ class GenericHostsTest {
     private Example machines = new Example(Path.of("."), "machines");
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         machines.lab().removeAll();
     }
 
     @Test
-    void a_swarm_is_made_of_them_and_dissolved_and_they_stay() throws IOException, InterruptedException {
+    void creates_and_destroys_a_swarm_on_existing_hosts_and_keeps_the_hosts() throws IOException, InterruptedException {
         machines = Example.written(MACHINES, "machines", root);
         machines.skep().must("apply", "-auto-approve");
         Lab lab = machines.lab();
-        the_smallest_example_is_planned_and_a_missing_key_is_told();
+        assertGenericExamplePlansAndReportsMissingKey();
         Example stack = Example.copied("docker-full-stack", "stack-on-machines", root);
         List<String> addresses = new ArrayList<>();
         for (String name : List.of("bravo", "charlie", "delta", "echo")) {
@@ -77,14 +77,14 @@ class GenericHostsTest {
 
         for (String name : List.of("bravo", "charlie", "delta", "echo")) {
             assertThat(lab.on(name, "docker", "info", "--format", "{{.Swarm.LocalNodeState}}"))
-                    .as("%s is still there, with an engine, in no swarm", name)
+                    .as("%s still exists, has an engine and is not in a swarm", name)
                     .containsExactly("inactive");
         }
         machines.skep().must("destroy", "-auto-approve");
         assertThat(lab.hosts()).isEmpty();
     }
 
-    private void the_smallest_example_is_planned_and_a_missing_key_is_told() throws IOException, InterruptedException {
+    private void assertGenericExamplePlansAndReportsMissingKey() throws IOException, InterruptedException {
         Skep skep = Example.copied("generic", "smallest", root)
                 .skep(Map.of(
                         "SKEP_VAR_manager", machines.lab().address("delta"),
@@ -95,6 +95,6 @@ class GenericHostsTest {
         assertThat(skep.must("plan", "-var", "key=" + machines.directory().resolve(".skep/keys/lab_ed25519")))
                 .contains("node.alpha will be created");
         assertThat(skep.run("apply", "-auto-approve", "-var", "key=lost").text())
-                .contains("there is no readable key file");
+                .contains("the key file").containsIgnoringWhitespaces("lost does not exist or is not readable");
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code hardening = "cis"} on a real node of a swarm, beside one without. */
+/** Tests {@code hardening = "cis"} on a real swarm node, next to a node without hardening. */
 @Tag("slow")
 @Tag("engines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -64,12 +64,12 @@ class HardeningTest {
     private Example example = new Example(Path.of("."), "hardening");
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
     @Test
-    void a_hardened_host_passes_what_was_set_and_its_swarm_goes_on() throws Exception {
+    void a_hardened_host_passes_the_configured_controls_and_its_swarm_works() throws Exception {
         example = Example.written(TOPOLOGY, "hardening", root);
         example.skep().must("apply", "-auto-approve");
 

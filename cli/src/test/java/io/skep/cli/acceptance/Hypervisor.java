@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Stands in for VirtualBox's kernel driver, behind the VBoxManage of {@code bin/virtualbox.sh}: a machine that is turned on gets a lab host, with the
- * keys and the address that its seed tells and the port that VirtualBox would forward.
+ * Stands in for VirtualBox's kernel driver behind the VBoxManage of {@code bin/virtualbox.sh}. Each powered-on machine
+ * gets a lab host with the keys and address from its cloud-init seed, and with the port that VirtualBox would forward.
  *
- * @param directory of that VBoxManage
- * @param lab knows the hosts, and removes them in the end
+ * @param directory the directory of that VBoxManage
+ * @param lab the lab that tracks the hosts and removes them after the test
  */
 record Hypervisor(Path directory, Lab lab) {
     private static final String MACHINE = "io.skep.test.machine=";
@@ -36,7 +36,10 @@ record Hypervisor(Path directory, Lab lab) {
                 lab.topology());
     }
 
-    /** Has a host run for each machine that runs, and none hold the port of one that is off; gives how many run. */
+    /**
+     * Starts a host for each running machine, and stops the host of each powered-off machine to free its port. Returns
+     * the number of running machines.
+     */
     synchronized int follow() throws IOException, InterruptedException {
         int running = 0;
         try (Stream<Path> states = Files.list(directory.resolve("states"))) {
@@ -58,7 +61,7 @@ record Hypervisor(Path directory, Lab lab) {
         return running;
     }
 
-    /** What the real VBoxManage says. */
+    /** Runs the real VBoxManage and returns its output. */
     String ask(String... words) throws InterruptedException {
         List<String> all =
                 new ArrayList<>(List.of(directory.resolve("real/VBoxManage").toString()));
@@ -92,7 +95,7 @@ record Hypervisor(Path directory, Lab lab) {
 
     private static String in(String text, String pattern) {
         Matcher found = Pattern.compile(pattern).matcher(text);
-        assertThat(found.find()).as("there is %s", pattern).isTrue();
+        assertThat(found.find()).as("the text matches %s", pattern).isTrue();
         return found.group(1);
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code ./dev install} and {@code ./skep} in a fresh clone of the last commit. */
+/** Tests {@code ./dev install} and {@code ./skep} in a fresh clone of the last commit. */
 @Tag("slow")
 @Tag("packages")
 class InstallFromCloneTest {
@@ -59,7 +59,7 @@ class InstallFromCloneTest {
     }
 
     @Test
-    void a_prefix_with_another_program_of_that_name_is_refused_before_anything_is_built()
+    void rejects_a_prefix_with_another_skep_program_before_building()
             throws IOException, InterruptedException {
         Shell shell = cloned();
         Path other = Files.writeString(

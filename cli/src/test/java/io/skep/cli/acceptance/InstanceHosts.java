@@ -3,17 +3,17 @@ package io.skep.cli.acceptance;
 import java.io.IOException;
 
 /**
- * Real hosts for the instances of an imitated EC2: containers with systemd and sshd, one for each instance, in one network for the addresses
- * inside the VPC and one for those outside.
+ * Provides a real host for each instance of the EC2 emulator: a container with systemd and sshd. Each is attached to
+ * one network for private VPC addresses and one for public addresses.
  *
- * @param lab knows them as the hosts of a topology of its own, and removes them in the end
+ * @param lab the lab that tracks the hosts under their own topology name and removes them after the test
  */
 record InstanceHosts(Lab lab) {
 
-    /** Where the VPC's addresses are; all of 198.18.0.0/15 is kept for tests and never found on the Internet. */
+    /** The VPC's address range. All of 198.18.0.0/15 is reserved for testing and is never routed on the internet. */
     static final String INSIDE = "198.19.0.0/16";
 
-    /** Where public addresses are. */
+    /** The range of public addresses. */
     static final String OUTSIDE = "198.18.0.0/16";
 
     private static final String INSTANCE = "io.skep.test.instance";

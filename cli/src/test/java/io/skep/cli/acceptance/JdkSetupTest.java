@@ -11,7 +11,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a checkout gets a JDK 25 on a machine that has none. apt and the download are stand-ins, so nothing is installed. */
+/**
+ * Tests how a checkout obtains JDK 25 on a machine that has none. apt and the download are stubbed, so nothing is
+ * installed.
+ */
 class JdkSetupTest {
 
     private static final String INSTALL =
@@ -24,7 +27,7 @@ class JdkSetupTest {
     private Shell shell;
 
     @BeforeEach
-    void root_on_linux() throws IOException {
+    void stubRootOnLinux() throws IOException {
         programs = new Programs(Files.createDirectory(root.resolve("bin")));
         programs.script("id", "echo 0");
         programs.script("uname", "echo Linux x86_64");
@@ -40,7 +43,7 @@ class JdkSetupTest {
     }
 
     @Test
-    void the_distribution_comes_first() throws IOException, InterruptedException {
+    void prefers_the_distribution_package() throws IOException, InterruptedException {
         programs.script("apt-cache", "echo '  Candidate: 25.0.1+8-1~deb13u1'");
 
         assertThat(shell.succeed(INSTALL)).contains("JDK: /usr/lib/jvm/java-25-openjdk-amd64");
@@ -51,7 +54,7 @@ class JdkSetupTest {
     }
 
     @Test
-    void a_download_with_another_checksum_is_never_unpacked() throws InterruptedException {
+    void never_unpacks_a_download_with_the_wrong_checksum() throws InterruptedException {
         Finished refused = shell.run(INSTALL);
 
         assertThat(refused.exit()).isEqualTo(1);
@@ -73,7 +76,7 @@ class JdkSetupTest {
     }
 
     @Test
-    void a_platform_without_a_pinned_jdk_is_told_what_to_do() throws IOException, InterruptedException {
+    void prints_instructions_on_a_platform_without_a_pinned_jdk() throws IOException, InterruptedException {
         programs.script("uname", "echo Darwin arm64");
 
         Finished refused = shell.run(INSTALL);

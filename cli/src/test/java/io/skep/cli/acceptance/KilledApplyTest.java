@@ -21,8 +21,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code kill -9} of skep during an apply that makes five hosts, the engine that one of them lacks (the first manager or a worker, in turns), a swarm of
- * three managers and two workers, a network and a service. Each time the second apply reaches the goal by itself.
+ * Kills skep with {@code kill -9} during an apply, and checks that a second apply converges without manual help. The
+ * apply creates five hosts, the engine that one of them is missing (alternately the first manager and a worker), a
+ * swarm of three managers and two workers, a network and a service.
  */
 @Tag("lab")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -83,17 +84,17 @@ class KilledApplyTest {
     private String bare = "m0";
 
     @BeforeAll
-    void the_topology() throws IOException, InterruptedException {
+    void writeTopology() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "killed", root);
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
     @Test
-    void a_second_apply_converges_after_a_kill_among_the_joins() throws InterruptedException {
+    void a_second_apply_converges_after_a_kill_while_nodes_join() throws InterruptedException {
         Running apply = skep().start("apply", "-auto-approve");
         try {
             while (!apply.text().contains(SECOND_MANAGER_JOINS)) {
@@ -106,7 +107,7 @@ class KilledApplyTest {
         }
 
         assertThat(apply.text()).doesNotContain("Apply complete");
-        applyAgain("was killed having printed last:\n" + end(apply.text()));
+        applyAgain("was killed; its last output was:\n" + end(apply.text()));
     }
 
     @RepeatedTest(13)
@@ -120,21 +121,21 @@ class KilledApplyTest {
         applyAgain(killed());
     }
 
-    /** Its duration spreads the kills over all of an apply. */
+    /** Measures a complete apply, so that the kills can be spread over its whole duration. */
     private void timeAnUninterruptedApply() throws InterruptedException {
         long begun = System.nanoTime();
         skep().must("apply", "-auto-approve");
         wholeApplyMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
-        the_goal_is_reached("an apply nobody killed");
+        assertConverged("an uninterrupted apply");
         skep().must("destroy", "-auto-approve");
     }
 
     private void applyAgain(String killed) throws InterruptedException {
         Finished second = skep().run("apply", "-auto-approve");
         assertThat(second.exit())
-                .as("the second apply printed last:%n%s%nthe first %s", end(second.text()), killed)
+                .as("the second apply's last output was:%n%s%nthe first %s", end(second.text()), killed)
                 .isZero();
-        the_goal_is_reached(killed);
+        assertConverged(killed);
 
         skep().must("destroy", "-auto-approve");
         assertThat(example.lab().hosts()).as(killed).isEmpty();
@@ -145,27 +146,29 @@ class KilledApplyTest {
         return example.skep(Map.of("SKEP_VAR_bare", bare));
     }
 
-    /** Kills an apply at a random moment; it must not have failed by then. What was killed is told. */
+    /**
+     * Kills an apply at a random time, and returns a description of the kill. The apply must not have failed by then.
+     */
     private String killed() throws InterruptedException {
         long moment = 300 + (long) (random.nextDouble() * wholeApplyMillis);
         Running apply = skep().start("apply", "-auto-approve");
         boolean ended = apply.process().waitFor(moment, TimeUnit.MILLISECONDS);
         apply.process().destroyForcibly().waitFor();
-        String killed = "was killed after %d of about %d ms%s, having printed last:%n%s"
-                .formatted(moment, wholeApplyMillis, ended ? " (it had ended)" : "", end(apply.text()));
+        String killed = "was killed after %d of about %d ms%s; its last output was:%n%s"
+                .formatted(moment, wholeApplyMillis, ended ? " (it had already exited)" : "", end(apply.text()));
         if (ended) {
             assertThat(apply.process().exitValue()).as(killed).isZero();
         }
         return killed;
     }
 
-    /** The lines that tell how it went; the plan before them is long. */
+    /** Returns the last lines of the output, which show the progress. The plan before them is long. */
     private static String end(String text) {
         List<String> lines = text.lines().toList();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_TOLD), lines.size()));
     }
 
-    private void the_goal_is_reached(String killed) throws InterruptedException {
+    private void assertConverged(String killed) throws InterruptedException {
         Lab lab = example.lab();
         List<String> names = List.of("m0", "m1", "m2", "w0", "w1");
         assertThat(lab.hosts())

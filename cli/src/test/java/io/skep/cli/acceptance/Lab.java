@@ -13,38 +13,41 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
-/** The truth about a topology's lab hosts: asked of the engine that runs them and of the engines inside, not of skep. */
+/**
+ * Inspects a topology's lab hosts independently of skep, by querying the engine that runs them and the engines inside
+ * them.
+ */
 record Lab(String topology) {
 
-    /** Runs docker on this machine's engine; gives its lines. */
+    /** Runs the Docker CLI against this machine's engine, and returns the non-blank output lines. */
     List<String> docker(String... words) throws InterruptedException {
         List<String> all = new ArrayList<>(List.of("docker"));
         all.addAll(List.of(words));
         Finished finished = new LocalCommand(Path.of("/"), java.util.Map.of(), all).run();
         assertThat(finished.exit())
-                .as("%s said:%n%s", String.join(" ", all), finished.text())
+                .as("%s printed:%n%s", String.join(" ", all), finished.text())
                 .isZero();
         return finished.text().lines().filter(line -> !line.isBlank()).toList();
     }
 
-    /** Runs a command on a host as root, past skep; gives its lines. */
+    /** Runs a command as root on a host, bypassing skep, and returns the non-blank output lines. */
     List<String> on(String host, String... words) throws InterruptedException {
         List<String> all = new ArrayList<>(List.of("exec", topology + "-" + host));
         all.addAll(List.of(words));
         return docker(all.toArray(String[]::new));
     }
 
-    /** Names of the containers that are hosts of this topology. */
+    /** Returns the names of the containers that are hosts of this topology. */
     List<String> hosts() throws InterruptedException {
         return docker("ps", "-a", "--filter", "label=io.skep.topology=" + topology, "--format", "{{.Names}}");
     }
 
-    /** Names of the networks made for this topology. */
+    /** Returns the names of the networks created for this topology. */
     List<String> networks() throws InterruptedException {
         return docker("network", "ls", "--filter", "label=io.skep.topology=" + topology, "--format", "{{.Name}}");
     }
 
-    /** The volumes of the hosts' containers. */
+    /** Returns the volumes of the hosts' containers. */
     Set<String> volumes() throws InterruptedException {
         Set<String> volumes = new TreeSet<>();
         for (String host : hosts()) {
@@ -54,16 +57,16 @@ record Lab(String topology) {
         return volumes;
     }
 
-    /** All volumes of this machine's engine. */
+    /** Returns all volumes of this machine's engine. */
     List<String> everyVolume() throws InterruptedException {
         return docker("volume", "ls", "-q");
     }
 
-    /** Hostname to {@code Ready Active Leader}, as a manager tells it. */
+    /** Returns the status of each node, such as {@code Ready Active Leader}, by hostname, as reported by a manager. */
     SortedMap<String, String> nodes(String manager) throws InterruptedException {
         List<String> lines = nodeLines(manager);
-        // After one restart of the leader in three, a manager is shown under a worker's name for seconds
-        // (moby/moby#46167). A ghost stays.
+        // After about one in three leader restarts, a manager is listed under a worker's name for a few seconds
+        // (moby/moby#46167). A real duplicate entry persists.
         for (int second = 0;
                 second < 60
                         && lines.stream()
@@ -79,7 +82,7 @@ record Lab(String topology) {
         for (String line : lines) {
             String[] words = line.strip().split(" ", 2);
             assertThat(nodes.put(words[0], words[1]))
-                    .as("two nodes are called %s: %s", words[0], lines)
+                    .as("two nodes are named %s: %s", words[0], lines)
                     .isNull();
         }
         return nodes;
@@ -95,7 +98,7 @@ record Lab(String topology) {
                 "{{.Hostname}} {{.Status}} {{.Availability}} {{.ManagerStatus}}");
     }
 
-    /** Service name to {@code 2/2}, as a manager tells it. */
+    /** Returns the replicas of each service, such as {@code 2/2}, by name, as reported by a manager. */
     SortedMap<String, String> services(String manager) throws InterruptedException {
         TreeMap<String, String> services = new TreeMap<>();
         for (String line : on(manager, "docker", "service", "ls", "--format", "{{.Name}} {{.Replicas}}")) {
@@ -105,7 +108,10 @@ record Lab(String topology) {
         return services;
     }
 
-    /** How many tasks of a service run, once these are so many or a minute has passed: the swarm adds some by itself. */
+    /**
+     * Waits up to a minute for a service to reach the expected replicas, and returns the last value. The swarm starts
+     * some tasks on its own.
+     */
     String replicasWithinAMinute(String manager, String service, String expected) throws InterruptedException {
         String now = services(manager).getOrDefault(service, "");
         for (int second = 0; second < 60 && !now.equals(expected); second++) {
@@ -115,9 +121,12 @@ record Lab(String topology) {
         return now;
     }
 
-    /** Looks again until it is so, for a minute; a look that fails, since a container has just gone, is no answer. */
+    /**
+     * Polls a condition for up to a minute until it is true. A poll that fails an assertion, for example because a
+     * container was just removed, is retried.
+     */
     static void withinAMinute(String what, Callable<Boolean> look) throws Exception {
-        AssertionError failed = new AssertionError("not within a minute: " + what);
+        AssertionError failed = new AssertionError("condition not met within a minute: " + what);
         Instant end = Instant.now().plusSeconds(60);
         while (Instant.now().isBefore(end)) {
             try {
@@ -125,14 +134,17 @@ record Lab(String topology) {
                     return;
                 }
             } catch (AssertionError gone) {
-                failed = new AssertionError("not within a minute: " + what, gone);
+                failed = new AssertionError("condition not met within a minute: " + what, gone);
             }
             Thread.sleep(500);
         }
         throw failed;
     }
 
-    /** A host of Debian trixie finds sid's engine in its archive from now on, as after a release; gives that version, {@code 28.5}. */
+    /**
+     * Makes Debian sid's engine available to apt on a trixie host, as if it had just been released. Returns its
+     * version, such as {@code 28.5}.
+     */
     String offerNewerEngine(String host) throws InterruptedException {
         on(
                 host,
@@ -147,7 +159,7 @@ record Lab(String topology) {
         return newest.replaceFirst("^[^|]*\\| *(\\d+\\.\\d+).*", "$1");
     }
 
-    /** The address of a host's container. */
+    /** Returns the IP address of a host's container. */
     String address(String host) throws InterruptedException {
         return docker(
                         "inspect",
@@ -157,7 +169,10 @@ record Lab(String topology) {
                 .getFirst();
     }
 
-    /** Name and version of each service and network of the swarm: any write to one changes its version. */
+    /**
+     * Returns the name and version of each service and network of the swarm. Any write to an object changes its
+     * version.
+     */
     List<String> objectVersions(String manager) throws InterruptedException {
         List<String> versions = new ArrayList<>(on(
                 manager,
@@ -169,7 +184,10 @@ record Lab(String topology) {
         return versions;
     }
 
-    /** Removes every host and network of the topology, whatever skep thinks of them: for the beginning and the end of a test. */
+    /**
+     * Removes every host and network of the topology, regardless of skep's state. Tests call this during setup and
+     * teardown.
+     */
     void removeAll() throws InterruptedException {
         for (String host : hosts()) {
             docker("rm", "-fv", host);

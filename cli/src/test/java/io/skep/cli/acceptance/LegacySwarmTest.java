@@ -11,8 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The scenes of the guide to Swarm 0.2 on real engines, and the way from there to swarm mode. The image cannot be had without a registry: in its place
- * runs one that ends where it cannot read the certificates it is told of.
+ * Runs the scenarios of the Swarm 0.2 guide on real engines, and then migrates to swarm mode. The Swarm image is
+ * unavailable without a registry, so the test uses a stub image that exits if it cannot read the certificates in its
+ * arguments.
  */
 @Tag("slow")
 @Tag("cluster")
@@ -55,12 +56,12 @@ class LegacySwarmTest {
     private final Lab lab = new Lab("legacy");
 
     @AfterEach
-    void nothing_is_left() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         lab.removeAll();
     }
 
     @Test
-    void a_master_and_a_node_are_made_listed_mended_and_moved_to_swarm_mode() throws Exception {
+    void creates_lists_and_repairs_a_legacy_swarm_and_migrates_it_to_swarm_mode() throws Exception {
         Example example = Example.written(TOPOLOGY, "legacy", root);
         Skep skep = example.skep();
         skep.must("apply", "-auto-approve");

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The archive that includes a Java runtime. */
+/** Tests the archive that includes a Java runtime. */
 @Tag("lab")
 class LinuxArchiveTest extends PackageContract {
 

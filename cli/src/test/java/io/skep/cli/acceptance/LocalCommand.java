@@ -9,16 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A program run on this machine: to its end, or started and left running. Output goes through a file, never a full pipe. */
+/**
+ * A program to run on this machine, either to completion or in the background. Its output goes to a file, so it never
+ * blocks on a full pipe.
+ */
 record LocalCommand(Path directory, Map<String, String> environment, List<String> words) {
 
-    /** What a finished program left; {@code text} is standard output and error as they came. */
+    /** The result of a finished program. {@code text} is its standard output and standard error, interleaved. */
     record Finished(int exit, String text) {}
 
-    /** A program that runs; {@code output} grows. */
+    /** A running program, which appends to the file {@code output}. */
     record Running(Process process, Path output) {
 
-        /** Waits for the end, at most twenty minutes. */
+        /** Waits up to twenty minutes for the program to exit. */
         Finished finished() throws InterruptedException {
             if (!process.waitFor(20, TimeUnit.MINUTES)) {
                 process.destroyForcibly();
@@ -27,7 +30,7 @@ record LocalCommand(Path directory, Map<String, String> environment, List<String
             return new Finished(process.exitValue(), text());
         }
 
-        /** Everything printed so far. */
+        /** Returns everything printed so far. */
         String text() {
             try {
                 return Files.readString(output, StandardCharsets.UTF_8);

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * skep installs nothing on the user's machine without approval. It runs as if by root on a machine without Docker, whose apt-get records its
- * arguments and fails.
+ * Tests that skep installs nothing on the user's machine without approval. skep runs as if by root on a machine without
+ * Docker, where apt-get records its arguments and fails.
  */
 @Tag("lab")
 class LocalInstallApprovalTest {
@@ -27,7 +27,7 @@ class LocalInstallApprovalTest {
     private Shell shell;
 
     @BeforeEach
-    void a_machine_without_docker() throws IOException {
+    void stubMachineWithoutDocker() throws IOException {
         Programs programs = Programs.allExcept("docker.*|mmdebstrap|apt.*", root.resolve("bin"));
         programs.script("id", "echo 0");
         programs.script("apt-cache", "exit 1");
@@ -46,7 +46,7 @@ class LocalInstallApprovalTest {
                 "\"$SKEP\" plan -out=next.plan; echo no | \"$SKEP\" apply next.plan",
                 "\"$SKEP\" plan -out=next.plan; \"$SKEP\" apply -json next.plan"
             })
-    void without_approval_the_packages_are_named_and_not_installed(String line) throws InterruptedException {
+    void lists_but_does_not_install_the_packages_without_approval(String line) throws InterruptedException {
         Finished refused = shell.run(line);
 
         assertThat(refused.exit()).as(refused.text()).isEqualTo(1);
@@ -61,16 +61,16 @@ class LocalInstallApprovalTest {
                 "\"$SKEP\" plan -out=next.plan; echo yes | \"$SKEP\" apply next.plan",
                 "\"$SKEP\" plan -out=next.plan; \"$SKEP\" apply -auto-approve next.plan"
             })
-    void with_approval_they_are_installed_before_any_host_is_created(String line) throws InterruptedException {
+    void installs_the_packages_before_creating_any_host_when_approved(String line) throws InterruptedException {
         Finished failed = shell.run(line);
 
         assertThat(root.resolve("calls")).content().containsOnlyOnce("install -y --no-install-recommends docker.io");
         assertThat(failed.exit()).as(failed.text()).isEqualTo(1);
-        assertThat(failed.text()).contains("could not be set up", "disk full");
+        assertThat(failed.text()).contains("Cannot set up the lab", "disk full");
     }
 
     @Test
-    void the_packages_are_named_before_the_one_question_of_an_apply() throws InterruptedException {
+    void lists_the_packages_before_the_single_approval_prompt() throws InterruptedException {
         Finished failed = shell.run("echo yes | \"$SKEP\" apply");
 
         assertThat(failed.text())

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Skep under the name docker-machine, with a plugin whose machine is a real host: its engine is installed, reached after a new start, and upgraded. */
+/**
+ * Tests skep invoked as docker-machine with a driver plugin whose machine is a real host. The engine is installed,
+ * reached after a restart, and upgraded.
+ */
 @Tag("slow")
 @Tag("hosts")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -31,7 +34,7 @@ class MachinePluginTest {
             }
             """;
 
-    /** There is one machine, and it was there before. */
+    /** The plugin's backend script, which manages a single existing machine. */
     private static final String CLOUD = """
             #!/bin/sh
             box=machine-plugin-box
@@ -45,7 +48,7 @@ class MachinePluginTest {
             esac
             """;
 
-    /** Fails the first time, after there is a docker command. */
+    /** An install script that fails on its first run, after it has installed the docker command. */
     private static final String INSTALLER = """
             apt-get -qq update
             apt-get -qq install -y --no-install-recommends docker.io docker-cli
@@ -59,12 +62,12 @@ class MachinePluginTest {
     private Example host = new Example(Path.of("."), "machine-plugin");
 
     @AfterAll
-    void nothing_is_left() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         host.lab().removeAll();
     }
 
     @Test
-    void a_plugins_machine_gets_an_engine_and_keeps_it_until_it_goes() throws Exception {
+    void provisions_restarts_upgrades_and_removes_a_plugin_machine() throws Exception {
         host = Example.written(HOST, "machine-plugin", root);
         host.skep().must("apply", "-auto-approve");
         Files.createSymbolicLink(root.resolve("docker-machine"), Skep.LAUNCHER);
@@ -83,7 +86,7 @@ class MachinePluginTest {
                                 "--shell-key=" + host.directory().resolve(".skep/keys/lab_ed25519"),
                                 "box")
                         .text())
-                .contains("--engine-install-url ended with 1", "provision box");
+                .contains("--engine-install-url script exited with code 1", "provision box");
         must("provision", "box");
         assertThat(must("ls", "--timeout=60")).containsPattern("box +- +shell +Running +tcp://[0-9.]+:2376 +v\\d");
         assertThat(must("ssh", "box", "hostname")).isEqualTo("box\n");
@@ -92,7 +95,7 @@ class MachinePluginTest {
             must(off, "box");
             assertThat(must("ls", "--timeout=60")).containsPattern("box +- +shell +Stopped");
             must("start", "box");
-            Lab.withinAMinute("the engine answers again", this::answers);
+            Lab.withinAMinute("the engine responds again", this::answers);
         }
 
         assertThat(must("version", "box")).startsWith("26.1.");
@@ -106,7 +109,10 @@ class MachinePluginTest {
         assertThat(host.lab().hosts()).isEmpty();
     }
 
-    /** The engine's port is open before the engine is there, and {@code version} waits for it only so long. */
+    /**
+     * Returns whether the engine responds. Its port opens before it is ready, and {@code version} waits only for a
+     * limited time.
+     */
     private boolean answers() throws InterruptedException {
         return must("version", "box").matches("(?s)\\d+\\..*");
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Skep under the name docker-machine, on a host that is there already; its engine is asked by the plain docker client. */
+/** Tests skep invoked as docker-machine on an existing host, whose engine is then queried with the Docker CLI. */
 @Tag("slow")
 @Tag("hosts")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -36,7 +36,7 @@ class MachineTest {
             }
             """;
 
-    /** As docs/guides/docker-machine.md tells it. */
+    /** The topology that docs/guides/docker-machine.md describes. */
     private static final String TAKEN = """
             skep { name = "machine-shop" }
             locals { store = "STORE" }
@@ -62,7 +62,7 @@ class MachineTest {
             }
             """;
 
-    /** What docker-machine itself leaves on a host, in place of skep's files. */
+    /** Replaces skep's files on a host with those that docker-machine itself would write. */
     private static final String MACHINES = """
             unit=/etc/systemd/system/docker.service.d/10-machine.conf
             rm /etc/docker/daemon.json /etc/systemd/system/docker.socket.d/skep.conf
@@ -86,7 +86,7 @@ class MachineTest {
     private Path store = Path.of(".");
 
     @BeforeAll
-    void a_host_that_is_there() throws IOException, InterruptedException {
+    void createHost() throws IOException, InterruptedException {
         host = Example.written(HOST, "machine-host", root);
         host.skep().must("apply", "-auto-approve");
         store = root.resolve("store");
@@ -94,14 +94,14 @@ class MachineTest {
     }
 
     @AfterAll
-    void nothing_is_left() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         host.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void create_puts_an_engine_on_it_with_the_options_of_the_command_line() throws Exception {
-        // The words of the talk on swarm mode of 2016.
+    void create_installs_an_engine_with_the_command_line_options() throws Exception {
+        // The command line from the 2016 talk on swarm mode.
         String line = """
                 create --driver generic \
                 --generic-ip-address=ADDRESS \
@@ -117,7 +117,7 @@ class MachineTest {
 
         assertThat(said)
                 .contains("Running pre-create checks...", "Docker is up and running!", "env bravo")
-                .contains("this machine gets overlay2");
+                .contains("This machine uses overlay2");
         assertThat(docker("info", "--format", "{{.Driver}} {{.DockerRootDir}} {{.Labels}}"))
                 .startsWith("overlay2 /opt/docker")
                 .contains("size=small", "role=manager", "provider=generic");
@@ -135,7 +135,7 @@ class MachineTest {
 
     @Test
     @Order(2)
-    void the_same_name_is_refused_and_a_client_without_a_certificate_is_not_let_in() throws Exception {
+    void rejects_a_duplicate_name_and_a_client_without_a_certificate() throws Exception {
         assertThat(run("create", "-d", "none", "--url", "u", "bravo").text())
                 .contains("Docker machine \"bravo\" already exists");
         Finished stranger = new LocalCommand(
@@ -149,7 +149,7 @@ class MachineTest {
 
     @Test
     @Order(3)
-    void commands_and_files_go_there_and_come_back() throws Exception {
+    void ssh_runs_commands_and_scp_copies_files_in_both_directions() throws Exception {
         Path file = Files.writeString(root.resolve("there"), "hello\n");
         must("scp", "-q", file.toString(), "bravo:/tmp/there");
         must("scp", "-q", "bravo:/tmp/there", root.resolve("back").toString());
@@ -165,7 +165,7 @@ class MachineTest {
 
     @Test
     @Order(4)
-    void certificates_are_made_anew_for_the_engine_and_for_all() throws Exception {
+    void regenerates_server_client_and_ca_certificates() throws Exception {
         String before = certificate();
         must("regenerate-certs", "-f", "bravo");
         assertThat(certificate()).isNotEqualTo(before);
@@ -183,7 +183,7 @@ class MachineTest {
 
     @Test
     @Order(5)
-    void what_was_changed_by_hand_is_put_right() throws Exception {
+    void provision_repairs_manual_changes() throws Exception {
         host.lab().on("old", "sh", "-c", "rm /etc/docker/daemon.json && systemctl restart docker");
         must("provision", "bravo");
         assertThat(docker("info", "--format", "{{.DockerRootDir}}")).startsWith("/opt/docker");
@@ -191,7 +191,7 @@ class MachineTest {
 
     @Test
     @Order(6)
-    void a_machine_that_docker_machine_made_may_be_started_anew_and_is_taken_over() throws Exception {
+    void restarts_and_takes_over_a_machine_created_by_docker_machine() throws Exception {
         host.lab().on("old", "sh", "-c", MACHINES);
         Path known = store.resolve("machines/bravo/skep");
         new LocalCommand(root, "rm", "-r", known.toString()).run();
@@ -209,7 +209,7 @@ class MachineTest {
 
     @Test
     @Order(7)
-    void a_topology_takes_it_up_as_it_is_and_shows_it_as_a_machine() throws Exception {
+    void a_topology_imports_the_machine_unchanged_and_lists_it() throws Exception {
         Example shop = Example.written(
                 TAKEN.replace("ADDRESS", host.lab().address("old")).replace("STORE", store.toString()),
                 "machine-shop",
@@ -232,7 +232,7 @@ class MachineTest {
 
     @Test
     @Order(8)
-    void rm_forgets_it_and_the_host_stays() throws Exception {
+    void rm_removes_the_machine_and_keeps_the_host() throws Exception {
         must("rm", "-y", "bravo");
         assertThat(must("ls", "-q")).isEmpty();
         assertThat(store.resolve("machines/bravo")).doesNotExist();
@@ -243,7 +243,7 @@ class MachineTest {
         return String.join("\n", host.lab().on("old", "cat", "/etc/docker/server.pem"));
     }
 
-    /** The docker client with the words of {@code config}. */
+    /** Runs the Docker CLI with the flags that {@code config} prints. */
     private String docker(String... words) throws InterruptedException {
         List<String> all = new ArrayList<>(List.of("docker"));
         must("config", "bravo").lines().map(line -> line.replace("\"", "")).forEach(all::add);

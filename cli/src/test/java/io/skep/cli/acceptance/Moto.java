@@ -11,7 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Moto's imitation of EC2, a process of its own that knows images of Debian. */
+/** A Moto process that emulates EC2 and offers Debian images. */
 record Moto(Process process, URI address, HttpClient client) implements AutoCloseable {
 
     static Moto start() throws IOException, InterruptedException {
@@ -28,9 +28,9 @@ record Moto(Process process, URI address, HttpClient client) implements AutoClos
     }
 
     /**
-     * Sends what was meant for EC2.
+     * Sends an EC2 request.
      *
-     * @param signature which region and service is asked stands in it; nobody checks the rest
+     * @param signature the Authorization header, from which Moto reads the region and service; the rest is not verified
      */
     HttpResponse<String> send(String request, String signature) throws IOException, InterruptedException {
         return client.send(
@@ -57,7 +57,7 @@ record Moto(Process process, URI address, HttpClient client) implements AutoClos
                 Thread.sleep(200);
             }
         }
-        throw new IllegalStateException("Moto did not start; to see why and how to get it, type: bin/moto.sh " + port);
+        throw new IllegalStateException("Moto did not start. To see why and how to install it, run: bin/moto.sh " + port);
     }
 
     private static int freePort() throws IOException {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Networks on a real engine: what they may be asked to be, changed under running services. */
+/** Tests network settings on a real engine, including changes while services are attached. */
 @Tag("slow")
 @Tag("services")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -89,18 +89,18 @@ class NetworkChangesTest {
     private Example example;
 
     @BeforeAll
-    void one_host_is_declared() throws IOException, InterruptedException {
+    void writeTopology() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "networks", root);
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void a_network_is_what_was_asked_for() throws Exception {
+    void creates_a_network_with_the_configured_settings() throws Exception {
         example.skep().must("apply", "-auto-approve");
 
         assertThat(inspected("front", "{{.Internal}} {{index .Options \"com.docker.network.driver.mtu\"}}"))
@@ -110,7 +110,7 @@ class NetworkChangesTest {
 
     @Test
     @Order(2)
-    void it_is_changed_under_the_services_none_of_whose_tasks_fails() throws Exception {
+    void replaces_a_network_without_failing_tasks_of_attached_services() throws Exception {
         example.edit(FIRST, SECOND);
         Finished plan = example.skep().run("plan");
         assertThat(plan.text())
@@ -143,7 +143,7 @@ class NetworkChangesTest {
 
     @Test
     @Order(3)
-    void the_routing_mesh_is_carried_by_another_network_and_gets_its_own_back() throws Exception {
+    void replaces_the_ingress_network_and_restores_the_default() throws Exception {
         example.edit("service \"db\" {", MESH + "\nservice \"db\" {");
         example.skep().must("apply", "-auto-approve");
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator types between two applies, on a swarm of three real hosts. */
+/** Tests the commands that an operator runs between applies, on a swarm of three real hosts. */
 @Tag("slow")
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -70,19 +70,19 @@ class OperatingTest {
     private Example example;
 
     @BeforeAll
-    void a_swarm_serves() throws Exception {
+    void createSwarm() throws Exception {
         example = Example.written(TOPOLOGY, "operating", root);
         example.skep().must("apply", "-auto-approve");
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void tasks_are_shown_with_their_hosts_and_what_they_print() throws Exception {
+    void ps_and_logs_show_tasks_with_their_hosts_and_output() throws Exception {
         List<String> tasks = example.skep().must("ps", "web").lines().toList();
         assertThat(tasks).hasSize(5);
         assertThat(tasks.getFirst()).startsWith("TASK");
@@ -97,7 +97,7 @@ class OperatingTest {
 
     @Test
     @Order(2)
-    void a_command_runs_as_root_on_every_host_and_in_a_task() throws Exception {
+    void exec_runs_as_root_on_every_host_and_in_a_task() throws Exception {
         assertThat(example.skep()
                         .must("exec", "-all", "--", "sh", "-c", "echo $(id -un)@$(hostname)")
                         .lines())
@@ -114,7 +114,7 @@ class OperatingTest {
 
     @Test
     @Order(3)
-    void a_host_is_drained_and_no_task_is_missing_meanwhile() throws Exception {
+    void drain_keeps_all_replicas_running() throws Exception {
         Tasks tasks = new Tasks(example.lab(), "lead");
         List<Integer> running;
         try (Watch<Integer> watch =
@@ -127,22 +127,22 @@ class OperatingTest {
         assertThat(tasks.nodes("web")).containsExactly("echo", "echo", "echo", "echo");
         Finished plan = example.skep().run("plan", "-detailed-exitcode");
         assertThat(plan.exit()).isEqualTo(2);
-        assertThat(plan.text()).contains("drained by skep drain");
+        assertThat(plan.text()).contains("drained by `skep drain`");
     }
 
     @Test
     @Order(4)
-    void the_last_host_that_takes_tasks_is_not_drained() throws Exception {
+    void refuses_to_drain_the_last_active_node() throws Exception {
         Finished refused = example.skep().run("drain", "echo");
 
         assertThat(refused.exit()).isEqualTo(8);
-        assertThat(refused.text()).contains("no other node takes tasks");
+        assertThat(refused.text()).contains("no other node accepts tasks");
         assertThat(example.lab().nodes("lead").get("echo")).startsWith("Ready Active");
     }
 
     @Test
     @Order(5)
-    void a_host_that_is_back_gets_its_share_again() throws Exception {
+    void rebalance_moves_tasks_to_a_reactivated_node() throws Exception {
         Tasks tasks = new Tasks(example.lab(), "lead");
         example.skep().must("activate", "delta");
         assertThat(example.skep().run("plan", "-detailed-exitcode").exit()).isZero();
@@ -153,7 +153,7 @@ class OperatingTest {
         Set<String> hosts = new TreeSet<>(tasks.nodes("web"));
         assertThat(hosts).containsExactly("delta", "echo");
         assertThat(tasks.nodes("web")).hasSize(4);
-        assertThat(example.skep().must("rebalance")).contains("nothing to do");
+        assertThat(example.skep().must("rebalance")).contains("No changes. Tasks are evenly distributed");
         assertThat(example.skep().run("plan", "-detailed-exitcode").exit()).isZero();
     }
 }

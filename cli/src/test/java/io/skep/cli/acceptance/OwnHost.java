@@ -7,21 +7,22 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A host with a kernel of its own, past skep: it is asked by OpenSSH, as the file that each apply writes says. A lab host's container would
- * not do, as it holds the kernel and not what runs under it.
+ * Runs commands on a host that has its own kernel, bypassing skep. It uses OpenSSH with the configuration file that
+ * each apply writes. {@code docker exec} would not work, because the lab host's container holds only the kernel and not
+ * the system that runs on it.
  */
 record OwnHost(Example example, String name) {
 
-    /** Runs a shell line as root; gives its lines. */
+    /** Runs a shell command line as root, expects success, and returns the non-blank output lines. */
     List<String> on(String line) throws InterruptedException {
         Finished finished = attempt(line);
         assertThat(finished.exit())
-                .as("%s said to %s:%n%s", name, line, finished.text())
+                .as("on %s, %s printed:%n%s", name, line, finished.text())
                 .isZero();
         return finished.text().lines().filter(each -> !each.isBlank()).toList();
     }
 
-    /** The same, whatever it ends with. */
+    /** Runs a shell command line and returns its result, regardless of the exit code. */
     Finished attempt(String line) throws InterruptedException {
         return new LocalCommand(
                         example.directory(),
@@ -37,7 +38,7 @@ record OwnHost(Example example, String name) {
                 .run();
     }
 
-    /** Where it is reached from this machine and by the other hosts. */
+    /** Returns the address at which this machine and the other hosts reach the host. */
     String address() throws InterruptedException {
         return example.lab().address(name);
     }

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What only hosts with a kernel of their own can show: virtual addresses, the routing mesh, encrypted overlays, a slow link, a clock. */
+/**
+ * Tests what requires hosts with their own kernel: virtual IPs, the routing mesh, encrypted overlay networks, a slow
+ * link and clock skew.
+ */
 @Tag("slow")
 @Tag("kernels")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -105,7 +108,7 @@ class OwnKernelTest {
     private OwnHost gamma;
 
     @BeforeAll
-    void three_hosts_are_declared() throws IOException, InterruptedException {
+    void writeTopology() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "ownkernel", root);
         alpha = new OwnHost(example, "alpha");
         beta = new OwnHost(example, "beta");
@@ -113,17 +116,17 @@ class OwnKernelTest {
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void a_virtual_address_spreads_what_is_asked_over_the_tasks_on_a_plain_and_on_an_encrypted_network()
+    void a_virtual_ip_balances_requests_on_plain_and_encrypted_networks()
             throws Exception {
         String said = example.skep().must("apply", "-auto-approve");
 
-        assertThat(said).doesNotContain("no ip_vs", "does not answer");
+        assertThat(said).doesNotContain("no ip_vs", "does not respond");
         assertThat(alpha.on("uname -m; systemd-detect-virt")).containsExactly("x86_64", "uml");
         assertThat(answers("front")).hasSize(3).doesNotContain("unanswered");
         assertThat(answers("sealed")).hasSize(3).doesNotContain("unanswered");
@@ -132,7 +135,7 @@ class OwnKernelTest {
 
     @Test
     @Order(2)
-    void a_published_port_is_answered_by_every_node() throws Exception {
+    void every_node_serves_a_published_port() throws Exception {
         for (OwnHost host : List.of(alpha, beta, gamma)) {
             assertThat(fetched(host)).as("through " + host.name()).matches("[0-9a-f]{12}\\n");
         }
@@ -140,7 +143,7 @@ class OwnKernelTest {
 
     @Test
     @Order(3)
-    void an_apply_over_a_slow_and_lossy_link_converges_and_says_what_it_waits_for() throws Exception {
+    void an_apply_over_a_slow_and_lossy_link_converges_and_reports_progress() throws Exception {
         beta.on("tc qdisc add dev eth0 root netem delay 150ms loss 3%");
         example.edit("ROUND = \"1\"", "ROUND = \"2\"");
 
@@ -154,12 +157,12 @@ class OwnKernelTest {
 
     @Test
     @Order(4)
-    void a_node_whose_certificate_ended_by_its_own_clock_is_told_and_joins_again() throws Exception {
+    void reports_and_rejoins_a_node_whose_certificate_expired_by_its_own_clock() throws Exception {
         String before = nodeId(gamma);
         gamma.on("date -s '+100 days' && systemctl restart docker");
         await(gamma, "error");
         assertThat(example.skep().must("status"))
-                .contains("Node gamma is down; its engine says: ", "x509: certificate has expired");
+                .contains("Node gamma is down. Its engine reports: ", "x509: certificate has expired");
         gamma.on("date -s '-100 days'");
 
         Finished plan = example.skep().run("plan", "-detailed-exitcode");
@@ -179,7 +182,7 @@ class OwnKernelTest {
         assertThat(plan.exit()).as(plan.text()).isZero();
     }
 
-    /** Which tasks answered the last questions of an asker. */
+    /** Returns the tasks that responded to the latest requests of the client service on a network. */
     private Set<String> answers(String network) throws InterruptedException {
         TreeSet<String> answers = new TreeSet<>();
         for (int second = 0; second < 30 && answers.size() < 3; second++) {
@@ -213,7 +216,7 @@ class OwnKernelTest {
                     .strip();
         }
         assertThat(now)
-                .as("what the engine of " + host.name() + " says of itself")
+                .as("the node state that the engine on " + host.name() + " reports")
                 .isEqualTo(state);
     }
 }

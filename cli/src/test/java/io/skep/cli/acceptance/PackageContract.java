@@ -17,13 +17,13 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What every package of skep guarantees. The package is unpacked into a path with spaces, and is run through a chain of symbolic links, with no Java
- * and no Maven on the PATH.
+ * Tests what every package of skep guarantees. The package is unpacked into a path with spaces, and is run through a
+ * chain of symbolic links, with no Java and no Maven on the PATH.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class PackageContract {
 
-    /** Where ./dev puts the packages for the tests. */
+    /** The directory where ./dev puts the packages for the tests. */
     static final Path PACKAGES = Path.of(System.getProperty("skep.home"), "target", "packages");
 
     private Path root;
@@ -32,7 +32,7 @@ abstract class PackageContract {
     /** Unpacks the package into the shell's directory, and returns the path of its {@code skep} command. */
     abstract Path unpack(Shell shell) throws InterruptedException;
 
-    /** The JAVA_HOME that this package needs. */
+    /** Returns the JAVA_HOME that this package needs. */
     String javaHome() {
         return "";
     }
@@ -50,7 +50,7 @@ abstract class PackageContract {
         base.succeed("chmod 755 . path 'my programs'");
     }
 
-    /** A shell in a new, empty directory. INSTALLATION names the installation. */
+    /** Returns a shell in a new, empty directory. Its INSTALLATION variable holds the installation directory. */
     final Shell shellIn(String directory) throws IOException {
         return new Shell(Files.createDirectory(root.resolve(directory)), base.environment());
     }
@@ -163,7 +163,7 @@ abstract class PackageContract {
                 });
     }
 
-    /** The directory of the man pages, completions and documents. */
+    /** Returns the directory that contains the man pages, completions and documents. */
     String share(Shell shell) {
         return shell.environment().get("INSTALLATION") + "/share";
     }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The archive for any JDK 25. */
+/** Tests the archive that runs on any JDK 25. */
 @Tag("slow")
 @Tag("packages")
 class PortableArchiveTest extends PackageContract {
@@ -25,7 +25,7 @@ class PortableArchiveTest extends PackageContract {
     }
 
     @Test
-    void an_older_java_in_java_home_is_passed_over_for_a_shim_on_the_path() throws IOException, InterruptedException {
+    void skips_an_older_java_home_in_favor_of_a_shim_on_the_path() throws IOException, InterruptedException {
         Shell shell = shellIn("old");
 
         Finished started = shell.run("""

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.SortedMap;
 
-/** The promise about managers, judged from what {@code docker node ls} showed at one instant. */
+/** Checks the quorum invariant against one snapshot of {@code docker node ls}. */
 final class Quorum {
 
     private Quorum() {}
 
-    /** Managers that answer are more than half of all managers. */
+    /** Asserts that more than half of the managers are reachable. */
     static void kept(SortedMap<String, String> nodes) {
         List<String> managers = nodes.values().stream()
                 .filter(node -> node.endsWith("Leader") || node.endsWith("Reachable") || node.endsWith("Unreachable"))
@@ -18,7 +18,7 @@ final class Quorum {
         long answering =
                 managers.stream().filter(node -> !node.endsWith("Unreachable")).count();
         assertThat(answering * 2)
-                .as("answering managers, doubled, of %s", nodes)
+                .as("twice the number of reachable managers in %s", nodes)
                 .isGreaterThan(managers.size());
     }
 }

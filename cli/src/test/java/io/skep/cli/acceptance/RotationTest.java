@@ -18,10 +18,11 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Secrets and the swarm's root certificate are made anew on real engines while one service asks another without a pause.
+ * Rotates secrets and the swarm's root CA on real engines while one service continuously sends requests to another.
  *
- * <p>Engines tell each other of tasks by gossip, and forget a node that is silent for seconds: the test runs alone, so that none waits that long
- * for a processor. A server that is to stop serves on until the news is everywhere, and a third service keeps each node in the network meanwhile.
+ * <p>Engines share task locations by gossip and drop a node that is silent for a few seconds, so this test runs alone
+ * to avoid CPU starvation. A stopping server keeps serving until the gossip has reached every node, and a third service
+ * keeps each node attached to the network in the meantime.
  */
 @Tag("slow")
 @Tag("upgrades")
@@ -112,18 +113,18 @@ class RotationTest {
     private Example example;
 
     @BeforeAll
-    void three_hosts_are_declared() throws IOException, InterruptedException {
+    void writeTopology() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "rotation", root);
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void a_service_asks_another_without_a_pause() throws Exception {
+    void the_server_answers_continuous_client_requests() throws Exception {
         with("canary-0").must("apply", "-auto-approve");
 
         allAreAnsweredAfter(asked());
@@ -131,7 +132,7 @@ class RotationTest {
 
     @Test
     @Order(2)
-    void a_secret_is_made_anew_three_times_under_load_and_no_task_fails_and_nothing_is_left() throws Exception {
+    void rotates_a_secret_three_times_under_load_without_failed_tasks_or_leftovers() throws Exception {
         int before = asked();
         for (String password : List.of("canary-1", "canary-2", "canary-3")) {
             with(password).must("apply", "-auto-approve");
@@ -148,7 +149,7 @@ class RotationTest {
 
     @Test
     @Order(3)
-    void the_root_certificate_is_made_anew_and_every_request_is_answered() throws Exception {
+    void rotates_the_root_ca_without_failing_a_request() throws Exception {
         List<String> tasks = tasks("server", "{{.ID}} {{.DesiredState}}");
         List<String> rootBefore = certificate("one");
         int before = asked();
@@ -185,12 +186,12 @@ class RotationTest {
         assertThat(plan.exit()).as(plan.text()).isZero();
     }
 
-    /** How many requests the client has told of so far. */
+    /** Returns the number of requests that the client has logged so far. */
     private int asked() throws InterruptedException {
         return told().size();
     }
 
-    /** The requests after so many: those until now, and some more. */
+    /** Waits for some more requests, and asserts that all requests after the first {@code before} succeeded. */
     private void allAreAnsweredAfter(int before) throws InterruptedException {
         int enough = asked() + 30;
         List<String> told = told();
@@ -213,7 +214,10 @@ class RotationTest {
         return on("docker", "service", "ps", "--no-trunc", "--format", format, service);
     }
 
-    /** What the tasks hold: the new ones are started first, and the swarm does not wait for the old ones. */
+    /**
+     * Returns the secret of each server task once the old tasks have stopped. The swarm starts the new tasks first and
+     * does not wait for the old ones to stop.
+     */
     private List<String> onceTheOldTasksHaveStopped() throws InterruptedException {
         List<String> held = held();
         for (int second = 0; second < 60 && held.size() > 2; second++) {

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Looks for words that must not be anywhere. */
+/** Searches for secret values that must not appear anywhere. */
 record Secrets(List<String> words) {
 
-    /** Files below a folder that hold one of the words. */
+    /** Returns the files under a directory that contain a secret. */
     List<Path> filesBelow(Path directory) throws IOException {
         List<Path> found = new ArrayList<>();
         try (Stream<Path> paths = Files.walk(directory)) {
@@ -24,7 +24,7 @@ record Secrets(List<String> words) {
         return found;
     }
 
-    /** Command lines of running processes that hold one of the words; those inside containers are among them. */
+    /** Returns the command lines of running processes that contain a secret, including processes in containers. */
     List<String> commandLines() {
         List<String> found = new ArrayList<>();
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
@@ -42,7 +42,7 @@ record Secrets(List<String> words) {
         return found;
     }
 
-    /** Whether a text holds one of the words. */
+    /** Returns whether the text contains a secret. */
     boolean in(String text) {
         return words.stream().anyMatch(text::contains);
     }
@@ -51,7 +51,7 @@ record Secrets(List<String> words) {
         try {
             return Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1);
         } catch (IOException ended) {
-            return ""; // a process that is gone has no command line any more
+            return ""; // The process has exited.
         }
     }
 }

@@ -25,9 +25,12 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What the documents that skep grew from show with docker-machine and the docker client, done by changes of one topology's text on four real
- * hosts and looked at with the plain docker client. The first eight scenes are of the talk on swarm mode of 2016, with its host and service
- * names, the others of the later slides. Each goes on where the one before it ended; busybox stands in for every image.
+ * Reproduces the docker-machine and Docker CLI walkthroughs that skep was designed from. Each scenario edits one
+ * topology on four real hosts and verifies the result with the Docker CLI.
+ *
+ * <p>The first eight scenarios come from the 2016 talk on swarm mode and use its host and service names. The others
+ * come from the later slides. Each test continues from the state that the previous one left. BusyBox stands in for
+ * every image.
  */
 @Tag("slow")
 @Tag("services")
@@ -181,7 +184,7 @@ class SeedScenesTest {
                 """.formatted(name, part(name, "worker", ""));
     }
 
-    /** A host's part in the swarm; the comment makes it one of a kind in the text. */
+    /** Returns a host's {@code swarm} block. The trailing comment makes it unique in the topology's text. */
     private static String part(String name, String role, String more) {
         return "swarm { role = \"" + role + "\" " + more + "} # " + name;
     }
@@ -194,7 +197,7 @@ class SeedScenesTest {
     private Tasks tasks;
 
     @BeforeAll
-    void four_machines_are_declared() throws IOException, InterruptedException {
+    void writeTopology() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "scenes", root);
         Files.writeString(example.directory().resolve("psql_pass.txt"), "mypass");
         lab = example.lab();
@@ -202,11 +205,14 @@ class SeedScenesTest {
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         lab.removeAll();
     }
 
-    /** docker-machine create, swarm init, join-token, join, network create, service create. */
+    /**
+     * Covers docker-machine create, and docker swarm init, swarm join-token, swarm join, network create and service
+     * create.
+     */
     @Test
     @Order(1)
     void machines_become_a_swarm_with_a_network_and_services() throws Exception {
@@ -238,7 +244,7 @@ class SeedScenesTest {
                 .containsExactly("[node.role==worker]");
     }
 
-    /** docker service scale, docker service rm. */
+    /** Covers docker service scale and docker service rm. */
     @Test
     @Order(2)
     void a_service_is_scaled_down_and_another_removed() throws Exception {
@@ -256,10 +262,10 @@ class SeedScenesTest {
         assertThat(tasks.nodes("hello-constrained")).hasSize(1);
     }
 
-    /** docker service update --image, with --update-delay. */
+    /** Covers docker service update with --image and --update-delay. */
     @Test
     @Order(3)
-    void an_image_is_updated_one_task_after_another() throws Exception {
+    void updates_an_image_one_task_at_a_time() throws Exception {
         example.edit("image    = \"redis:3.0.6\"", "image    = \"redis:3.0.7\"");
         planned("0 to add, 1 to change, 0 to destroy");
 
@@ -274,10 +280,10 @@ class SeedScenesTest {
                     .isSorted()
                     .containsAnyOf(1L, 2L, 3L);
         }
-        // A look may miss a moment; the swarm's own record does not.
+        // Polling can miss a transition, but the swarm's task history cannot.
         assertThat(tasks.inspected("redis", "{{json .CreatedAt}}").stream()
                         .map(moment -> moment.replaceFirst("\\..*", "")))
-                .as("the seconds in which the new tasks were made")
+                .as("the seconds in which the new tasks were created")
                 .hasSize(4)
                 .doesNotHaveDuplicates();
 
@@ -299,10 +305,10 @@ class SeedScenesTest {
         }
     }
 
-    /** docker node update --availability drain, then active. */
+    /** Covers docker node update with --availability drain, then active. */
     @Test
     @Order(4)
-    void a_node_under_maintenance_gives_its_tasks_away_and_does_not_get_them_back() throws Exception {
+    void a_drained_node_loses_its_tasks_and_does_not_get_them_back_when_activated() throws Exception {
         become("delta", part("delta", "worker", ""), part("delta", "worker", " availability = \"drain\" "));
         assertThat(lab.nodes("bravo")).containsEntry("delta", "Ready Drain");
         runsElsewhere("delta");
@@ -312,10 +318,10 @@ class SeedScenesTest {
         assertThat(tasks.nodes("redis")).hasSize(4).doesNotContain("delta");
     }
 
-    /** --endpoint-mode dnsrr, nslookup and wget from another service's task, docker network inspect. */
+    /** Covers --endpoint-mode dnsrr, nslookup and wget from another service's task, and docker network inspect. */
     @Test
     @Order(5)
-    void a_name_leads_to_the_tasks_or_to_one_address_for_all_of_them() throws Exception {
+    void a_service_name_resolves_to_its_tasks_or_to_a_virtual_ip() throws Exception {
         example.add(DISCOVERY);
         apply();
 
@@ -327,7 +333,7 @@ class SeedScenesTest {
         for (String address : found) {
             answered.addAll(tasks.inside("busybox", "timeout 10 wget -q -O - http://" + address));
         }
-        assertThat(answered).as("each address is another task").hasSize(3);
+        assertThat(answered).as("each address belongs to a different task").hasSize(3);
         assertThat(tasks.inside("busybox", "timeout 10 wget -q -O - http://nginx"))
                 .isSubsetOf(answered);
 
@@ -352,7 +358,7 @@ class SeedScenesTest {
                 .noneMatch(name -> name.startsWith("hello-"));
     }
 
-    /** docker network create, secret create, service create -e -p --secret; a health check. */
+    /** Covers docker network create, secret create, service create with -e, -p and --secret, and a health check. */
     @Test
     @Order(6)
     void a_site_is_served_with_its_database_and_only_the_database_knows_the_password() throws Exception {
@@ -370,10 +376,13 @@ class SeedScenesTest {
                 .containsExactly("healthy");
     }
 
-    /** A container that turns unhealthy: docker inspect tells, and a service, unlike docker run, replaces it. */
+    /**
+     * Covers a container that becomes unhealthy. docker inspect reports it, and a service, unlike docker run, replaces
+     * it.
+     */
     @Test
     @Order(7)
-    void a_task_that_is_not_healthy_any_more_is_replaced() throws Exception {
+    void an_unhealthy_task_is_replaced() throws Exception {
         String before = tasks.inside("drupal", "hostname").getFirst();
 
         tasks.inside("drupal", "rm /www/index.html");
@@ -387,10 +396,10 @@ class SeedScenesTest {
         nothingToDo();
     }
 
-    /** docker service update --image and docker service rollback. */
+    /** Covers docker service update --image and docker service rollback. */
     @Test
     @Order(8)
-    void an_update_is_taken_back_by_taking_back_the_text() throws Exception {
+    void reverting_the_topology_rolls_back_an_update() throws Exception {
         become("drupal", "image         = \"drupal:9\"", "image         = \"drupal:10\"");
         assertThat(tasks.all("drupal", "{{.Image}} {{.DesiredState}}")).contains("drupal:10 Running");
 
@@ -400,7 +409,7 @@ class SeedScenesTest {
                 .doesNotContain("drupal:10 Running");
     }
 
-    /** docker node update --role manager, or docker node promote. */
+    /** Covers docker node update --role manager and docker node promote. */
     @Test
     @Order(9)
     void workers_become_managers() throws Exception {
@@ -413,28 +422,28 @@ class SeedScenesTest {
                 .containsEntry("echo", "Ready Active");
     }
 
-    /** A machine fails: the swarm starts its tasks elsewhere, and the next apply brings the machine back. */
+    /** Covers a host failure. The swarm reschedules the host's tasks, and the next apply restarts the host. */
     @Test
     @Order(10)
-    void the_tasks_of_a_node_that_fails_move_and_the_node_comes_back() throws Exception {
+    void tasks_move_off_a_failed_node_and_apply_restores_the_node() throws Exception {
         lab.docker("kill", "scenes-echo");
 
         Lab.withinAMinute(
-                "the swarm sees that echo is down",
+                "the swarm reports echo as down",
                 () -> lab.nodes("bravo").getOrDefault("echo", "").startsWith("Down"));
         runsElsewhere("echo");
         Finished status = example.skep().run("status");
         assertThat(status.text()).contains("echo");
 
         example.skep().must("apply", "-auto-approve");
-        // Its SSH server answers a moment later than its container runs.
+        // The host's SSH server starts shortly after its container.
         Lab.withinAMinute(
-                "nothing is left to do",
+                "the plan is empty",
                 () -> example.skep().run("plan", "-detailed-exitcode").exit() == 0);
         assertThat(lab.nodes("bravo")).containsEntry("echo", "Ready Active");
     }
 
-    /** docker node demote; docker swarm leave and docker node rm; docker swarm join. */
+    /** Covers docker node demote, swarm leave, node rm and swarm join. */
     @Test
     @Order(11)
     void managers_become_workers_and_a_node_leaves_and_joins_again() throws Exception {
@@ -453,7 +462,7 @@ class SeedScenesTest {
         assertThat(lab.nodes("bravo")).containsEntry("echo", "Ready Active");
     }
 
-    /** docker-machine rm. */
+    /** Covers docker-machine rm. */
     @Test
     @Order(12)
     void destroy_leaves_nothing() throws Exception {
@@ -463,7 +472,10 @@ class SeedScenesTest {
         assertThat(lab.networks()).isEmpty();
     }
 
-    /** A task that ends still counts as running in docker's lists of services. */
+    /**
+     * Waits until all redis tasks run on other nodes. It counts tasks, because Docker's service list still counts a
+     * stopping task as running.
+     */
     private void runsElsewhere(String node) throws Exception {
         Lab.withinAMinute(
                 "the tasks of " + node + " run elsewhere",
@@ -492,7 +504,7 @@ class SeedScenesTest {
         assertThat(plan.exit()).as(plan.text()).isZero();
     }
 
-    /** What docker says on the manager. */
+    /** Runs the Docker CLI on the manager and returns its output. */
     private List<String> manager(String... words) throws InterruptedException {
         return lab.on(
                 "bravo", Stream.concat(Stream.of("docker"), Stream.of(words)).toArray(String[]::new));

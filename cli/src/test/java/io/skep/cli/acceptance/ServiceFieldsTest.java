@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A service with nearly every field on a real engine, jobs, and every way in which a service may end. */
+/** Tests a service with nearly every field on a real engine, as well as jobs and every outcome of a rollout. */
 @Tag("slow")
 @Tag("services")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -131,22 +131,22 @@ class ServiceFieldsTest {
     private Example example;
 
     @BeforeAll
-    void one_host_is_declared() throws IOException, InterruptedException {
+    void writeTopology() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "fields", root);
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
     @Test
     @Order(1)
-    void every_field_arrives_in_the_container_and_the_next_plan_is_empty() throws Exception {
+    void every_field_takes_effect_in_the_container_and_the_next_plan_is_empty() throws Exception {
         example.add(FULL);
         example.skep().must("apply", "-auto-approve");
 
-        // The limit of open files is that of the container's first process: runc may raise it for others
+        // Read the open file limit of the container's first process, because runc may raise it for other processes
         // (opencontainers/runc#4195).
         assertThat(
                         inside(
@@ -158,7 +158,7 @@ class ServiceFieldsTest {
 
     @Test
     @Order(2)
-    void fields_are_taken_out_again() throws Exception {
+    void removed_fields_revert_to_their_defaults() throws Exception {
         example.edit(FULL, BARE);
         example.skep().must("apply", "-auto-approve");
 
@@ -169,7 +169,7 @@ class ServiceFieldsTest {
 
     @Test
     @Order(3)
-    void a_job_is_waited_for_and_runs_anew_when_it_changes() throws Exception {
+    void waits_for_a_job_and_reruns_it_when_it_changes() throws Exception {
         example.add("""
                 service "job" {
                   image          = "web:1"
@@ -190,7 +190,7 @@ class ServiceFieldsTest {
 
     @Test
     @Order(4)
-    void a_job_that_fails_has_an_exit_code_of_its_own() throws Exception {
+    void a_failed_job_exits_with_code_12() throws Exception {
         example.edit("sleep 1; echo again", "exit 3");
         Finished failed = example.skep().run("apply", "-auto-approve");
 
@@ -200,31 +200,31 @@ class ServiceFieldsTest {
 
     @Test
     @Order(5)
-    void tasks_that_find_no_node_have_one() throws Exception {
+    void unschedulable_tasks_exit_with_code_11() throws Exception {
         example.edit("exit 3", "echo well");
         example.edit(
                 "stop_grace_period = \"1s\"", "stop_grace_period = \"1s\"\nconstraints = [\"node.labels.zone==b\"]");
         Finished failed = example.skep().run("apply", "-auto-approve");
 
-        assertThat(failed.text()).contains("Service full did not converge, tasks find no node");
+        assertThat(failed.text()).contains("Service full did not converge because no node can run its tasks");
         assertThat(failed.exit()).isEqualTo(11);
     }
 
     @Test
     @Order(6)
-    void an_update_that_is_paused_has_one() throws Exception {
+    void a_paused_update_exits_with_code_9() throws Exception {
         example.edit("\nconstraints = [\"node.labels.zone==b\"]", "");
         example.skep().must("apply", "-auto-approve");
         example.edit("args          = [\"sleep\", \"100000\"]", "args          = [\"false\"]");
         Finished failed = example.skep().run("apply", "-auto-approve");
 
-        assertThat(failed.text()).contains("the update ended as paused");
+        assertThat(failed.text()).contains("the update ended in state paused");
         assertThat(failed.exit()).isEqualTo(9);
     }
 
     @Test
     @Order(7)
-    void and_one_that_was_rolled_back() throws Exception {
+    void a_rolled_back_update_exits_with_code_10() throws Exception {
         example.edit("args          = [\"false\"]", "args          = [\"sleep\", \"100000\"]");
         example.skep().must("apply", "-auto-approve");
         example.edit(
@@ -232,18 +232,18 @@ class ServiceFieldsTest {
                 "args          = [\"false\"]\nupdate { failure_action = \"rollback\" }");
         Finished failed = example.skep().run("apply", "-auto-approve");
 
-        assertThat(failed.text()).contains("the update ended as rollback_completed");
+        assertThat(failed.text()).contains("the update ended in state rollback_completed");
         assertThat(failed.exit()).isEqualTo(10);
     }
 
     @Test
     @Order(8)
-    void an_engine_that_is_too_old_for_a_field_is_named_before_anything_is_sent() throws Exception {
+    void rejects_a_field_that_the_engine_is_too_old_for_before_sending_anything() throws Exception {
         example.edit("args          = [\"false\"]", "args          = [\"sleep\", \"100000\"]\noom_score_adj = 100");
         Finished refused = example.skep().run("apply", "-auto-approve");
 
         assertThat(refused.text())
-                .contains("service.full: oom_score_adj needs an engine that speaks API 1.46; this one speaks 1.41");
+                .contains("service.full: oom_score_adj requires Engine API 1.46, but this engine supports only 1.41");
         assertThat(refused.exit()).isEqualTo(6);
     }
 
@@ -251,7 +251,7 @@ class ServiceFieldsTest {
         return example.skep().run("plan", "-detailed-exitcode").exit();
     }
 
-    /** What a shell line prints in the running task of the service. */
+    /** Runs a shell command line in the service's running task and returns its output. */
     private String inside(String line) throws InterruptedException {
         String task =
                 "$(docker ps -q --filter label=com.docker.swarm.service.name=full --filter status=running | head -1)";

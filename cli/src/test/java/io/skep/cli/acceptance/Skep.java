@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** An installed skep, run in the directory of a topology. */
+/** Runs an installed skep in the directory of a topology. */
 record Skep(Path directory, Map<String, String> environment) {
 
     /** The launcher of the installation that ./dev staged for the tests. */
@@ -19,21 +19,21 @@ record Skep(Path directory, Map<String, String> environment) {
         this(directory, Map.of());
     }
 
-    /** Runs to the end. */
+    /** Runs skep to completion. */
     Finished run(String... words) throws InterruptedException {
         return command(words).run();
     }
 
-    /** Runs to the end and expects success; gives what was printed. */
+    /** Runs skep to completion, expects success, and returns the output. */
     String must(String... words) throws InterruptedException {
         Finished finished = run(words);
         assertThat(finished.exit())
-                .as("skep %s said:%n%s", String.join(" ", words), finished.text())
+                .as("skep %s printed:%n%s", String.join(" ", words), finished.text())
                 .isZero();
         return finished.text();
     }
 
-    /** Starts and leaves running; the process is the JVM itself, so that a kill hits skep. */
+    /** Starts skep in the background. The process is the JVM itself, so killing it kills skep. */
     Running start(String... words) {
         return command(words).started();
     }

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A Compose file on a real engine: the plain docker client sees a stack like any other, and what leaves the file goes. */
+/**
+ * Tests a Compose file on a real engine. The Docker CLI sees an ordinary stack, and whatever is removed from the file
+ * is destroyed.
+ */
 @Tag("slow")
 @Tag("services")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -87,7 +90,7 @@ class StackTest {
     private static final Path COMPOSE_FILES =
             Path.of(System.getProperty("skep.home"), "cli/src/test/resources/compose");
 
-    /** Of the files that the simulated fleet is given, those that ask for nothing but an image. */
+    /** The Compose samples of the simulated tests that need nothing but an image. */
     private static final List<String> KINDS = List.of(
             "bind-long",
             "default-network",
@@ -103,14 +106,14 @@ class StackTest {
     private Example example;
 
     @BeforeAll
-    void one_host_and_a_compose_file() throws IOException, InterruptedException {
+    void writeTopologyAndComposeFile() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "stacked", root);
         Files.writeString(example.directory().resolve("compose.yaml"), COMPOSE);
         Files.writeString(example.directory().resolve("db.txt"), "canary-file");
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
@@ -142,7 +145,7 @@ class StackTest {
 
     @Test
     @Order(2)
-    void what_leaves_the_file_goes_with_its_network() throws Exception {
+    void removes_a_service_deleted_from_the_file_along_with_its_network() throws Exception {
         String compose = Files.readString(example.directory().resolve("compose.yaml"));
         int worker = compose.indexOf("  worker:");
         Files.writeString(
@@ -167,7 +170,7 @@ class StackTest {
 
     @Test
     @Order(3)
-    void files_of_many_kinds_are_applied_together_and_the_second_plan_is_empty() throws Exception {
+    void applies_several_compose_samples_together_and_the_second_plan_is_empty() throws Exception {
         for (String kind : KINDS) {
             Path directory = Files.createDirectories(example.directory().resolve(kind));
             String block = "stack \"" + kind + "\" { compose = \"compose.yaml\" }";
@@ -207,7 +210,7 @@ class StackTest {
         return example.lab().on("one", words);
     }
 
-    /** What a shell line prints in one running task of the service, in one line. */
+    /** Runs a shell command line in one running task of the web service, and returns its output as one line. */
     private String inTheWeb(String line) throws InterruptedException {
         return String.join(
                 "",

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real hosts of a swarm get the newer packages of their system and start anew, one after the other; in the end they are given back. */
+/**
+ * Tests that the real hosts of a swarm install system updates and reboot one at a time, and that their engines are
+ * uninstalled at the end.
+ */
 @Tag("slow")
 @Tag("upgrades")
 class SystemPatchesTest {
@@ -27,7 +30,10 @@ class SystemPatchesTest {
               driver "lab" {}
             """ + MEMBER + "}\n";
 
-    /** The only archive from now on: it has a newer version of what is installed, which asks for a new start, and of the engine. */
+    /**
+     * Replaces all package repositories with one that offers a newer engine and a newer version of an installed package
+     * that requires a reboot.
+     */
     private static final String RELEASE = """
             set -e
             mkdir -p /srv/archive /root/package/DEBIAN && cd /srv/archive
@@ -52,12 +58,12 @@ class SystemPatchesTest {
     private final Lab lab = new Lab("patches");
 
     @AfterEach
-    void nothing_is_left() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         lab.removeAll();
     }
 
     @Test
-    void all_but_the_engine_is_upgraded_and_uninstalling_leaves_the_data() throws Exception {
+    void upgrades_all_packages_except_the_engine_and_uninstalling_keeps_the_data() throws Exception {
         Example example = Example.written(TOPOLOGY, "patches", root);
         example.skep().must("apply", "-auto-approve");
         for (String host : List.of("one", "two")) {
@@ -70,11 +76,11 @@ class SystemPatchesTest {
         assertThat(example.skep().must("apply", "-auto-approve"))
                 .containsSubsequence(
                         "Drain two",
-                        "starting two anew",
-                        "overlays carry packets to and from two",
+                        "rebooting two",
+                        "overlay traffic flows to and from two",
                         "Drain one",
-                        "starting one anew",
-                        "overlays carry packets to and from one");
+                        "rebooting one",
+                        "overlay traffic flows to and from one");
 
         for (String host : List.of("one", "two")) {
             assertThat(String.join(" ", lab.on(host, "dpkg-query", "-W", "core", "docker.io")))

@@ -6,18 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The tasks of a swarm's services and the containers they are, as the plain docker client tells of them.
+ * Inspects the tasks of a swarm's services, and their containers, with the Docker CLI.
  *
- * @param manager the host that is asked what runs where
+ * @param manager the host that is queried for task placement
  */
 record Tasks(Lab lab, String manager) {
 
-    /** What {@code docker service ps} prints, newest first, those that have ended included. */
+    /** Returns the output of {@code docker service ps}, newest first, including tasks that have ended. */
     List<String> all(String service, String format) throws InterruptedException {
         return lab.on(manager, "docker", "service", "ps", "--no-trunc", "--format", format, service);
     }
 
-    /** The hosts on which tasks of a service run, one for each task. */
+    /** Returns the host of each running task of a service. */
     List<String> nodes(String service) throws InterruptedException {
         return all(service, "{{.DesiredState}} {{.CurrentState}} {{.Node}}").stream()
                 .filter(task -> task.startsWith("Running Running "))
@@ -25,13 +25,13 @@ record Tasks(Lab lab, String manager) {
                 .toList();
     }
 
-    /** What {@code docker inspect} tells of each task that is to run. */
+    /** Returns the output of {@code docker inspect} for each task whose desired state is running. */
     List<String> inspected(String service, String format) throws InterruptedException {
         String ids = "$(docker service ps --quiet --no-trunc --filter desired-state=running " + service + ")";
         return lab.on(manager, "sh", "-c", "docker inspect --format '" + format + "' " + ids);
     }
 
-    /** The addresses of the tasks on the networks of their service. */
+    /** Returns the addresses of the tasks on the networks of their service. */
     List<String> addresses(String service) throws InterruptedException {
         return inspected(service, "{{range .NetworksAttachments}}{{range .Addresses}}{{println .}}{{end}}{{end}}")
                 .stream()
@@ -39,7 +39,7 @@ record Tasks(Lab lab, String manager) {
                 .toList();
     }
 
-    /** What {@code docker VERB ... CONTAINER} prints for the container of the first running task; {@code words} go after. */
+    /** Runs {@code docker VERB CONTAINER ARGS} on the container of the first running task, and returns the output. */
     List<String> docker(String service, String verb, String words) throws InterruptedException {
         String container =
                 "$(docker ps --quiet --filter label=com.docker.swarm.service.name=" + service + " | head -1)";
@@ -48,12 +48,15 @@ record Tasks(Lab lab, String manager) {
         return lab.on(hosts.getFirst(), "sh", "-c", "docker " + verb + " " + container + " " + words);
     }
 
-    /** What a shell line, without single quotes, prints in the container of the first running task. */
+    /**
+     * Runs a shell command line in the container of the first running task, and returns the output. The line must not
+     * contain single quotes.
+     */
     List<String> inside(String service, String line) throws InterruptedException {
         return docker(service, "exec", "sh -c '" + line + "'");
     }
 
-    /** The addresses that a name has for a task of a service. */
+    /** Returns the addresses that a name resolves to in a task of a service. */
     List<String> lookedUp(String name, String service) throws InterruptedException {
         List<String> addresses = new ArrayList<>();
         for (String line : inside(service, "nslookup " + name + " 127.0.0.11 || true")) {

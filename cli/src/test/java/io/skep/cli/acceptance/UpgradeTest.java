@@ -28,9 +28,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three managers and two workers go from one real engine version to another under a client that asks all the time. The older engine is
- * Debian trixie's, the newer one Debian sid's, whose packages run on trixie. It runs alone: an engine that waits long for a processor is
- * taken for dead by the others.
+ * Upgrades three managers and two workers from one real engine version to another while a client continuously sends
+ * requests. The older engine is from Debian trixie. The newer one is from Debian sid, whose packages run on trixie.
+ *
+ * <p>The test runs alone, because the other nodes consider a CPU-starved engine to be down.
  */
 @Tag("lab")
 @Tag("alone")
@@ -116,7 +117,7 @@ class UpgradeTest {
     private final SortedMap<String, String> addresses = new TreeMap<>();
 
     @BeforeAll
-    void five_hosts_with_the_older_engine() throws Exception {
+    void createSwarmWithOlderEngine() throws Exception {
         example = Example.written(TOPOLOGY, "upgrade", root);
         example.skep().must("apply", "-auto-approve");
         for (String host : HOSTS) {
@@ -128,7 +129,7 @@ class UpgradeTest {
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         example.lab().removeAll();
     }
 
@@ -136,8 +137,8 @@ class UpgradeTest {
     @Order(1)
     @Tag("slow")
     @Tag("upgrades")
-    void a_canary_that_breaks_is_taken_back_and_no_other_host_is_touched() throws Exception {
-        // Only the older engine starts there.
+    void rolls_back_a_failed_canary_and_leaves_the_other_hosts_unchanged() throws Exception {
+        // Allow only the older engine to start on the canary.
         example.lab()
                 .on(
                         "w2",
@@ -159,7 +160,7 @@ class UpgradeTest {
 
         assertThat(stopped.exit()).as(stopped.text()).isNotZero();
         assertThat(stopped.text())
-                .contains("w2", "It was taken back to Docker Engine " + OLD, "Nothing more is upgraded");
+                .contains("w2", "skep rolled back to Docker Engine " + OLD, "The upgrade has stopped");
         assertThat(failures).isEmpty();
         assertThat(versions().values()).allMatch(version -> version.startsWith(OLD));
         allNodesAreBack();
@@ -168,7 +169,7 @@ class UpgradeTest {
 
     @Test
     @Order(2)
-    void all_hosts_are_upgraded_under_a_client_that_is_always_answered() throws Exception {
+    void upgrades_all_hosts_without_failing_a_client_request() throws Exception {
         String leader = leader();
         try (Watch<SortedMap<String, String>> nodes = Watch.every(Duration.ofSeconds(1), this::nodesWithAQuorum);
                 Watch<Long> managers = Watch.every(Duration.ofMillis(250), this::listeningManagers);
@@ -179,14 +180,14 @@ class UpgradeTest {
             client.answeredAlways();
             assertThat(nodes.failures()).extracting(Throwable::getMessage).isEmpty();
             assertThat(managers.seen())
-                    .as("managers that take calls of the others")
+                    .as("managers that accept connections from other managers")
                     .containsOnly(2L, 3L);
-            assertThat(tasks.seen()).as("tasks that serve").allMatch(running -> running >= REPLICAS);
-            assertThat(HOSTS.stream().sorted(Comparator.comparingInt(host -> said.indexOf("Drain " + host + " for"))))
-                    .as("hosts in the order of their drains")
+            assertThat(tasks.seen()).as("tasks that serve requests").allMatch(running -> running >= REPLICAS);
+            assertThat(HOSTS.stream().sorted(Comparator.comparingInt(host -> said.indexOf("Drain " + host + " before"))))
+                    .as("hosts in the order in which they were drained")
                     .startsWith("w2", "w1")
                     .endsWith(leader);
-            assertThat(said).contains("Drain w2 for its engine");
+            assertThat(said).contains("Drain w2 before its engine restarts");
         }
 
         assertThat(versions().values()).allMatch(version -> version.startsWith(newer));
@@ -206,7 +207,7 @@ class UpgradeTest {
         assertThat(example.lab().networks()).isEmpty();
     }
 
-    /** A new leader knows of no node until each has called it. */
+    /** Waits until all nodes are ready. A new leader does not know a node's status until that node has contacted it. */
     private void allNodesAreBack() throws Exception {
         Lab.withinAMinute("all nodes are ready", () -> {
             assertThat(example.lab().nodes("m1"))
@@ -224,7 +225,10 @@ class UpgradeTest {
                 .orElseThrow(() -> new AssertionError("no leader among " + nodes));
     }
 
-    /** A new leader calls a manager unreachable until it has called it: a majority that is missed is looked for once more. */
+    /**
+     * Returns the nodes and asserts that the managers have a quorum. A failed check is retried once, because a new
+     * leader reports a manager as unreachable until it has contacted it.
+     */
     private SortedMap<String, String> nodesWithAQuorum() throws InterruptedException {
         SortedMap<String, String> nodes = answeringNodes();
         try {
@@ -237,9 +241,11 @@ class UpgradeTest {
         return nodes;
     }
 
-    /** As one of the managers tells it: the one whose engine is restarted cannot. */
+    /**
+     * Returns the nodes as reported by any manager that responds. A manager cannot respond while its engine restarts.
+     */
     private SortedMap<String, String> answeringNodes() throws InterruptedException {
-        AssertionError last = new AssertionError("no manager was asked");
+        AssertionError last = new AssertionError("no manager was queried");
         for (int second = 0; second < 30; second++) {
             for (String manager : List.of("m1", "m2", "m3")) {
                 try {
@@ -253,7 +259,10 @@ class UpgradeTest {
         throw last;
     }
 
-    /** While a leader is chosen nobody tells of the nodes; whether a majority is there shows at the managers' port. */
+    /**
+     * Counts the managers that listen on the swarm port. This shows whether a quorum exists even during a leader
+     * election, when no manager can list the nodes.
+     */
     private long listeningManagers() {
         return Stream.of("m1", "m2", "m3").filter(this::listens).count();
     }
@@ -266,7 +275,10 @@ class UpgradeTest {
         }
     }
 
-    /** How many tasks of the service run, counted where they run. One that moves while hosts are asked in turn is missed, and found the second time. */
+    /**
+     * Counts the service's running tasks by probing each host. A task that moves during the probes can be missed, so a
+     * low count is retried once.
+     */
     private int running() {
         int running = serving();
         return running < REPLICAS ? serving() : running;
@@ -307,7 +319,7 @@ class UpgradeTest {
         }
     }
 
-    /** Asks twenty times a second, as a load balancer does: the next host where one does not serve. */
+    /** Sends twenty requests per second. Like a load balancer, it tries the next host if one does not respond. */
     private final class Client implements AutoCloseable {
 
         private final AtomicInteger asked = new AtomicInteger();

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From the real VBoxManage to a swarm, and back; what runs in place of its machines are the lab hosts of a {@link Hypervisor}. */
+/**
+ * Creates and destroys a swarm with the real VBoxManage. The lab hosts of a {@link Hypervisor} run in place of its
+ * virtual machines.
+ */
 @Tag("slow")
 @Tag("vms")
 class VirtualBoxTest {
@@ -42,7 +45,7 @@ class VirtualBoxTest {
     private Watch<Integer> running;
 
     @BeforeEach
-    void there_is_a_virtual_box() throws Exception {
+    void startVirtualBox() throws Exception {
         hypervisor = new Hypervisor(root, lab);
         Finished started = new LocalCommand(HOME, "bin/virtualbox.sh", "start", root.toString()).run();
         running = Watch.every(Duration.ofSeconds(1), hypervisor::follow);
@@ -51,14 +54,14 @@ class VirtualBoxTest {
     }
 
     @AfterEach
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void stopVirtualBoxAndRemoveHosts() throws InterruptedException {
         running.close();
         new LocalCommand(HOME, "bin/virtualbox.sh", "stop", root.toString()).run();
         lab.removeAll();
     }
 
     @Test
-    void two_machines_become_a_swarm_and_leave_nothing() throws Exception {
+    void creates_a_swarm_of_two_machines_and_destroy_leaves_nothing() throws Exception {
         Skep skep = skep(Example.written(TOPOLOGY, "boxes", root));
 
         skep.must("apply", "-auto-approve");
@@ -84,7 +87,7 @@ class VirtualBoxTest {
     }
 
     @Test
-    void machines_are_made_with_the_words_of_docker_machine_and_reach_each_other() throws Exception {
+    void machines_created_with_docker_machine_flags_reach_each_other() throws Exception {
         Skep skep = skep(new Example(root, "none"));
 
         assertThat(skep.must("machine", "create", "-d", "virtualbox", "sw1")).contains("Docker is up and running!");
@@ -95,7 +98,7 @@ class VirtualBoxTest {
                         "--virtualbox-share-folder=cache:src",
                         "--virtualbox-no-vtx-check",
                         "sw2"))
-                .contains("--virtualbox-no-vtx-check is not used");
+                .contains("--virtualbox-no-vtx-check is ignored");
 
         assertThat(hypervisor.ask("showvminfo", "machine-sw2", "--machinereadable"))
                 .contains("memory=2048", "hostonlyadapter2=\"vboxnet0\"", "SharedFolderNameMachineMapping1=\"src\"");

@@ -29,8 +29,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The life of a swarm of one virtual machine, from a cloud's image that has no engine and back to nothing. QEMU imitates the processor, so that
- * it goes the same way on every machine, and slowly: what skep says is shown while it runs. Each test goes on where the one before it ended.
+ * Tests the lifecycle of a swarm on one virtual machine, from a cloud image without an engine to destroy. QEMU emulates
+ * the CPU so that the test behaves the same on every machine. That is slow, so skep's output is streamed while it runs.
+ * Each test continues from the state that the previous one left.
  */
 @Tag("slow")
 @Tag("vms")
@@ -89,7 +90,7 @@ class VirtualMachineTest {
     private OwnHost alpha;
 
     @BeforeAll
-    void there_is_an_image() throws IOException, InterruptedException {
+    void buildCloudImage() throws IOException, InterruptedException {
         Finished made = new LocalCommand(HOME, "bin/cloud-image.sh", "trixie", "target/images").run();
         assertThat(made.exit()).as(made.text()).isZero();
         String image = made.text().lines().toList().getLast();
@@ -104,13 +105,13 @@ class VirtualMachineTest {
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void cleanUp() throws InterruptedException {
         removeMachine();
     }
 
     @Test
     @Order(1)
-    void a_machine_that_boots_a_cloud_image_becomes_a_node_whose_service_answers() throws Exception {
+    void a_machine_booted_from_a_cloud_image_becomes_a_node_that_serves_requests() throws Exception {
         shown("apply", "-auto-approve");
 
         assertThat(alpha.on("systemd-detect-virt; uname -r")).first().isEqualTo("qemu");
@@ -125,7 +126,7 @@ class VirtualMachineTest {
 
     @Test
     @Order(2)
-    void planning_again_finds_nothing_to_do() throws Exception {
+    void the_second_plan_is_empty() throws Exception {
         Finished plan = shownToItsEnd("plan", "-detailed-exitcode");
 
         assertThat(plan.exit()).as(plan.text()).isZero();
@@ -134,7 +135,7 @@ class VirtualMachineTest {
 
     @Test
     @Order(3)
-    void it_comes_back_after_it_was_shut_down_and_after_it_was_killed() throws Exception {
+    void the_machine_starts_again_after_a_shutdown_and_after_a_kill() throws Exception {
         for (String kill : List.of("-kill=false", "-kill")) {
             ProcessHandle before = process();
             shown("stop", kill, "-all", "-auto-approve");
@@ -154,7 +155,7 @@ class VirtualMachineTest {
 
         shown("destroy", "-auto-approve");
 
-        // One that has ended counts as alive until the first process of this machine has asked for it.
+        // An exited process counts as alive until this machine's init process has reaped it.
         process.onExit().get(1, TimeUnit.MINUTES);
         assertThat(MACHINE).doesNotExist();
         assertThat(skep.must("state", "list").strip()).isEmpty();
@@ -181,7 +182,7 @@ class VirtualMachineTest {
         assertThat(finished.exit()).as(finished.text()).isZero();
     }
 
-    /** Runs skep and shows what it says as it comes: nobody can tell silent minutes from a standstill. */
+    /** Runs skep and streams its output, because minutes of silence would look like a hang. */
     private Finished shownToItsEnd(String... words) throws IOException, InterruptedException {
         long end = System.nanoTime() + LONGEST.toNanos();
         System.out.println("$ skep " + String.join(" ", words));
@@ -203,10 +204,10 @@ class VirtualMachineTest {
 
     private static ProcessHandle process() throws IOException {
         long pid = Long.parseLong(Files.readString(MACHINE.resolve("pid")).strip());
-        return ProcessHandle.of(pid).orElseThrow(() -> new AssertionError("the virtual machine does not run"));
+        return ProcessHandle.of(pid).orElseThrow(() -> new AssertionError("the virtual machine is not running"));
     }
 
-    /** What a failed run left. */
+    /** Removes the virtual machine that a failed run may have left behind. */
     private static void removeMachine() throws InterruptedException {
         String line = """
                 pid=$(cat "$0/pid" 2> /dev/null) && grep -qas imitated-alpha "/proc/$pid/cmdline" && kill "$pid"

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * Looks at something again and again while a test acts, and remembers each answer that differs from the one before.
- * A look that fails is remembered as a failure and the watch goes on: what is watched may be away for a moment.
+ * Polls a value in the background while a test runs, and records each value that differs from the previous one. A
+ * failed poll is recorded and polling continues, because the target may be briefly unavailable.
  */
 final class Watch<T> implements AutoCloseable {
 
@@ -28,7 +28,7 @@ final class Watch<T> implements AutoCloseable {
         });
     }
 
-    /** Begins to watch. */
+    /** Starts polling. */
     static <T> Watch<T> every(Duration pause, Callable<T> look) {
         return new Watch<>(pause, look);
     }
@@ -48,21 +48,21 @@ final class Watch<T> implements AutoCloseable {
         }
     }
 
-    /** Every answer so far that differed from the one before it. */
+    /** Returns the values so far, without consecutive duplicates. */
     List<T> seen() {
         synchronized (observed) {
             return List.copyOf(observed);
         }
     }
 
-    /** Looks that failed. */
+    /** Returns the failures of all polls so far. */
     List<Throwable> failures() {
         synchronized (observed) {
             return List.copyOf(failures);
         }
     }
 
-    /** Ends the watch after the look that may be going on. */
+    /** Stops polling after the current poll, if any. */
     @Override
     public void close() {
         over = true;

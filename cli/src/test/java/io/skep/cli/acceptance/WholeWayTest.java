@@ -25,8 +25,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The life of one cluster, from nothing and back to nothing, on five to seven real hosts: the full-stack example with one
- * worker more. Each test goes on where the one before it ended. What services go through is in {@link SeedScenesTest}.
+ * Tests the whole lifecycle of one cluster, from creation to destroy, on five to seven real hosts. It uses the
+ * full-stack example with one more worker. Each test continues from the state that the previous one left. {@link
+ * SeedScenesTest} covers changes to services.
  */
 @Tag("lab")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -49,7 +50,7 @@ class WholeWayTest {
     private Watch<List<String>> commandLines;
 
     @BeforeAll
-    void a_topology_of_five_hosts() throws IOException, InterruptedException {
+    void createFiveHostSwarm() throws IOException, InterruptedException {
         example = Example.copied("docker-full-stack", "acceptance", root);
         example.edit(
                 "toset([\"charlie\", \"delta\", \"echo\"])", "toset([\"charlie\", \"delta\", \"echo\", \"foxtrot\"])");
@@ -69,7 +70,7 @@ class WholeWayTest {
     }
 
     @AfterAll
-    void nothing_is_left_even_when_a_test_failed() throws InterruptedException {
+    void removeHosts() throws InterruptedException {
         commandLines.close();
         lab.docker("rm", "-fv", FOREIGN);
         lab.removeAll();
@@ -77,7 +78,7 @@ class WholeWayTest {
 
     @Test
     @Order(1)
-    void apply_makes_a_swarm_whose_services_have_converged() throws InterruptedException {
+    void apply_creates_a_swarm_with_converged_services() throws InterruptedException {
         SortedMap<String, String> nodes = lab.nodes("bravo");
         assertThat(nodes.keySet()).isEqualTo(new TreeSet<>(HOSTS));
         assertThat(nodes.remove("bravo")).isEqualTo("Ready Active Leader");
@@ -107,7 +108,7 @@ class WholeWayTest {
 
     @Test
     @Order(2)
-    void planning_again_finds_nothing_to_do_and_writes_nothing() throws InterruptedException, IOException {
+    void the_second_plan_is_empty_and_writes_nothing() throws InterruptedException, IOException {
         byte[] state = Files.readAllBytes(example.directory().resolve(".skep/state.json"));
         List<String> versions = lab.objectVersions("bravo");
         long begun = System.currentTimeMillis() / 1000;
@@ -129,7 +130,7 @@ class WholeWayTest {
 
     @Test
     @Order(3)
-    void what_was_changed_by_hand_is_shown_and_put_back() throws InterruptedException {
+    void reports_and_reverts_manual_changes() throws InterruptedException {
         lab.on("bravo", "docker", "service", "scale", "--detach", "hello-replicated=5");
         lab.on("bravo", "docker", "node", "update", "--label-add", "zone=b", "bravo");
 
@@ -155,7 +156,7 @@ class WholeWayTest {
     @Order(4)
     @Tag("slow")
     @Tag("cluster")
-    void managers_come_and_go_and_the_majority_is_never_lost() throws IOException, InterruptedException {
+    void adds_and_removes_managers_without_losing_quorum() throws IOException, InterruptedException {
         String more = """
                 host "extra" {
                   for_each = toset(["golf", "hotel"])
@@ -171,7 +172,7 @@ class WholeWayTest {
         try (Watch<SortedMap<String, String>> nodes = Watch.every(Duration.ofMillis(300), () -> lab.nodes("bravo"))) {
             must("apply", "-auto-approve");
             assertThat(nodes.seen())
-                    .as("the swarm while two managers come")
+                    .as("the swarm while two managers join")
                     .isNotEmpty()
                     .allSatisfy(observed -> Quorum.kept(withoutNewcomer(observed)));
         }
@@ -205,7 +206,7 @@ class WholeWayTest {
 
     @Test
     @Order(5)
-    void a_saved_plan_is_applied_without_its_topology_and_refused_when_it_is_stale()
+    void applies_a_saved_plan_without_its_topology_and_rejects_a_stale_one()
             throws InterruptedException, IOException {
         example.edit("  replicas    = 3\n", "  replicas    = 2\n");
         must("plan", "-out=scale.plan");
@@ -214,7 +215,7 @@ class WholeWayTest {
         Files.delete(example.directory().resolve("main.hcl"));
 
         must("apply", "scale.plan");
-        // A task that ends still counts for a while.
+        // A stopping task still counts as running for a while.
         assertThat(lab.replicasWithinAMinute("bravo", "hello-constrained", "2/2"))
                 .isEqualTo("2/2");
 
@@ -233,7 +234,7 @@ class WholeWayTest {
 
     private void noSecretHasLeaked() throws IOException, InterruptedException {
         assertThat(lab.on("bravo", "sh", "-c", "docker service inspect hello-replicated | grep -c " + CANARY))
-                .as("the canary has arrived where it belongs")
+                .as("the canary is in the service's environment")
                 .isNotEqualTo(List.of("0"));
         assertThat(secrets.filesBelow(example.directory())).isEmpty();
         assertThat(printed).noneMatch(secrets::in);
@@ -253,7 +254,7 @@ class WholeWayTest {
 
     @Test
     @Order(7)
-    void destroy_leaves_nothing_of_ours_and_everything_else() throws InterruptedException, IOException {
+    void destroy_removes_all_managed_resources_and_nothing_else() throws InterruptedException, IOException {
         String image = lab.docker(
                         "inspect", "--format", "{{.Config.Image}}", lab.hosts().getFirst())
                 .getFirst();
@@ -277,8 +278,8 @@ class WholeWayTest {
     }
 
     /**
-     * Without one that is just joining: the managers count it for up to a second before they hear it, often under no name yet, and of two that would
-     * be half.
+     * Returns the nodes without a manager that is still joining. The other managers count it for up to a second before
+     * they can reach it, often before it has a name. With two managers, that would look like a lost quorum.
      */
     private static SortedMap<String, String> withoutNewcomer(SortedMap<String, String> nodes) {
         TreeMap<String, String> others = new TreeMap<>(nodes);

@@ -1,4 +1,7 @@
-/** skep as a user runs it, on real hosts: the launcher in a process of its own, engines asked directly for the truth. */
+/**
+ * Acceptance tests that run skep as a user does, on real hosts. The launcher runs in its own process, and the tests
+ * verify the results by querying the engines directly.
+ */
 @NullMarked
 package io.skep.cli.acceptance;
 
