@@ -2,6 +2,7 @@ package io.skep.cli.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.Main;
 import io.skep.cli.components.Components;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.simulated.SimulatedWorld;
@@ -84,7 +85,7 @@ public final class MachineCliFixture {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         try {
-            int exitCode = new DockerMachine("docker-machine", context(input, out, err), topology).run(List.of(args));
+            int exitCode = new DockerMachine("docker-machine", context(input, out, err), topology, Main::run).run(List.of(args));
             return new Result(exitCode, out.toString(), err.toString());
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);

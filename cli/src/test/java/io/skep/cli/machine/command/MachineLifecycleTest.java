@@ -3,6 +3,7 @@ package io.skep.cli.machine.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.cli.Main;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.machine.DockerMachine;
 import io.skep.cli.machine.MachineCliFixture;
@@ -53,7 +54,7 @@ class MachineLifecycleTest {
         engine = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"));
         CommandContext context = new MachineCliFixture(store).context();
         ParsedArguments globals = ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
-        invocation = new MachineInvocation("docker-machine", globals, new MachineCreateCommand(), globals, List.of(), context, Optional.empty());
+        invocation = new MachineInvocation("docker-machine", globals, new MachineCreateCommand(), globals, List.of(), context, Optional.empty(), Main::run);
         DriverMapping mapping = new InMemoryMapping();
         MachineConfig machine = MachineConfig.of("web", "cloud", new LinkedHashMap<>(), new LinkedHashMap<>());
         mapping.configure(machine, globals);

@@ -3,6 +3,7 @@ package io.skep.cli.machine.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.cli.Main;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.machine.DockerMachine;
 import io.skep.cli.machine.MachineCliFixture;
@@ -202,12 +203,12 @@ class MachineTopologyTest {
         ParsedArguments globals = ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
         MachineCreateCommand create = new MachineCreateCommand();
         DriverMapping driver = new MachineDrivers(
-                        new MachineInvocation("", globals, create, globals, List.of(), context, Optional.empty()))
+                        new MachineInvocation("", globals, create, globals, List.of(), context, Optional.empty(), Main::run))
                 .named("generic");
         List<MachineFlag> flags = new ArrayList<>(create.flags());
         flags.addAll(driver.flags());
         ParsedArguments arguments = ParsedArguments.parse(flags, args, context.environment(), true);
-        MachineInvocation invocation = new MachineInvocation("docker-machine", globals, create, arguments, List.of(), context, Optional.empty());
+        MachineInvocation invocation = new MachineInvocation("docker-machine", globals, create, arguments, List.of(), context, Optional.empty(), Main::run);
         MachineConfig machine = MachineCreateCommand.newConfig(invocation, "web.1", driver);
         return new MachineTopology(
                         machine,

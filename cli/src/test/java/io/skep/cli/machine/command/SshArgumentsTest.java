@@ -2,6 +2,7 @@ package io.skep.cli.machine.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.Main;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.machine.DockerMachine;
 import io.skep.cli.machine.MachineCliFixture;
@@ -101,7 +102,7 @@ class SshArgumentsTest {
         CommandContext context = new MachineCliFixture(store).context();
         ParsedArguments globals = ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
         ParsedArguments arguments = ParsedArguments.parse(command.flags(), List.of(args), context.environment(), true);
-        return new MachineInvocation("", globals, command, arguments, List.of(), context, Optional.empty());
+        return new MachineInvocation("", globals, command, arguments, List.of(), context, Optional.empty(), Main::run);
     }
 
     private static MachineConfig machine(String name, String address) {

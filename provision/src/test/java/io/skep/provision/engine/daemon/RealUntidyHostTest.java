@@ -71,6 +71,9 @@ class RealUntidyHostTest {
             assertThat(rejection(connection, "{\"max-concurent-downloads\": 1}"))
                     .contains("max-concurent-downloads");
             assertThat(rejection(connection, "{\"mtu\": \"large\"}")).contains("cannot unmarshal");
+            assertThat(rejection(connection, "{\"tlsverify\": true, \"tlscert\": \"" + TlsFiles.CERTIFICATE + "\"}"))
+                    .as("a certificate that the plan has yet to write")
+                    .isEmpty();
             assertThatThrownBy(() -> configure(context, "labels", Map.of("size", "small")))
                     .hasMessageContaining("the flag --label (/etc/default/docker)");
             assertThat(host.exec("pidof dockerd")).isEqualTo(pid);
